@@ -1,6 +1,7 @@
 /** Turns the text of one definition into the JSON that `moor run` sends for it. */
-import { type Format, toDefinition } from './fields';
+import { type Format, toDefinition, toNativeDefinition } from './fields';
 import { looksLikeJson, readJson } from './json-reader';
+import type { Schema } from './schema';
 import { InvalidText, type Problem, type Span, type Tree, type Warn, lineAt } from './syntax';
 import { readYaml } from './yaml-reader';
 
@@ -37,7 +38,8 @@ function interpret(tree: Mapping, expected: Format, warn: Warn): Record<string, 
   return definition;
 }
 
-export function readText(text: string, format: Format): Reading {
+/** A text with `moorage` takes its types from `schema`, and any other from `format`. */
+export function readText(text: string, format: Format, schema: Schema = {}): Reading {
   const problem = (severity: Problem['severity'], { from, to }: Span, message: string): Problem => {
     return { severity, message, where: `Line ${lineAt(text, from)}`, from: Math.min(from, text.length), to: Math.min(to, text.length) };
   };
@@ -46,7 +48,8 @@ export function readText(text: string, format: Format): Reading {
   try {
     const tree = looksLikeJson(text) ? readJson(text, warn) : readYaml(text, warn);
     if (tree?.type !== 'mapping') throw new InvalidText(tree ?? { from: 0, to: 0 }, "Expected one definition, with fields such as 'id: web'.");
-    return { tree, definition: interpret(tree, format, warn), problems: [...warnings.values()] };
+    const definition = tree.entries.has('moorage') ? toNativeDefinition(tree, schema) : interpret(tree, format, warn);
+    return { tree, definition, problems: [...warnings.values()] };
   } catch (error) {
     if (error instanceof InvalidText) return { problems: [problem('error', error.span, error.message)] };
     // The parsers recurse, and browsers name a stack overflow differently.

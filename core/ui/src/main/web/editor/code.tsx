@@ -1,4 +1,5 @@
 /** CodeMirror views of definitions. Tab is left unbound, so it moves the focus. */
+import { autocompletion } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
 import { yaml } from '@codemirror/lang-yaml';
 import { bracketMatching, indentOnInput, syntaxHighlighting } from '@codemirror/language';
@@ -9,9 +10,11 @@ import { EditorState, type Extension } from '@codemirror/state';
 import { EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view';
 import { classHighlighter } from '@lezer/highlight';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import type { Schema } from '../definitions/schema';
 import type { Problem } from '../definitions/syntax';
 import { toYaml } from '../definitions/writer';
 import { styleNonce } from '../shell/nonce';
+import { complete } from './completion';
 import './editor.css';
 
 function createView(parent: Element, label: string, doc: string, more: Extension): EditorView {
@@ -52,15 +55,19 @@ const typeOverSelection = EditorView.domEventHandlers({
 
 interface EditorProps {
   text: string;
+  /** The fields to complete. */
+  schema?: Schema;
   problems: Problem[];
   /** The cursor moves here whenever this object changes. */
   selection?: { from: number; to: number };
   onChange: (text: string) => void;
 }
 
-export function CodeEditor({ text, problems, selection, onChange }: EditorProps) {
+export function CodeEditor({ text, schema, problems, selection, onChange }: EditorProps) {
   const parent = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView>(null);
+  const fields = useRef(schema);
+  fields.current = schema;
   const changed = useRef(onChange);
   changed.current = (typed) => typed !== text && onChange(typed);
   useLayoutEffect(() => {
@@ -70,6 +77,7 @@ export function CodeEditor({ text, problems, selection, onChange }: EditorProps)
       bracketMatching(),
       highlightActiveLine(),
       lintGutter(),
+      autocompletion({ icons: false, override: [(context) => (fields.current ? complete(context, fields.current) : null)] }),
       typeOverSelection,
       keymap.of([...historyKeymap, ...lintKeymap]),
       EditorView.updateListener.of((update) => update.docChanged && changed.current(update.state.doc.toString())),

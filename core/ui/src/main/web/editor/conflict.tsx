@@ -1,11 +1,11 @@
 import { Notice } from '../components';
-import { useData } from '../data/use-data';
-import { readText } from '../definitions/reader';
 import { toEditableText } from '../definitions/writer';
 import { CodeView } from './code';
 import type { DefinitionKind, Stored } from './definitions';
 import type { Draft } from './drafts';
 import { merge } from './json';
+import { isNative, readTyped } from './native';
+import { useStored } from './use-stored';
 
 interface Props {
   kind: DefinitionKind;
@@ -16,8 +16,8 @@ interface Props {
 
 /** Shows what happened to a definition while it was being edited, and offers ways to continue. */
 export function Conflict({ kind, base, text, onResolve }: Props) {
-  const { data: latest, error } = useData<Stored>(kind.readPath(String(base.definition[kind.idField])));
-  if (!latest) {
+  const { data: latest, error } = useStored(kind, String(base.definition[kind.idField] ?? base.definition.id));
+  if (!latest || error?.status === 404) {
     return error && error.status < 500 ? (
       <Notice tone="warn">
         This workload was removed while you were editing it.{' '}
@@ -28,6 +28,13 @@ export function Conflict({ kind, base, text, onResolve }: Props) {
     ) : null;
   }
   const continueWith = (definition: unknown) => onResolve({ base: latest, text: toEditableText(definition, kind.format) });
+  const mergeEdit = async () => {
+    const mine = (await readTyped(text, kind.format)).definition;
+    // The edit or the concurrent change may have converted the workload.
+    const comparable = ({ definition, described }: Stored) => (isNative(mine) && described ? described.definition : definition);
+    continueWith(merge(comparable(base), mine, comparable(latest)));
+  };
+  const mergeable = isNative(base.definition) || !isNative(latest.definition);
   return (
     <Notice tone="warn">
       <div class="section">
@@ -37,7 +44,7 @@ export function Conflict({ kind, base, text, onResolve }: Props) {
         </p>
         <CodeView label="Concurrent changes" before={base.definition} value={latest.definition} />
         <div class="row">
-          <button type="button" class="primary" onClick={() => continueWith(merge(base.definition, readText(text, kind.format).definition, latest.definition))}>
+          <button type="button" class="primary" disabled={!mergeable} onClick={mergeEdit}>
             Merge with my edit
           </button>
           <button type="button" onClick={() => continueWith(latest.definition)}>

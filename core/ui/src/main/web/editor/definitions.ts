@@ -5,6 +5,7 @@ import type { Format } from '../definitions/fields';
 import { jobPath } from '../jobs/api';
 import { servicePath } from '../services/api';
 import { same } from './json';
+import { type Described, isNative, pageOf, writeNative } from './native';
 
 export type Definition = Record<string, unknown>;
 
@@ -15,9 +16,16 @@ export interface Stored<D = Definition> {
   nextSlots?: string[];
   /** The steps of a workflow that a write changes. */
   corrected?: string[];
+  /** The stored workload in the format `moorage: 1`, whichever syntax defines it. */
+  described?: Described;
+  /** The rest is the result of a write in that format. */
+  id?: string;
+  changed?: boolean;
+  before?: Definition;
+  warnings?: string[];
 }
 
-interface WriteOptions {
+export interface WriteOptions {
   /** The definition to replace; absent for a new workload. */
   base?: Stored;
   dryRun?: boolean;
@@ -26,13 +34,16 @@ interface WriteOptions {
 
 export interface DefinitionKind {
   title: string;
-  /** Also the workload kind. */
+  /** The workload kind of the older syntax. */
   format: Format;
-  /** The first part of the route to a workload's page. */
-  page: string;
+  /** The workload kind that accepts the format `moorage: 1`, if there is one. */
+  route?: string;
+  /** The route to a workload's page, without its ID. */
+  page: string[];
   list: [title: string, href: string];
+  /** This and the next two are for the older syntax. */
   idField: string;
-  readPath: (id: string) => string;
+  readPath?: (id: string) => string;
   write: (definition: Definition, options: WriteOptions) => Promise<Stored>;
   template: Definition;
 }
@@ -57,46 +68,48 @@ async function replace(path: string, definition: Definition, { base, dryRun }: W
   return call<Stored>('PUT', withQuery(path, { dryRun }), definition);
 }
 
-const SMALL = { cpus: 0.1, mem: 32 };
+const sample = (kind: string, id: string, fields: Definition): Definition => ({ moorage: 1, kind, id, ...fields });
+
+const SMALL = { mem: '32MiB' };
 const CLOCK = 'while true; do\n  date\n  sleep 5\ndone\n';
 
 const service: DefinitionKind = {
   title: 'Service',
   format: 'service',
-  page: 'services',
+  route: 'service',
+  page: ['services'],
   list: ['Services', '#/services'],
   idField: 'id',
   readPath: (id) => servicePath('definition', id),
   write: postWithRevision('/v2/definition', 'service'),
-  template: { id: '/hello', cmd: CLOCK, ...SMALL, instances: 1 },
+  template: sample('service', 'hello', { command: CLOCK, ...SMALL, instances: 1 }),
 };
 
 const pod: DefinitionKind = {
   ...service,
   title: 'Pod',
   format: 'pod',
-  page: 'pods',
-  template: {
-    id: '/hello-pod',
-    containers: ['main', 'sidecar'].map((name) => ({ name, ...(name === 'sidecar' && { kind: name }), exec: { command: { shell: CLOCK } }, resources: SMALL })),
-  },
+  page: ['pods'],
+  template: sample('service', 'hello-pod', { ...SMALL, containers: { main: { command: CLOCK }, sidecar: { kind: 'sidecar', command: CLOCK } } }),
 };
 
 const cron: DefinitionKind = {
   title: 'Cron job',
   format: 'cron',
-  page: 'jobs',
+  route: 'cron',
+  page: ['jobs'],
   list: ['Cron jobs', '#/jobs'],
   idField: 'name',
   readPath: (name) => jobPath('definition', name),
   write: postWithRevision('/v1/scheduler/definition', 'cron'),
-  template: { name: 'nightly', schedule: '0 3 * * *', scheduleTimeZone: 'UTC', command: 'date', ...SMALL, disk: 32, retries: 2 },
+  template: sample('job', 'nightly', { schedule: '0 3 * * *', command: 'date', ...SMALL, retries: 2 }),
 };
 
 const batch: DefinitionKind = {
   title: 'Batch job',
   format: 'batch',
-  page: 'batches',
+  route: 'batch',
+  page: ['batches'],
   list: ['Batch and workflows', '#/batches'],
   idField: 'id',
   readPath: batchPath,
@@ -106,27 +119,26 @@ const batch: DefinitionKind = {
     // The master rejects a correction that changes nothing.
     return same(definition, base.definition) ? base : replace(batchPath(String(definition.id)), definition, options);
   },
-  template: { id: 'sweep', command: 'echo task $MOORAGE_INDEX', array: 10, concurrency: 4, ...SMALL },
+  template: sample('job', 'sweep', { command: 'echo task $MOORAGE_INDEX', array: 10, concurrency: 4, ...SMALL }),
 };
 
 const workflow: DefinitionKind = {
   ...batch,
   title: 'Workflow',
-  template: {
-    id: 'pipeline',
+  template: sample('workflow', 'pipeline', {
     ...SMALL,
-    steps: [
-      { name: 'build', command: 'date > result', outputs: ['result'] },
-      { name: 'test', after: ['build'], array: 3, command: 'cat inputs/build/result' },
-      { name: 'alert', afterFailure: ['test'], command: 'echo the tests failed' },
-    ],
-  },
+    steps: {
+      build: { command: 'date > result', outputs: ['result'] },
+      test: { after: ['build'], array: 3, command: 'cat inputs/build/result' },
+      alert: { afterFailure: ['test'], command: 'echo the tests failed' },
+    },
+  }),
 };
 
 const stored: DefinitionKind = {
   ...batch,
   title: 'Stored workflow',
-  page: 'stored',
+  page: ['stored'],
   readPath: storedPath,
   async write(definition, options) {
     const { id } = definition;
@@ -134,29 +146,39 @@ const stored: DefinitionKind = {
     if (typeof id !== 'string' || /^\.*$/.test(id)) throw new ApiError(422, { message: "Field 'id' must be a name, such as report." });
     return replace(storedPath(id), definition, options);
   },
-  template: {
-    id: 'report',
-    forgetAfterSeconds: 86400,
-    parameters: [{ name: 'DAY' }, { name: 'FORMAT', default: 'csv' }],
+  template: sample('workflow', 'report', {
+    forgetAfter: '1d',
+    parameters: { DAY: {}, FORMAT: 'csv' },
     ...SMALL,
-    steps: [
-      { name: 'load', command: 'echo "$DAY" > rows', outputs: ['rows'] },
-      { name: 'render', after: ['load'], command: 'echo "$FORMAT"\ncat inputs/load/rows\n' },
-    ],
-  },
+    steps: {
+      load: { command: 'echo "$DAY" > rows', outputs: ['rows'] },
+      render: { after: ['load'], command: 'echo "$FORMAT"\ncat inputs/load/rows\n' },
+    },
+  }),
+};
+
+const engine: DefinitionKind = {
+  title: 'Engine',
+  format: 'engine',
+  route: 'engine',
+  page: ['workloads', 'engine'],
+  list: ['Engines', '#/engines'],
+  idField: 'id',
+  write: () => Promise.reject(new ApiError(422, { message: "The console runs engines only in the format 'moorage: 1'. Use 'moor convert FILE' or 'moor run FILE'." })),
+  template: sample('engine', 'dask', { template: 'dask' }),
 };
 
 const pool: DefinitionKind = {
   title: 'Node pool',
   format: 'pool',
-  page: 'pools',
+  page: ['pools'],
   list: ['Node pools', '#/pools'],
   idField: 'id',
   readPath: (id) => apiPath('workloads', 'pool', id),
   async write(definition, { base, dryRun }) {
     const post = (query: { dryRun?: boolean }) => call<{ id: string; created: boolean }>('POST', withQuery(apiPath('workloads', 'pool'), query), definition);
     const { id, created } = await post({ dryRun: true });
-    if (base || !created) await requireUnchanged(pool.readPath(id), 'node pool', base);
+    if (base || !created) await requireUnchanged(apiPath('workloads', 'pool', id), 'node pool', base);
     if (!dryRun) await post({});
     return { definition };
   },
@@ -170,14 +192,15 @@ const pool: DefinitionKind = {
   },
 };
 
-export const KINDS = { service, pod, cron, batch, workflow, stored, pool };
+export const KINDS = { service, pod, cron, batch, workflow, stored, engine, pool };
 
 /** As with `moor run`, a new batch definition that has parameters is stored and not run. */
-export const actualKind = (kind: DefinitionKind, definition: Definition, base?: Stored): DefinitionKind =>
+const actualKind = (kind: DefinitionKind, definition: Definition, base?: Stored): DefinitionKind =>
   kind.format === 'batch' && !base && 'parameters' in definition ? stored : kind;
 
-export const readDefinition = (kind: DefinitionKind, id: string) => call<Stored>('GET', kind.readPath(id));
+export const pageFor = (kind: DefinitionKind, definition: Definition, base?: Stored): string[] =>
+  isNative(definition) ? pageOf(definition) : actualKind(kind, definition, base).page;
 
 /** Fails with 412 unless the base is the stored definition. A dry run returns the definition with its defaults. */
 export const writeDefinition = (kind: DefinitionKind, definition: Definition, options: WriteOptions) =>
-  actualKind(kind, definition, options.base).write(definition, options);
+  isNative(definition) ? writeNative(definition, options) : actualKind(kind, definition, options.base).write(definition, options);

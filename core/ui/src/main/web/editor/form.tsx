@@ -9,6 +9,7 @@ import { CodeEditor } from './code';
 import { Conflict } from './conflict';
 import type { Definition, DefinitionKind, Stored } from './definitions';
 import { useDraft } from './drafts';
+import { FieldList, useFields } from './field-list';
 import { pretty } from './json';
 import { ReviewDialog } from './review';
 import { type Accepted, type Validation, useValidation } from './validation';
@@ -34,10 +35,11 @@ interface Props {
 export function DefinitionForm({ kind, draftKey, initial, base, back }: Props) {
   const { draft, edited, update, discard } = useDraft(draftKey, () => ({ base, text: toEditableText(initial, kind.format) }));
   const { state, problems, accepted } = useValidation(kind, draft);
+  const fields = useFields(draft.text);
   const [selection, select] = useState<Problem>();
   const [reviewed, review] = useState<Accepted>();
   const preview = accepted?.preview;
-  const unchanged = preview && pretty(preview.definition) === pretty(draft.base?.definition);
+  const unchanged = preview && !(preview.changed ?? pretty(preview.definition) !== pretty(draft.base?.definition));
   const [tone, advice] = STATES[state];
 
   const cancel = async () => {
@@ -46,16 +48,16 @@ export function DefinitionForm({ kind, draftKey, initial, base, back }: Props) {
     discard();
     location.hash = back;
   };
-  const applied = (page: string, id: string) => {
+  const applied = (page: string[], id: string) => {
     discard();
     toast(`${draft.base ? 'Updated' : 'Created'} ${id}.`);
-    navigate([page, id]);
+    navigate([...page, id]);
   };
   return (
     <>
       {state === 'conflict' && draft.base && <Conflict kind={kind} base={draft.base} text={draft.text} onResolve={update} />}
       <div class="editor-layout">
-        <CodeEditor text={draft.text} problems={problems} selection={selection} onChange={(text) => update({ ...draft, text })} />
+        <CodeEditor text={draft.text} schema={fields?.schema} problems={problems} selection={selection} onChange={(text) => update({ ...draft, text })} />
         <div class="stack">
           <Card title="Validation" actions={<Badge tone={tone}>{state}</Badge>}>
             <p class="muted" role="status">
@@ -80,6 +82,7 @@ export function DefinitionForm({ kind, draftKey, initial, base, back }: Props) {
             </div>
           </Card>
           {preview?.nextSlots && <NextRuns slots={preview.nextSlots} />}
+          {fields && <FieldList fields={fields} />}
         </div>
       </div>
       {reviewed && (

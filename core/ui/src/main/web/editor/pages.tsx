@@ -3,11 +3,13 @@ import type { ComponentProps } from 'preact';
 import { useRef } from 'preact/hooks';
 import { Loaded, Loading, Notice, PageHeader, lazy } from '../components';
 import { useIdentity, useRights } from '../data/rights';
-import { type Result, useData } from '../data/use-data';
+import type { Result } from '../data/use-data';
 import { href, useQuery } from '../shell/router';
-import { useHasPools } from '../workloads/catalog';
+import { useCatalog } from '../workloads/catalog';
 import { type Definition, type DefinitionKind, KINDS, type Stored } from './definitions';
 import { isObject } from './json';
+import { isNative } from './native';
+import { useStored } from './use-stored';
 
 const LazyForm = lazy(() => import('./form').then((module) => module.DefinitionForm));
 
@@ -22,19 +24,34 @@ const CORRECTION = 'You can add steps, and change or remove those that have fail
 /** Keeps the first successful response, so that a later error cannot close the editor. */
 function useOriginal(kind: DefinitionKind, id: string): Result<Stored> {
   const kept = useRef<Result<Stored>>(null);
-  const result = useData<Stored>(kept.current ? undefined : kind.readPath(id));
+  const result = useStored(kind, kept.current ? undefined : id);
   if (result.data) kept.current = result;
   return kept.current ?? result;
 }
 
+function Conversion({ base: { definition, described } }: { base: Stored }) {
+  if (!described?.converted || !isNative(definition)) return null;
+  return (
+    <Notice tone={described.lost.length > 0 ? 'warn' : 'info'}>
+      This workload is defined in the older syntax. Applying this definition converts it.
+      {described.lost.map((setting) => (
+        <p key={setting}>It would lose {setting}</p>
+      ))}
+    </Notice>
+  );
+}
+
 export function EditPage({ kind, id }: { kind: DefinitionKind; id: string }) {
-  const back = href([kind.page, id]);
+  const back = href([...kind.page, id]);
   return (
     <>
       <PageHeader title={`Edit ${id}`} parent={[id, back]} description={kind === KINDS.workflow && CORRECTION} />
       <Loaded result={useOriginal(kind, id)}>
         {(base) => (
-          <DefinitionForm kind={kind} draftKey={kind.readPath(id)} initial={base.definition} base={base} back={back} />
+          <>
+            <Conversion base={base} />
+            <DefinitionForm kind={kind} draftKey={back} initial={base.definition} base={base} back={back} />
+          </>
         )}
       </Loaded>
     </>
@@ -54,8 +71,12 @@ function withFreePorts(definition: Definition): Definition {
 }
 
 function ClonePage({ kind, id }: { kind: DefinitionKind; id: string }) {
-  const back = href([kind.page, id]);
-  const copy = ({ definition }: Stored) => withFreePorts({ ...definition, [kind.idField]: `${id}-copy` });
+  const back = href([...kind.page, id]);
+  const copy = ({ definition }: Stored) => {
+    // The folder that owns the original would remove a copy with the same `source`.
+    const { source: _source, ...unowned } = definition;
+    return isNative(definition) ? { ...unowned, id: `${definition.id}-copy` } : withFreePorts({ ...definition, [kind.idField]: `${id}-copy` });
+  };
   return (
     <>
       <PageHeader title={`Clone ${id}`} parent={[id, back]} />
@@ -71,12 +92,12 @@ export function CreatePage() {
   const [source] = useQuery('from');
   const kind = new Map(Object.entries(KINDS)).get(name) ?? KINDS.service;
   const { changesKind } = useRights();
-  const hasPools = useHasPools();
-  const offered = Object.entries(KINDS).filter(([, { format }]) => changesKind(format) && (hasPools || format !== 'pool'));
+  const installed = useCatalog().data?.kinds.map((one) => one.name) ?? [];
+  const offered = Object.entries(KINDS).filter(([, { format }]) => changesKind(format) && (installed.includes(format) || !['pool', 'engine'].includes(format)));
   if (source) return <ClonePage key={name + source} kind={kind} id={source} />;
   return (
     <>
-      <PageHeader title={`Create a ${kind.title.toLowerCase()}`} parent={kind.list}>
+      <PageHeader title={`Create ${kind === KINDS.engine ? 'an' : 'a'} ${kind.title.toLowerCase()}`} parent={kind.list}>
         <div class="segmented" role="group" aria-label="Kind">
           {offered.map(([option, { title }]) => (
             <button type="button" aria-pressed={title === kind.title} onClick={() => setName(option)}>

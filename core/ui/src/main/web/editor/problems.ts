@@ -51,12 +51,12 @@ const readable = (message: string): string =>
     .replace(/^error\.expected\.(?:js)?(\w+)$/, 'Wrong type: expected $1.')
     .replace(/^error\.path\.missing$/, 'This field is required.');
 
-export function serverProblems(source: Source, { body, message }: ApiError): Problem[] {
+export function serverProblems(source: Source, { body, message, status }: ApiError): Problem[] {
   if (Array.isArray(body.details) && body.details.length > 0) {
     return body.details.map(({ path = '', errors = [] }) => fieldProblem(source, path, errors.map(readable).join(' ')));
   }
-  // Chronos' errors name the field in the message.
-  const unnamed = message.startsWith('Invalid schedule') ? 'schedule' : '';
+  // Chronos' errors name the field in the message. A new workload gets 412 if its ID is taken.
+  const unnamed = message.startsWith('Invalid schedule') ? 'schedule' : status === 412 ? 'id' : '';
   const [, field = unnamed, path = `/${field}`] = /^Field '([^']+)'(?: \(at (\S+)\))?/.exec(message) ?? [];
   return [fieldProblem(source, path, message)];
 }

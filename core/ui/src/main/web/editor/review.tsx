@@ -2,14 +2,14 @@ import { FormDialog } from '../components';
 import { ApiError } from '../data/http';
 import { useOverride } from '../services/override';
 import { CodeView } from './code';
-import { type DefinitionKind, type Stored, actualKind, writeDefinition } from './definitions';
+import { type DefinitionKind, type Stored, pageFor, writeDefinition } from './definitions';
 import type { Accepted } from './validation';
 
 interface Props {
   kind: DefinitionKind;
   base?: Stored;
   accepted: Accepted;
-  onApplied: (page: string, id: string) => void;
+  onApplied: (page: string[], id: string) => void;
   onConflict: () => void;
   onClose: () => void;
 }
@@ -17,11 +17,11 @@ interface Props {
 /** Shows what a draft changes, and applies it. */
 export function ReviewDialog({ kind, base, accepted: { definition, preview }, onApplied, onConflict, onClose }: Props) {
   const override = useOverride();
-  const id = String(preview.definition[kind.idField]);
+  const id = preview.id ?? String(preview.definition[kind.idField]);
   const apply = async () => {
     try {
       await override.attempt((force) => writeDefinition(kind, definition, { base, force }));
-      onApplied(actualKind(kind, definition, base).page, id);
+      onApplied(pageFor(kind, definition, base), id);
     } catch (error) {
       if (error instanceof ApiError && error.status === 412) onConflict();
       else throw error;
@@ -38,7 +38,8 @@ export function ReviewDialog({ kind, base, accepted: { definition, preview }, on
       <p class="muted">
         {base ? 'These are the differences from the current definition.' : `This is the complete definition${kind.format === 'pool' ? '' : ', including defaults'}.`}
       </p>
-      <CodeView label="Changes" value={preview.definition} before={base?.definition} />
+      <CodeView label="Changes" value={preview.definition} before={preview.before ?? base?.definition} />
+      {preview.warnings?.map((warning) => <p key={warning}>{warning}</p>)}
       {!!preview.corrected?.length && <p>Corrected steps: {preview.corrected.join(', ')}. The steps that depend on them lose their results.</p>}
       {override.checkbox}
     </FormDialog>

@@ -6,6 +6,7 @@ import type { Problem } from '../definitions/syntax';
 import { type Definition, type DefinitionKind, type Stored, writeDefinition } from './definitions';
 import type { Draft } from './drafts';
 import { missingFields } from './json';
+import { isNative, readTyped, routeOf } from './native';
 import { fieldProblem, serverProblems } from './problems';
 
 const TYPING_PAUSE_MILLIS = 400;
@@ -35,18 +36,35 @@ function isConverted(path: string, kind: DefinitionKind, definition: Definition)
   return kind.format === 'cron' ? path === '/env' : path === '/command' && !('cmd' in definition) && !('args' in definition);
 }
 
-async function validate(kind: DefinitionKind, { text, base }: Draft): Promise<Validation> {
-  const { definition, tree, problems } = readText(text, kind.format);
-  if (!definition || !tree) return { state: 'invalid', problems };
-  const source = { text, tree };
-  if (base && definition[kind.idField] !== base.definition[kind.idField]) {
-    return { state: 'invalid', problems: [fieldProblem(source, `/${kind.idField}`, 'This field cannot be changed. Use Clone to create a copy.')] };
+const withoutRoot = (id: unknown) => String(id).replace(/^\//, '');
+
+/** The path and message of a change that an edit cannot make. */
+function fixedField(kind: DefinitionKind, definition: Definition, base: Stored): [path: string, message: string] | undefined {
+  const clone = 'This field cannot be changed. Use Clone to create a copy.';
+  if (!isNative(definition)) {
+    if (isNative(base.definition)) return ['/moorage', "This workload is defined in the format 'moorage: 1'. Keep that line."];
+    return definition[kind.idField] === base.definition[kind.idField] ? undefined : [`/${kind.idField}`, clone];
   }
+  const stored = base.described?.complete;
+  if (!stored) return ['/moorage', 'This workload cannot be changed to this format. Remove the field.'];
+  if (withoutRoot(definition.id) !== withoutRoot(stored.id)) return ['/id', clone];
+  if (routeOf(definition) === routeOf(stored)) return undefined;
+  return definition.kind === stored.kind ? ['/schedule', 'A schedule cannot be added or removed. Use Clone to create a copy.'] : ['/kind', clone];
+}
+
+async function validate(kind: DefinitionKind, { text, base }: Draft): Promise<Validation> {
+  const { tree, problems } = readText(text, kind.format);
+  if (!tree) return { state: 'invalid', problems };
+  const source = { text, tree };
   try {
+    const definition = (await readTyped(text, kind.format)).definition!;
+    const fixed = base && fixedField(kind, definition, base);
+    if (fixed) return { state: 'invalid', problems: [fieldProblem(source, ...fixed)] };
     const preview = await writeDefinition(kind, definition, { base, dryRun: true, force: true });
-    // Only the batch framework rejects unknown fields.
-    const ignored = kind.format === 'batch' ? [] : missingFields(definition, preview.definition).filter((path) => !isConverted(path, kind, definition));
+    // Only the format and the batch framework reject unknown fields.
+    const ignored = isNative(definition) || kind.format === 'batch' ? [] : missingFields(definition, preview.definition).filter((path) => !isConverted(path, kind, definition));
     const warnings = ignored.map((path) => fieldProblem(source, path, NOT_STORED, 'warning'));
+    warnings.push(...(preview.warnings ?? []).map((warning) => fieldProblem(source, '/', warning, 'warning')));
     return { state: 'valid', accepted: { definition, preview }, problems: [...problems, ...warnings] };
   } catch (error) {
     if (!(error instanceof ApiError) || error.status > 500 || error.status === 429) return { state: 'offline', problems: [] };

@@ -1,9 +1,11 @@
 /** Read-only views of definitions. */
 import { Card, type Fact, Facts, Loaded, MayChange, lazy } from '../components';
-import { useData } from '../data/use-data';
 import { formatResource, shortBundleId } from '../format';
 import { href } from '../shell/router';
-import { KINDS, type Stored } from './definitions';
+import { KINDS } from './definitions';
+import { isNative } from './native';
+import { nativeFacts } from './native-facts';
+import { useStored } from './use-stored';
 
 export const CodeView = lazy(() => import('./code').then((module) => module.CodeView));
 
@@ -48,7 +50,7 @@ function bundleFact(definition: unknown): Fact {
 
 /** Reads the definition once. Give it a key that changes with the definition. */
 export function DefinitionView<D>({ kind, id, facts }: { kind: keyof typeof KINDS; id: string; facts: (definition: D) => Fact[] }) {
-  const result = useData<Stored<D>>(KINDS[kind].readPath(id), { intervalMillis: Infinity });
+  const result = useStored(KINDS[kind], id, { intervalMillis: Infinity });
   const clone = (
     <MayChange kind={KINDS[kind].format}>
       <a class="button small" href={href(['create'], { kind, from: id })}>
@@ -58,10 +60,10 @@ export function DefinitionView<D>({ kind, id, facts }: { kind: keyof typeof KIND
   );
   return (
     <Loaded result={result}>
-      {({ definition }) => (
+      {({ definition, described }) => (
         <div class="columns definition" data-testid="definition">
           <Card title="Summary" actions={clone}>
-            <Facts items={[...facts(definition), bundleFact(definition)]} />
+            <Facts items={[...(described && isNative(definition) ? nativeFacts(described.complete) : facts(definition as D)), bundleFact(definition)]} />
           </Card>
           <CodeView label="Current definition" value={definition} />
         </div>

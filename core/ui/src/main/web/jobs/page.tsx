@@ -4,6 +4,8 @@ import { withQuery } from '../data/http';
 import { useData } from '../data/use-data';
 import { Graph } from '../diagrams';
 import { KINDS, type Stored } from '../editor/definitions';
+import { type Described, describedPath } from '../editor/native';
+import { workFacts } from '../editor/native-facts';
 import { DefinitionView, type Requested, code, describeResources } from '../editor/view';
 import { formatDuration, formatNumber } from '../format';
 import { href } from '../shell/router';
@@ -36,6 +38,9 @@ export function JobPage({ name }: { name: string }) {
   // The revision in the path makes it load again after a change.
   const definitionPath = result.data && withQuery(jobPath('definition', name), { revision: result.data.revision });
   const definition = useData<Stored<JobDefinition>>(definitionPath, { intervalMillis: Infinity, keepPrevious: true }).data?.definition;
+  const describedAt = result.data && withQuery(describedPath('cron', name), { revision: result.data.revision });
+  const described = useData<Described>(describedAt, { intervalMillis: Infinity, keepPrevious: true }).data;
+  const facts = described?.converted === false ? workFacts(described.complete) : definition && mainFacts(definition);
   return (
     <>
       <PageHeader
@@ -62,7 +67,7 @@ export function JobPage({ name }: { name: string }) {
               <Card title="Overview">
                 <Facts
                   items={[
-                    ...(definition ? mainFacts(definition) : []),
+                    ...(facts ?? []),
                     ['Results', `${formatNumber(job.successCount)} succeeded, ${formatNumber(job.errorCount)} failed`],
                   ]}
                 />

@@ -11,7 +11,7 @@ export function ServiceControls({ service }: { service: Service }) {
   const removal = `The ${kind} will be deleted and its tasks killed.${persistent ? ' Its persistent volumes are kept for a limited time; see the Volumes page.' : ''}`;
   return (
     <>
-      <a class="button primary" href={href([KINDS[kind].page, id, 'edit'])}>
+      <a class="button primary" href={href([...KINDS[kind].page, id, 'edit'])}>
         Edit
       </a>
       {!everyAgent && <DialogButton text="Scale">{(close) => <ScaleDialog service={service} onClose={close} />}</DialogButton>}

@@ -65,6 +65,7 @@ export function Page({ parts }: { parts: string[] }) {
       if (id && child === 'edit') return <EditPage kind={KINDS.stored} id={id} />;
       return id ? <StoredPage id={id} /> : <BatchesPage />;
     case 'engines':
+      if (id && child === 'edit') return <EditPage kind={KINDS.engine} id={id} />;
       return <EnginesPage />;
     case 'workloads':
       return id && child ? <WorkloadPage kind={id} id={child} /> : <WorkloadsPage />;

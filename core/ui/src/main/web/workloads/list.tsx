@@ -2,7 +2,7 @@ import { type Column, PageHeader, QuerySelect, ServerTable, roleColumn, statusCo
 import type { WorkloadRow } from '../schema';
 import { useQuery } from '../shell/router';
 import { useCatalog } from './catalog';
-import { nameColumn, readyColumn, workloadList } from './columns';
+import { CreateLink, nameColumn, readyColumn, workloadList } from './columns';
 
 const COLUMNS: Column<WorkloadRow>[] = [
   nameColumn,
@@ -26,7 +26,9 @@ export function EnginesPage() {
   const columns = COLUMNS.filter(({ id }) => id !== 'kind');
   return (
     <>
-      <PageHeader title="Engines" description="Clusters of engines such as Flink, Ray and Hadoop." />
+      <PageHeader title="Engines" description="Clusters of engines such as Flink, Ray and Hadoop.">
+        <CreateLink kind="engine" noun="cluster" />
+      </PageHeader>
       <ServerTable {...workloadList} title="Engines" filter={{ kind: 'engine' }} columns={columns} empty="No engine clusters. Start one with “moor run FILE”." />
     </>
   );

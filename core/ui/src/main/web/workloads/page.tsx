@@ -9,6 +9,7 @@ import { EventTable } from '../events/list';
 import { Explain } from '../frameworks/explain';
 import type { WaitingWork, WorkloadDetail } from '../schema';
 import { RoleLink, listOfKind } from '../shell/links';
+import { href } from '../shell/router';
 import { pastTasksTab } from '../tasks/history';
 import { UsagePlots } from '../usage/plots';
 import { useCatalog } from './catalog';
@@ -95,6 +96,11 @@ export function WorkloadPage({ kind, id }: { kind: string; id: string }) {
       >
         {data && (
           <MayChange kind={kind}>
+            {kind === 'engine' && (
+              <a class="button" href={href(['engines', id, 'edit'])}>
+                Edit
+              </a>
+            )}
             <RemovalButtons workload={data} path={path} />
           </MayChange>
         )}
