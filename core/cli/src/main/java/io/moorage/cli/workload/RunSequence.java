@@ -1,21 +1,41 @@
 package io.moorage.cli.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Outage;
+import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.command.Verb;
 import io.moorage.cli.workload.definition.Definition;
+import io.moorage.cli.workload.kind.BundledKind;
+import io.moorage.cli.workload.kind.ChangeOptions;
+import io.moorage.cli.workload.kind.KindClient;
+import io.moorage.cli.workload.kind.KindRun;
+import io.moorage.cli.workload.kind.NativeRun;
 import io.moorage.cli.workload.kind.ReportFollower;
+import io.moorage.cli.workload.kind.RunHooks;
+import io.moorage.cli.workload.kind.RunRequest;
 import io.moorage.cli.workload.kind.Submission;
+import io.moorage.cli.workload.service.JointDeployment;
+import io.moorage.cli.workload.service.Pod;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Submits the definitions of one {@code moor run} in their order, and waits for them. */
 final class RunSequence {
     /** One definition, with the workloads that it waits for. */
-    record Step(Definition definition, Submission submission, AfterField.Waits waits) {}
+    private record Step(Definition definition, Submission submission, AfterField.Waits waits) {}
+
+    /** The flags that apply to every definition. */
+    record Flags(ChangeOptions options, boolean replace, boolean takeOver, Optional<Duration> watch) {}
 
     private final Verb verb;
     private final Outage outage;
@@ -24,11 +44,64 @@ final class RunSequence {
     private final IdentityHashMap<Definition, Submission> submitted = new IdentityHashMap<>();
     private final IdentityHashMap<Definition, JsonNode> results = new IdentityHashMap<>();
 
-    RunSequence(Verb verb, Outage outage, Duration timeout, List<Step> steps) {
+    private RunSequence(Verb verb, Outage outage, Duration timeout, List<Step> steps) {
         this.verb = verb;
         this.outage = outage;
         this.timeout = timeout;
         this.steps = steps;
+    }
+
+    /** Prepares the submissions, and changes nothing on the master. */
+    static RunSequence of(AskingVerb verb, List<Definition> definitions, Flags flags, Outage outage) {
+        var master = verb.master();
+        var after = new AfterField(master, definitions);
+        var waits = definitions.stream()
+                .map(definition -> outage.bridge(() -> after.resolve(definition)))
+                .toList();
+        var needed = Collections.newSetFromMap(new IdentityHashMap<Definition, Boolean>());
+        waits.forEach(each -> needed.addAll(each.siblings()));
+        var byKind = definitions.stream()
+                .collect(Collectors.groupingBy(
+                        Definition::kindName, Collectors.toMap(Definition::id, Function.identity())));
+        var requests = definitions.stream()
+                .map(definition -> new RunRequest(
+                        verb,
+                        definition,
+                        byKind.getOrDefault(definition.kindName(), Map.of()),
+                        needed.contains(definition) ? flags.options().waiting() : flags.options(),
+                        flags.replace(),
+                        flags.takeOver(),
+                        flags.watch()))
+                .toList();
+        var submissions = outage.bridge(() -> JointDeployment.combine(
+                master,
+                requests.stream().map(request -> submission(master, request)).toList()));
+        return new RunSequence(
+                verb,
+                outage,
+                flags.options().timeout(),
+                IntStream.range(0, definitions.size())
+                        .mapToObj(i -> new Step(definitions.get(i), submissions.get(i), waits.get(i)))
+                        .toList());
+    }
+
+    private static Submission submission(MasterClient master, RunRequest request) {
+        var definition = request.definition();
+        var bundled = new WorkloadResolver(master).bundled(definition.kindName());
+        if (definition.isNative()) {
+            return new NativeRun(
+                    KindClient.forFormat(master, definition.kindName()),
+                    request,
+                    bundled.map(kind -> kind.outcome(request)).orElseGet(() -> NativeRun.byReport(request)));
+        }
+        var hooks = bundled.map(BundledKind::runHooks).orElse(RunHooks.NONE);
+        return bundled.filter(kind -> !definition.namesKind()
+                        || definition.isStored()
+                        || definition.kind() == Definition.Kind.SERVICE)
+                .map(kind -> kind.submission(request))
+                .orElseGet(() -> definition.kindName().equals("pod")
+                        ? Pod.submission(master, request)
+                        : new KindRun(master, request, hooks));
     }
 
     List<Submission> submissions() {

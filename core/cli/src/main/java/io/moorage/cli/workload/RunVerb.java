@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.MasterDefaults;
 import io.moorage.cli.client.Outage;
 import io.moorage.cli.client.Surroundings;
@@ -17,29 +16,17 @@ import io.moorage.cli.workload.definition.DefinitionDirectory;
 import io.moorage.cli.workload.definition.DefinitionFile;
 import io.moorage.cli.workload.definition.PassedVariables;
 import io.moorage.cli.workload.definition.VariableOptions;
-import io.moorage.cli.workload.kind.BundledKind;
 import io.moorage.cli.workload.kind.ChangeOptions;
-import io.moorage.cli.workload.kind.KindClient;
-import io.moorage.cli.workload.kind.KindRun;
-import io.moorage.cli.workload.kind.NativeRun;
-import io.moorage.cli.workload.kind.RunHooks;
-import io.moorage.cli.workload.kind.RunRequest;
 import io.moorage.cli.workload.kind.Submission;
-import io.moorage.cli.workload.service.JointDeployment;
-import io.moorage.cli.workload.service.Pod;
 import io.moorage.workload.spec.SharedFieldsOptIn;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -260,59 +247,13 @@ public final class RunVerb extends AskingVerb {
 
     private RunSequence submissions(List<Definition> definitions) {
         var watchTime = watchTime();
-        var master = master();
-        master.get("/health"); // Without any master, the command fails at once.
-        var after = new AfterField(master, definitions);
-        var waits = definitions.stream()
-                .map(definition -> outage().bridge(() -> {
-                    warnOfIgnoredHold(definition);
-                    return after.resolve(definition);
-                }))
-                .toList();
-        var needed = Collections.newSetFromMap(new IdentityHashMap<Definition, Boolean>());
-        waits.forEach(each -> needed.addAll(each.siblings()));
-        var byKind = definitions.stream()
-                .collect(Collectors.groupingBy(
-                        Definition::kindName, Collectors.toMap(Definition::id, Function.identity())));
-        var requests = definitions.stream()
-                .map(definition -> new RunRequest(
-                        this,
-                        definition,
-                        byKind.getOrDefault(definition.kindName(), Map.of()),
-                        needed.contains(definition) ? options.waiting() : options,
-                        replace,
-                        takeOver,
-                        watchTime))
-                .toList();
-        var submissions = outage().bridge(() -> JointDeployment.combine(
-                master,
-                requests.stream().map(request -> submission(master, request)).toList()));
-        return new RunSequence(
-                this,
-                outage(),
-                options.timeout(),
-                IntStream.range(0, definitions.size())
-                        .mapToObj(i -> new RunSequence.Step(definitions.get(i), submissions.get(i), waits.get(i)))
-                        .toList());
-    }
-
-    private static Submission submission(MasterClient master, RunRequest request) {
-        var definition = request.definition();
-        var bundled = new WorkloadResolver(master).bundled(definition.kindName());
-        if (definition.isNative()) {
-            return new NativeRun(
-                    KindClient.forFormat(master, definition.kindName()),
-                    request,
-                    bundled.map(kind -> kind.outcome(request)).orElseGet(() -> NativeRun.byReport(request)));
-        }
-        var hooks = bundled.map(BundledKind::runHooks).orElse(RunHooks.NONE);
-        return bundled.filter(kind -> !definition.namesKind()
-                        || definition.isStored()
-                        || definition.kind() == Definition.Kind.SERVICE)
-                .map(kind -> kind.submission(request))
-                .orElseGet(() -> definition.kindName().equals("pod")
-                        ? Pod.submission(master, request)
-                        : new KindRun(master, request, hooks));
+        master().get("/health"); // Without any master, the command fails at once.
+        outage().bridge(() -> {
+            definitions.forEach(this::warnOfIgnoredHold);
+            return true;
+        });
+        return RunSequence.of(
+                this, definitions, new RunSequence.Flags(options, replace, takeOver, watchTime), outage());
     }
 
     private Optional<Duration> watchTime() {

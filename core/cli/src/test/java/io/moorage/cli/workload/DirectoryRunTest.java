@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.cli.Terminal;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -54,6 +55,38 @@ class DirectoryRunTest {
         master.write("shop/b.yaml", "moorage: 1\nid: [");
         assertThat(run("shop", "--prune").errors()).contains("b.yaml", "invalid YAML");
         assertThat(master.writes()).isEmpty();
+    }
+
+    @Test
+    void shouldOrderServicesByNamesInTheirGroupAndByGroups() throws IOException {
+        master.answer("PUT service", 200, "{'changed': true, 'after': {}}");
+        master.write("shop/a.yaml", "{moorage: 1, kind: service, id: shop/web, after: api}");
+        master.write("shop/b.yaml", "{moorage: 1, kind: service, id: shop/api, after: /data}");
+        master.write("shop/c.yaml", "{moorage: 1, kind: service, id: data/db}");
+
+        assertThat(run("shop", "--dry-run").output())
+                .containsSubsequence("service:/data/db", "service:/shop/api", "service:/shop/web");
+    }
+
+    @Test
+    void shouldGiveEveryCloneOfARepositoryTheSameSource() throws IOException, InterruptedException {
+        master.acceptCrews("a");
+        for (var clone : Map.of(
+                        "laptop", "git@example.org:team/shop.git", "ci", "https://ci:secret@example.org/team/shop")
+                .entrySet()) {
+            master.write(clone.getKey() + "/deploy/a.yaml", crew("a"));
+            assertThat(new ProcessBuilder(
+                                    "git",
+                                    "init",
+                                    "-q",
+                                    home.resolve(clone.getKey()).toString())
+                            .start()
+                            .waitFor())
+                    .isZero();
+            master.write(clone.getKey() + "/.git/config", "[remote \"origin\"]\nurl = " + clone.getValue() + "\n");
+
+            assertThat(source(clone.getKey() + "/deploy")).isEqualTo("example.org/team/shop/deploy");
+        }
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.moorage.cli.workload.definition.DefinitionFile;
 import io.moorage.workload.format.bundled.BundledFields;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -75,6 +76,29 @@ class FormatVerbsTest {
 
         assertThat(master.lastBody().path("mem").intValue()).isEqualTo(109);
         assertThat(result.output()).isEqualTo("moorage: 1\nmem: ${var.MEM}MiB\ncommand: echo $${var.TEXT}\n");
+    }
+
+    @Test
+    void shouldKeepAVariableOnlyIfItsValueThenGivesTheSameDefinition() throws IOException {
+        var file = master.write("a.yaml", "id: web\ncmd: x\nmem: ${var.MEM:-1024}\n");
+        // The requests: the file with the value and with the stand-in, and then both results with the value.
+        for (var mem : List.of("1GiB", "109MiB", "1GiB", "1GiB", "1GiB", "109MiB", "2GiB", "1GiB")) {
+            master.fake().answer("PUT " + FormatMaster.ROOT + "/service", 200, """
+        {"definition": {"moorage": 1, "kind": "service", "id": "web", "mem": "%1$s"}, "complete": {"mem": "%1$s"}}""".formatted(mem));
+        }
+
+        assertThat(master.moor("convert", file).output()).endsWith("mem: ${var.MEM:-1024}MiB\n");
+        var replaced = master.moor("convert", file);
+
+        assertThat(replaced.output()).endsWith("mem: 1GiB\n");
+        assertThat(replaced.errors()).contains("'MEM' cannot be kept");
+    }
+
+    @Test
+    void shouldExplainThatAComposeFileNeedsNoConversion() throws IOException {
+        assertThat(master.moor("convert", master.write("compose.yaml", "services: {}"))
+                        .errors())
+                .contains("needs no conversion");
     }
 
     @Test

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.cli.Terminal;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -122,6 +126,46 @@ class NativeRunTest {
         assertThat(result.exitCode()).isEqualTo(1);
         assertThat(result.output()).contains("exit code 7");
         assertThat(result.errors()).contains("failed and is being rolled back", "A new instance exited.");
+    }
+
+    @Test
+    void shouldWaitForTheRollbackAfterTheLastFailure() throws IOException {
+        var app = """
+      {"app": {"id": "/web", "version": "%s", "deployments": [{}], "moorage.explain": {"lastHealthyVersion": "1", %s
+        "lastExits": [{"taskId": "a", "at": "2.3"}, {"taskId": "b", "at": "2.2"}, {"taskId": "c", "at": "2.1"}]}}}""";
+        master.answer("PUT service", 200, "{'id': '/web', 'changed': true}");
+        IntStream.range(0, 3).forEach(unused -> master.fake().answer("GET /v2/apps/web", 200, app.formatted(2, "")));
+        master.fake().answer("GET /v2/apps/web", 200, app.formatted(3, "\"failedDeployment\": {\"version\": \"2\"},"));
+
+        assertThat(master.moor("run", master.write("web.yaml", WEB)).errors()).contains("is being rolled back");
+    }
+
+    @Test
+    void shouldNotWatchAServiceThatHasACheck() throws IOException {
+        master.answer("PUT service", 200, "{'id': '/web', 'changed': true}")
+                .answer(
+                        "GET /v2/apps/web",
+                        200,
+                        "{'app': {'id': '/web', 'version': '1', 'tasksRunning': 1, 'moorage.explain': {'shortestUptimeMillis': 0}}}");
+        var terminal = new Terminal(home, Map.of("MOOR_MASTER", master.fake().address(), "MOOR_WATCH", ""));
+        var file = master.write("web.yaml", WEB + "port: 80\n");
+
+        assertThat(CompletableFuture.supplyAsync(() -> terminal.run("run", file).exitCode()))
+                .succeedsWithin(Duration.ofSeconds(30))
+                .isEqualTo(0);
+    }
+
+    @Test
+    void shouldValidateAScheduleWithoutItsPendingParent() throws IOException {
+        master.answer("GET " + FormatMaster.ROOT, 200, "{'kinds': [{'name': 'cron'}]}")
+                .answer("PUT cron", 200, "{'changed': true, 'after': {}}");
+        var file = master.write(
+                "a.yaml",
+                "[{moorage: 1, kind: job, id: b, schedule: {after: a}}, {moorage: 1, kind: job, id: a, schedule: '@daily'}]");
+
+        assertThat(master.moor("run", file, "--dry-run").output())
+                .containsSubsequence("+ cron:a", "+ cron:b", "{\"after\":\"a\"}");
+        assertThat(master.lastBody().get("schedule").has("after")).isFalse();
     }
 
     @Test

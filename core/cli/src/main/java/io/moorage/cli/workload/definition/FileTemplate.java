@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.moorage.api.bundle.BundleManifest;
 import io.moorage.cli.client.Json;
+import io.moorage.codec.text.InvalidTextException;
 import io.moorage.codec.text.SourceMap;
 import java.math.BigInteger;
 import java.util.HashMap;
@@ -38,9 +39,18 @@ public final class FileTemplate {
     public FileTemplate(String file, String text, Map<String, String> values) {
         this.file = file;
         this.text = text;
+        var source = new SourceMap();
+        var documents = DefinitionFile.documents(file, text, source);
+        for (var document : documents) {
+            if (document.has("services") && !document.has("id") && !document.has("kind")) {
+                throw new InvalidTextException(
+                        source.line(document, "services"),
+                        "a Compose file needs no conversion; to convert its services, run it and then 'moor convert PROJECT'");
+            }
+        }
         var taken = text + values.values();
         var prime = BigInteger.valueOf(STAND_IN_MIN);
-        for (var reference : DefinitionVariables.references(DefinitionFile.documents(file, text, new SourceMap()))) {
+        for (var reference : DefinitionVariables.references(documents)) {
             do {
                 prime = prime.nextProbablePrime();
             } while (taken.contains(prime.toString()));

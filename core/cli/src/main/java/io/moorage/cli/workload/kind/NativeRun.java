@@ -9,6 +9,7 @@ import io.moorage.cli.command.Verb;
 import io.moorage.cli.volumes.VolumeCommands;
 import io.moorage.cli.workload.definition.Definition;
 import io.moorage.cli.workload.definition.Rejections;
+import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.format.bundled.BundledFields;
 import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.Problems;
@@ -120,7 +121,11 @@ public final class NativeRun implements Submission {
         FieldDiff.print(
                 verb,
                 (exists ? (differs ? "~ " : "= ") : "+ ") + reference(),
-                FieldDiff.ofDryRun(response, definition.json()),
+                exists
+                        ? FieldDiff.ofComplete(response.path("before"), response.path("after"))
+                        : FieldDiff.between(
+                                Json.object(),
+                                definition.json().deepCopy().without(List.of(FieldTable.MARKER, "kind"))),
                 json);
         if (response.path("converted").asBoolean()) {
             verb.say("  Would change from the older syntax to the format 'moorage: 1'.");

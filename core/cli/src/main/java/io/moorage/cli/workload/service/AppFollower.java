@@ -35,6 +35,7 @@ public final class AppFollower extends Follower<App> implements AutoCloseable {
     private final Map<String, String> printedStages = new HashMap<>();
     private final Set<String> knownExits = new HashSet<>();
     private int exitsSeen;
+    private int updateExitsMax = EXITS_MAX;
     private List<String> failingChecks = List.of();
     private Duration watch = Duration.ZERO;
     private String version = "";
@@ -57,6 +58,11 @@ public final class AppFollower extends Follower<App> implements AutoCloseable {
         this.watch = watch;
         submitted = !version.isEmpty();
         return await();
+    }
+
+    /** Leaves it to the master to fail an update after this many exits, so that its rollback is reported. */
+    void expectRollbackAfter(int exits) {
+        updateExitsMax = Math.max(EXITS_MAX, exits + 1);
     }
 
     /** Reports the exits since a version too, which was submitted before this follower existed. */
@@ -91,7 +97,7 @@ public final class AppFollower extends Follower<App> implements AutoCloseable {
                 || (settled && app.explanation().shortestUptime().orElse(watch).compareTo(watch) >= 0)) {
             return Step.DONE;
         }
-        if (exitsSeen >= EXITS_MAX) {
+        if (exitsSeen >= (app.explanation().json().has("lastHealthyVersion") ? updateExitsMax : EXITS_MAX)) {
             throw keepsFailing(app);
         }
         return changed || settled ? Step.PROGRESS : Step.IDLE;

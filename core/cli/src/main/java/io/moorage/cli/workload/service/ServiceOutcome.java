@@ -60,6 +60,8 @@ final class ServiceOutcome implements NativeRun.Outcome {
         try (var follower = new AppFollower(services, id, request.options().timeout(), request.verb()::say)) {
             if (submitted.changed()) {
                 follower.includeExitsSince(version);
+                follower.expectRollbackAfter(
+                        submitted.complete().at("/update/failures").asInt());
             }
             var app = follower.awaitVersion(version, watch);
             app.printOutcome(request.verb(), () -> services.printRoutes(id, request.verb()));
