@@ -185,6 +185,34 @@ class ScheduledWorkTest {
                 .isEqualTo(409);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'kind':'workflow','steps':{'a':{'command':'x','outputs':'o'}}",
+                "'kind':'job','image':'i','outputs':'o','env':{'A':{'secret':'s'}},'files':{'f':'text'}"
+            })
+    void shouldBeSuspendedByTheConsoleAndResumedByItsFile(String work) {
+        var file = work + ",'schedule':'0 3 * * *'";
+        apply(file);
+        var shown = cron.get(SCHEDULER + "definition/j");
+        var body = ((ObjectNode) shown.get("definition"))
+                .put("disabled", true)
+                .put("kind", "cron")
+                .put("sharedFields", true);
+
+        var response = cron.requestExactly(
+                "POST",
+                SCHEDULER + "definition?revision=" + shown.path("revision").asText(),
+                body.toString());
+
+        assertThat(response.status()).as(response.body().toUtf8()).isEqualTo(204);
+        assertThat(cron.get(KIND + "/j?view=definition")
+                        .at("/definition/schedule/suspended")
+                        .asBoolean())
+                .isTrue();
+        assertThat(apply(file).path("warnings").toString()).contains("is resumed");
+    }
+
     @Test
     void shouldReportInvalidWorkAndAMissingFrameworkAtSubmission() {
         var cycle = put("'kind':'workflow','steps':{'a':{'command':'x','after':'a'}},'schedule':'@daily'");

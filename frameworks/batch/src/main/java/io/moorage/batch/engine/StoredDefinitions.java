@@ -72,7 +72,7 @@ public final class StoredDefinitions {
             return Result.refused(Kind.CONFLICT, "%s", Origin.olderSyntaxError(id));
         }
         var previous = old.map(StoredDefinition::jobs).orElse(List.of());
-        return StoredDefinition.read(
+        return StoredDefinition.readEither(
                         old.map(one -> JobAdmission.withRole(body, one.role())).orElse(body))
                 .flatMap(given -> given.id().equals(id)
                         ? JobAdmission.admit(caller, given.jobs(), previous)
@@ -111,7 +111,7 @@ public final class StoredDefinitions {
     }
 
     void restore(String id, JsonNode record) {
-        byId.put(id, StoredDefinition.read(record.path("definition")).orElseThrow());
+        byId.put(id, StoredDefinition.readEither(record.path("definition")).orElseThrow());
         recordedDefaults.put(id, JobDefaults.read(record));
     }
 

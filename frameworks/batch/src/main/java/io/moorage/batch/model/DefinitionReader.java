@@ -13,15 +13,14 @@ import java.util.Set;
 public final class DefinitionReader {
     private DefinitionReader() {}
 
+    /** Reads either syntax. */
     public static Result<List<JobDefinition>> read(JsonNode body) {
-        return read(body, Set.of());
+        return FieldTable.selects(body) ? JobFormatReader.read(body, JobFormatReader::read) : read(body, Set.of());
     }
 
     /** Reads a definition whose templates may use the given parameters. */
     static Result<List<JobDefinition>> read(JsonNode body, Set<String> parameters) {
-        if (FieldTable.selects(body)) {
-            return JobFormatReader.read(body, JobFormatReader::read);
-        }
+
         int bytes = body.toString().getBytes(StandardCharsets.UTF_8).length;
         if (bytes > JobLimits.DEFINITION_BYTES_MAX) {
             return Result.refused(

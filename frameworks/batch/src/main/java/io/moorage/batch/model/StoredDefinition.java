@@ -27,13 +27,17 @@ public record StoredDefinition(String id, List<Parameter> parameters, List<JobDe
         jobs = List.copyOf(jobs);
     }
 
+    /** Reads a definition in the format {@code moorage: 1} or in the older syntax. */
+    public static Result<StoredDefinition> readEither(JsonNode json) {
+        return FieldTable.selects(json) ? JobFormatReader.read(json, StoredDefinition::readFormat) : read(json);
+    }
+
+    /** Reads the older syntax. */
     public static Result<StoredDefinition> read(JsonNode json) {
         if (!(json instanceof ObjectNode object)) {
             return Result.malformed("The definition must be a JSON object.");
         }
-        if (FieldTable.selects(json)) {
-            return JobFormatReader.read(json, StoredDefinition::read);
-        }
+
         var names = Set.copyOf(json.path("parameters").findValuesAsText("name"));
         var jobs = DefinitionReader.read(object.deepCopy().without("parameters"), names);
         var problems = new Problems(Dialect.NATIVE);
@@ -51,7 +55,7 @@ public record StoredDefinition(String id, List<Parameter> parameters, List<JobDe
         });
     }
 
-    private static StoredDefinition read(Values definition) {
+    private static StoredDefinition readFormat(Values definition) {
         var jobs = JobFormatReader.read(definition);
         checkIds(jobs, definition.cursor());
         return new StoredDefinition(definition.text("id"), Parameter.readAll(definition, jobs), jobs);
@@ -81,7 +85,7 @@ public record StoredDefinition(String id, List<Parameter> parameters, List<JobDe
                 .collect(Collectors.toMap(
                         Parameter::name, one -> one.defaultValue().orElse("")));
         return DefinitionReader.read(changed.definitionOfRun(id + "-" + SAMPLE_TAG, defaults))
-                .flatMap(valid -> read(changed.storedForm()));
+                .flatMap(valid -> readEither(changed.storedForm()));
     }
 
     /** Returns the definition of one run. The request has the values in {@code parameters}, and may have an {@code id}. */
@@ -128,7 +132,7 @@ public record StoredDefinition(String id, List<Parameter> parameters, List<JobDe
         return json;
     }
 
-    /** Returns what {@link #read} reads, in the definition's own syntax. */
+    /** Returns what {@link #readEither} reads, in the definition's own syntax. */
     public ObjectNode storedForm() {
         return inFormat() ? JobFormatWriter.EXACT.write(this) : toJson();
     }
