@@ -7,6 +7,8 @@ import io.moorage.api.SharedDirectory;
 import io.moorage.testkit.cluster.RunningTask;
 import io.moorage.testkit.cluster.SimulatedCluster;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -87,6 +89,34 @@ class NativePodTest {
                         .at("/definition/instances")
                         .asInt())
                 .isEqualTo(2);
+    }
+
+    @Test
+    void shouldAddAndRemoveContainersInRollingUpdates() {
+        var plain = FormatScenario.definition("q", "'command':'one','port':80,'health':'none','routes':'q.test'");
+        var withSidecar = FormatScenario.definition(
+                "q",
+                "'containers':{'main':{'command':'two','port':80,'health':'none','routes':'q.test'},'side':{'kind':'sidecar','command':'three'}}");
+        cluster.delete("/v2/pods/p?force=true");
+        cluster.put(FormatScenario.KIND, plain);
+        cluster.advance(SOON);
+
+        for (var next : List.of(withSidecar, plain)) {
+            assertThat(cluster.put(FormatScenario.KIND, next).status()).isEqualTo(200);
+            for (int second = 0; second < 60; second++) {
+                cluster.advance(Duration.ofSeconds(1));
+                assertThat(cluster.get("/v2/discovery/apps/q").json().at("/ports/0/backends"))
+                        .isNotEmpty();
+                assertThat(Stream.of(
+                                        "/v2/apps?embed=apps.tasks&embed=moorage.explain",
+                                        "/v2/pods/::status",
+                                        "/v2/status/q",
+                                        "/v2/instances/q")
+                                .map(path -> cluster.get(path).status()))
+                        .containsOnly(200);
+            }
+            assertThat(cluster.tasks()).hasSize(next.equals(plain) ? 1 : 2);
+        }
     }
 
     private void exit(String name, int code) {

@@ -168,6 +168,7 @@ final class JointChange {
         judge(given, current).ifPresent(this::refuse);
         current.map(App::definition)
                 .filter(old -> old.isPod() != given.isPod())
+                .filter(old -> !NativeRules.canChangeShape(old, given))
                 .map(Refusals::taken)
                 .ifPresent(this::refuse);
         var others = Stream.concat(state.apps().stream().map(App::id), listed.stream())

@@ -5,6 +5,7 @@ import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.framework.model.Refusal;
 import io.moorage.service.engine.HostRoutes;
 import io.moorage.service.engine.ServiceEngine;
+import io.moorage.service.engine.rules.NativeRules;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.format.ServiceReader;
 import io.moorage.service.format.ServiceWriter;
@@ -42,11 +43,12 @@ record ServiceFormat(ServiceEngine engine, ClusterDefaults defaults) implements 
         var turn = change.turn();
         var given = engine.view(turn).omittedCount().fill(read.get(), definition.json());
         if (app(change.id())
-                .filter(old -> old.definition().isPod() != given.isPod())
+                .filter(old -> old.definition().isPod() != given.isPod()
+                        && !NativeRules.canChangeShape(old.definition(), given))
                 .isPresent()) {
             throw new RejectedException(
                     409,
-                    "Cannot add or remove 'containers' in '%s'. Remove the service first, or use another ID."
+                    "Cannot add or remove 'containers' in '%s', which has persistent volumes or is in the older syntax. Use another ID, or first apply what 'moor convert' prints."
                             .formatted(change.id()));
         }
         var after = engine.commands()

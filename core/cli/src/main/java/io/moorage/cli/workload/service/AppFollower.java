@@ -75,7 +75,7 @@ public final class AppFollower extends Follower<App> implements AutoCloseable {
         return services.app(id)
                 .orElseThrow(() -> FailedException.refused(
                         "'%s' no longer exists.".formatted(id),
-                        "The app was removed while this command was waiting.",
+                        "The app was removed, or replaced by a version with containers, while this command was waiting.",
                         "List the apps with 'moor ps'."));
     }
 

@@ -46,6 +46,12 @@ public final class TaskEnvironment {
         var env = common(pod, task, taskId, host);
         env.put("MARATHON_CONTAINER_ID", name);
         putEndpoints(env, task.networking(), hostPorts);
+        if (task.isNative()) {
+            // As without containers. The firewall finds published ports by these names, also while an update removes
+            // the containers.
+            putPorts(env, task, task.networking().reachable(hostPorts));
+            env.remove("PORT");
+        }
         return env;
     }
 

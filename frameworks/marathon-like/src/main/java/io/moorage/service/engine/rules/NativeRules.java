@@ -7,7 +7,7 @@ import io.moorage.service.model.AppReader;
 import io.moorage.service.model.AppWriter;
 import io.moorage.workload.spec.Origin;
 
-/** Keeps requests in Marathon's syntax from dropping the settings of a service in the format {@code moorage: 1}. */
+/** The rules for changing a service that is in the format {@code moorage: 1}. */
 public final class NativeRules {
     private NativeRules() {}
 
@@ -22,5 +22,10 @@ public final class NativeRules {
                 : new Result.Refused<>(Refusal.of(
                         Refusal.Kind.CONFLICT,
                         Origin.olderSyntaxError(stored.id().value())));
+    }
+
+    /** Returns whether an update may add or remove {@code containers}. An instance's volumes belong to one of the two shapes. */
+    public static boolean canChangeShape(AppDefinition stored, AppDefinition wanted) {
+        return stored.isNative() && wanted.isNative() && !stored.resident();
     }
 }
