@@ -1,11 +1,12 @@
 # Minimizes (x - 3)^2 by gradient descent with 12 settings, and picks the one with the smallest loss.
 #   moor run examples/best-parameters.yaml
 #   moor logs tune--pick
+moorage: 1
+kind: workflow
 id: tune
-cpus: 0.1
-mem: 32
+mem: 32MiB
 steps:
-  - name: train
+  train:
     matrix:
       RATE: [0.01, 0.1, 0.4, 0.95]
       ROUNDS: [2, 4, 8]
@@ -18,7 +19,7 @@ steps:
       }' > loss.txt
     outputs: [loss.txt]
 
-  - name: pick
+  pick:
     after: [train]
     command: |
       LC_ALL=C sort -n inputs/train/*/loss.txt > ranking.txt

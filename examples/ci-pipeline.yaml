@@ -1,12 +1,13 @@
 # Builds a program, tests it in parallel and packages it.
 #   moor run examples/ci-pipeline.yaml
 #   moor batch outputs ci--package 0 | tar -xv
+moorage: 1
+kind: workflow
 id: ci
-cpus: 0.1
-mem: 32
-timeoutSeconds: 300
+mem: 32MiB
+timeout: 5m
 steps:
-  - name: build
+  build:
     command: |
       set -e
       mkdir bin
@@ -14,7 +15,7 @@ steps:
       chmod +x bin/square
     outputs: [bin]
 
-  - name: test
+  test:
     after: [build]
     array: 1-4
     command: |
@@ -24,7 +25,7 @@ steps:
       test "$actual" -eq $((MOORAGE_INDEX * MOORAGE_INDEX))
     outputs: [report.txt]
 
-  - name: package
+  package:
     after: [build, test]
     command: |
       set -e
@@ -34,6 +35,6 @@ steps:
       echo "packaged with $(wc -l < TESTED) passed tests"
     outputs: [square.tar.gz]
 
-  - name: report-failure
+  report-failure:
     afterFailure: [test]
     command: echo 'The pipeline failed.'; cat inputs/test/*/report.txt || true

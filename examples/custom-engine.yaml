@@ -1,16 +1,16 @@
 # An engine with its own template: a file server, and workers that start once it responds.
+moorage: 1
 kind: engine
 id: files
 template:
-  cpus: 0.1
-  mem: 64
+  mem: 64MiB
   requires:
     - {check: command -v python3 && command -v curl, message: This example needs python3 and curl.}
   components:
     server:
       ports: {http: 1}
-      volume: 16
-      files:
+      volumes: {data: {size: 16MiB}}
+      config:
         greeting: "Hello from {{CLUSTER_ID}}\n"
       command: |
         cat greeting >>data/starts
@@ -27,4 +27,4 @@ template:
   hints:
     List the starts: "moor exec {{SERVER_TASK}} -- curl -s http://{{SERVER_IP}}:{{SERVER_PORT_HTTP}}/starts"
 components:
-  worker: {count: 2}
+  worker: {instances: 2}

@@ -1,13 +1,14 @@
 # Four members pass their numbers around a ring of TCP connections until each has the sum. The agents need python3.
 #   moor run examples/gang.yaml
 #   moor logs ring
+moorage: 1
+kind: job
 id: ring
 gang: true
 array: 4
-cpus: 0.1
-mem: 64
-timeoutSeconds: 300
-retry: {attempts: 2}
+mem: 64MiB
+timeout: 5m
+retries: 2
 command: |
   exec python3 - <<'END'
   import os, socket, time

@@ -9,28 +9,26 @@
 #
 # Repeat the first command before the token expires, or the routes stop following your apps. That restarts Traefik.
 # With tenants, first read "With tenants" in docs/workloads/networking.md.
-id: /ingress
+moorage: 1
+kind: service
+id: ingress
 role: ingress
 user: root # for ports 80 and 443
 instances: 1 # for more, see "Several instances" in docs/workloads/networking.md
 constraints: [[ingress, IS, "true"], [hostname, UNIQUE]]
 cpus: 1
-mem: 1024
-cmd: |
+mem: 1GiB
+command: |
   export HOME=$MESOS_SANDBOX TRAEFIK_ENTRYPOINTS_METRICS_ADDRESS=$MOORAGE_HOST_IP:$PORT_METRICS
   mkdir -p .moor/authorities && cp authority.pem .moor/authorities/
   exec moor ingress --http 0.0.0.0:80 --https 0.0.0.0:443 --drain-timeout 30
-taskKillGracePeriodSeconds: 45
-portDefinitions: [{name: metrics, port: 0}]
-labels: {HAPROXY_0_ENABLED: "false"}
-secrets:
-  token: {source: token, onChange: restart}
-  authority: {source: authority}
+stopTimeout: 45s
+ports: {metrics: auto}
+health: /ping
+secrets: {token: restart}
 files:
   authority.pem: "{{secret authority}}"
-container:
-  volumes:
-    - {containerPath: certificates, mode: RW, persistent: {size: 64}}
+volumes: {certificates: 64MiB}
 env:
   MOOR_MASTER: https://master1.example.org:5050
   MOOR_TOKEN: {secret: token}
@@ -43,5 +41,3 @@ env:
   TRAEFIK_ACCESSLOG_FORMAT: json
   TRAEFIK_METRICS_PROMETHEUS_ENTRYPOINT: metrics
   TRAEFIK_PING_ENTRYPOINT: metrics
-healthChecks:
-  - {protocol: MESOS_HTTP, path: /ping, portIndex: 0, delaySeconds: 2, intervalSeconds: 5, gracePeriodSeconds: 120}

@@ -4,65 +4,55 @@
 #   moor up --detach --dns 127.0.0.1:8053
 #   head -c 18 /dev/urandom | base64 | moor secret set redis-password --role shop
 #   moor run examples/shop.yaml
-id: /shop
-apps:
-  - id: redis
-    role: shop
-    cpus: 0.1
-    mem: 64
-    # Standard input keeps the password out of the process list.
-    cmd: |
-      exec redis-server - <<END
-      bind $MOORAGE_HOST_IP
-      port $PORT0
-      requirepass "$REDISCLI_AUTH"
-      dir data
-      appendonly yes
-      maxmemory 32mb
-      END
-    container:
-      volumes:
-        - {containerPath: data, mode: RW, persistent: {size: 128}}
-    secrets:
-      password: {source: redis-password}
-    env:
-      REDISCLI_AUTH: {secret: password}
-    healthChecks:
-      - protocol: COMMAND
-        command: {value: redis-cli -h $MOORAGE_HOST_IP -p $PORT0 ping | grep -q PONG}
-        delaySeconds: 1
-        intervalSeconds: 2
+moorage: 1
+kind: service
+id: shop/redis
+role: shop
+mem: 64MiB
+# Standard input keeps the password out of the process list.
+command: |
+  exec redis-server - <<END
+  bind $MOORAGE_HOST_IP
+  port $PORT
+  requirepass "$REDISCLI_AUTH"
+  dir data
+  appendonly yes
+  maxmemory 32mb
+  END
+port: 6379
+health: {command: redis-cli -h $MOORAGE_HOST_IP -p $PORT ping | grep -q PONG}
+volumes: {data: 128MiB}
+env:
+  REDISCLI_AUTH: {secret: redis-password}
+---
+moorage: 1
+kind: service
+id: shop/web
+role: shop
+after: [redis]
+mem: 128MiB
+command: |
+  exec python3 - <<'END'
+  import http.server, os, subprocess
 
-  - id: web
-    role: shop
-    dependencies: [/shop/redis]
-    cpus: 0.1
-    mem: 128
-    cmd: |
-      exec python3 - <<'END'
-      import http.server, os, subprocess
+  def run(command):
+      return subprocess.check_output(command, shell=True, text=True).split()
 
-      def run(command):
-          return subprocess.check_output(command, shell=True, text=True).split()
+  class Counter(http.server.BaseHTTPRequestHandler):
+      def do_GET(self):
+          dig = "dig @$DNS_HOST -p $DNS_PORT +short"
+          host = run(f"{dig} A redis-shop.marathon.mesos")[0]
+          port = int(run(f"{dig} SRV _redis-shop._tcp.marathon.mesos")[2])
+          visits = int(run(f"redis-cli -h {host} -p {port} incr visits")[0])
+          self.send_response(200)
+          self.end_headers()
+          self.wfile.write(f"Visit {visits}\n".encode())
 
-      class Counter(http.server.BaseHTTPRequestHandler):
-          def do_GET(self):
-              dig = "dig @$DNS_HOST -p $DNS_PORT +short"
-              host = run(f"{dig} A redis-shop.marathon.mesos")[0]
-              port = int(run(f"{dig} SRV _redis-shop._tcp.marathon.mesos")[2])
-              visits = int(run(f"redis-cli -h {host} -p {port} incr visits")[0])
-              self.send_response(200)
-              self.end_headers()
-              self.wfile.write(f"Visit {visits}\n".encode())
-
-      http.server.HTTPServer((os.environ["MOORAGE_HOST_IP"], int(os.environ["PORT0"])), Counter).serve_forever()
-      END
-    secrets:
-      password: {source: redis-password}
-    env:
-      REDISCLI_AUTH: {secret: password}
-      # On a cluster of several hosts, use the address of a master or proxy that has --dns.
-      DNS_HOST: 127.0.0.1
-      DNS_PORT: "8053"
-    healthChecks:
-      - {protocol: MESOS_TCP, portIndex: 0, delaySeconds: 1, intervalSeconds: 2}
+  http.server.HTTPServer((os.environ["MOORAGE_HOST_IP"], int(os.environ["PORT"])), Counter).serve_forever()
+  END
+port: 8080
+env:
+  REDISCLI_AUTH: {secret: redis-password}
+  # On a cluster of several hosts, use the address of a master or proxy that has --dns.
+  DNS_HOST: 127.0.0.1
+  DNS_PORT: "8053"

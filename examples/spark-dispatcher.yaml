@@ -1,8 +1,10 @@
 # The dispatcher that Spark 3.5 needs for --deploy-mode cluster. Adjust the variables. See docs/workloads/spark.md.
 # Its ports have no authentication: whoever reaches them can run code on the cluster.
+moorage: 1
+kind: service
 id: spark-dispatcher
 cpus: 0.2
-mem: 768
+mem: 768MiB
 env:
   MASTERS: 127.0.0.1:5050
   SPARK_HOME: /opt/spark
@@ -11,16 +13,13 @@ env:
   # SPARK_JAVA_HOME: /usr/lib/jvm/java-17-openjdk-amd64
   # The output of 'moor classpath mesos'. Without this variable, that command must work on the agent.
   # DRIVER_JAR: /path/to/moorage-mesos-driver.jar
-requirePorts: true
-portDefinitions:
-  - {name: submit, port: 31077}
-  - {name: ui, port: 31081}
-cmd: |
+ports:
+  submit: {port: auto, hostPort: 31077}
+  ui: {port: auto, hostPort: 31081}
+command: |
   set -e
   jar=${DRIVER_JAR:-$(moor classpath mesos)}
   export JAVA_HOME="$SPARK_JAVA_HOME" SPARK_DAEMON_CLASSPATH="$jar" SPARK_LOCAL_IP="$MOORAGE_HOST_IP"
   exec "$SPARK_HOME/bin/spark-class" org.apache.spark.deploy.mesos.MesosClusterDispatcher \
     --master "mesos://$MASTERS" --host "$MOORAGE_HOST_IP" --port "$PORT_SUBMIT" --webui-port "$PORT_UI" \
     --conf spark.mesos.dispatcher.driverDefault.spark.driver.extraClassPath="$jar"
-healthChecks:
-  - {protocol: TCP, portIndex: 0, intervalSeconds: 2}

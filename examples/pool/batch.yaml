@@ -1,7 +1,9 @@
+moorage: 1
+kind: job
 id: pool-batch
 role: batch
 command: sleep 5
 array: 8
 cpus: 1
-mem: 32
-timeoutSeconds: 30
+mem: 32MiB
+timeout: 30s

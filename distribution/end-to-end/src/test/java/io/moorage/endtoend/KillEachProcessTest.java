@@ -41,7 +41,7 @@ class KillEachProcessTest {
     void shouldServeTheWebExampleAndReplaceItWhenItIsKilled() throws Exception {
         // given
         var app = Files.readString(Path.of("../../examples/web.json")).replace("\"instances\": 2", "\"instances\": 1");
-        cluster.services().create(app);
+        cluster.api().put("/moorage/v1/workloads/service", app);
         var first = cluster.services().awaitTask("web", "");
         assertThat(page(first.path("ports").path(0).asInt())).contains("stdout");
 

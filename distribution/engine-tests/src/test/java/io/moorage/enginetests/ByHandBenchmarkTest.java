@@ -36,7 +36,7 @@ class ByHandBenchmarkTest {
     @Test
     void ray() throws Exception {
         compare(new Work(
-                Example.of("ray").with("{'components': {'worker': {'count': 1, 'max': 1}}}"),
+                Example.of("ray").with("{'components': {'worker': {'scale': {'min': 1, 'max': 1}}}}"),
                 "head",
                 RayTest.SQUARES + " 1000 .",
                 "sum=332833500"));
@@ -81,7 +81,7 @@ class ByHandBenchmarkTest {
         definition.json().remove("passEnv");
         var cluster = new Deployment(host, definition.id());
         long start = System.nanoTime();
-        host.shell.run("curl -fsS --noproxy '*' -H 'Content-Type: application/json' -d @%s %s"
+        host.shell.run("curl -fsS --noproxy '*' -X PUT -H 'Content-Type: application/json' -d @%s %s"
                 .formatted(definition.write(host.shell.home()), OfflineHost.CLUSTERS));
         host.await("a ready cluster", cluster::ready);
         double ready = secondsSince(start);

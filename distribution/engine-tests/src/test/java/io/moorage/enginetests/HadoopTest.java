@@ -72,7 +72,7 @@ class HadoopTest {
     void shouldKeepFilesThroughAScaleDownARestartAndRemoval() throws Exception {
         try (var host = new OfflineHost("hadoop")) {
             // given unreplicated blocks on two DataNodes, and one file that needs both
-            var example = Example.of("hadoop").with("{'components': {'nodemanager': {'count': 0}}}");
+            var example = Example.of("hadoop").with("{'components': {'nodemanager': {'instances': 0}}}");
             var hadoop = host.run(example);
             var address = hadoop.endpoint("hdfs");
             hadoop.client(
@@ -95,7 +95,7 @@ class HadoopTest {
             hadoop.crash(hadoop.tasks("namenode").getFirst());
             assertThat(host.shell.run("moor rm hadoop")).contains("--purge");
             assertThat(host.foreignProcesses()).isEmpty();
-            host.run(example.with("{'components': {'datanode': {'count': 1}}}"));
+            host.run(example.with("{'components': {'datanode': {'instances': 1}}}"));
 
             // then
             assertThat(hadoop.endpoint("hdfs")).isEqualTo(address);

@@ -80,7 +80,7 @@ class HandOverTest {
     void shouldNotUseUpARayTasksRetriesWhenItsWorkerIsKilled() throws Exception {
         try (var host = new OfflineHost("ray")) {
             // given
-            var ray = host.run(Example.of("ray").with("{'components': {'worker': {'count': 1, 'max': 0}}}"));
+            var ray = host.run(Example.of("ray").with("{'components': {'worker': {'scale': {'min': 1, 'max': 1}}}}"));
             var brake = Files.createFile(host.file("brake"));
             var job = submit(ray, "stubborn.py");
 
@@ -104,8 +104,8 @@ class HandOverTest {
     void shouldFinishARayJobWhoseRevocableWorkerIsEvicted() throws Exception {
         try (var host = new OfflineHost("ray")) {
             // given
-            var ray = host.run(
-                    elastic("ray", "worker", 0).with("{'revocable': true, 'components': {'worker': {'max': 1}}}"));
+            var ray = host.run(elastic("ray", "worker", 0)
+                    .with("{'revocable': true, 'components': {'worker': {'scale': {'max': 1}}}}"));
             var brake = Files.createFile(host.file("brake"));
             var job = submit(ray, "stubborn.py");
             job.await("a busy worker", () -> markedWorkers(ray) == 1);
@@ -165,8 +165,8 @@ class HandOverTest {
     void shouldKeepATaskManagerWhoseJobMayNotRestart() throws Exception {
         try (var host = new OfflineHost("flink")) {
             // given
-            var flink =
-                    host.run(elastic("flink", "taskmanager", 0).with("{'components': {'taskmanager': {'max': 1}}}"));
+            var flink = host.run(
+                    elastic("flink", "taskmanager", 0).with("{'components': {'taskmanager': {'scale': {'max': 1}}}}"));
             var brake = Files.createFile(host.file("brake"));
             var job = flink.client(
                     "jobmanager",
@@ -190,7 +190,7 @@ class HandOverTest {
         try (var host = new OfflineHost("hadoop")) {
             // given a job that has grown to two NodeManagers
             var hadoop = host.run(elastic("hadoop", "nodemanager", 1)
-                    .with("{'components': {'datanode': {'count': 1}, 'nodemanager': {'mem': 1536}}}")
+                    .with("{'components': {'datanode': {'instances': 1}, 'nodemanager': {'mem': '1536MiB'}}}")
                     .with("{'config': {'conf/hdfs-site.xml': {'dfs.replication': 1}}}"));
             var job = hadoop.client("resourcemanager", "bin/hadoop example pi 12 1000");
             var nodes = hadoop.endpoint("dashboard") + "/ws/v1/cluster/nodes";
@@ -219,7 +219,8 @@ class HandOverTest {
     private static Example elastic(String engine, String worker, int count) throws Exception {
         return Example.of(engine)
                 .with("{'role': 'engine', 'env': {'IDLE_SECONDS': '3600'}}")
-                .with("{'components': {'%s': {'count': %d, 'max': 2, 'disk': %d}}}".formatted(worker, count, SHARE));
+                .with("{'components': {'%s': {'scale': {'min': %d, 'max': 2}, 'disk': '%dMiB'}}}"
+                        .formatted(worker, count, SHARE));
     }
 
     private static Shell.Job submit(Deployment ray, String script) throws Exception {

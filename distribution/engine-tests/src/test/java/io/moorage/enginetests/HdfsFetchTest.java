@@ -39,7 +39,7 @@ class HdfsFetchTest {
         try (var host = new OfflineHost("hadoop")) {
             // given
             var hadoop = host.run(Example.of("hadoop")
-                    .with("{'components': {'nodemanager': {'count': 0}, 'datanode': {'count': 1}}}"));
+                    .with("{'components': {'nodemanager': {'instances': 0}, 'datanode': {'instances': 1}}}"));
             var install = "HOME=%s\n%s".formatted(host.shell.home(), INSTALL_CLIENT);
             hadoop.client("namenode", UPLOAD + install).expect(0);
             var root = hadoop.endpoint("hdfs") + "/up";

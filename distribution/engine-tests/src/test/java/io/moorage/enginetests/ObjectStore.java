@@ -36,9 +36,8 @@ record ObjectStore(OfflineHost host, Shell.Job server, Path plugin) {
     /** Adds the manual's fields for checkpoints in S3. The secrets are Flink's only source of credentials. */
     Example configure(Example flink) throws Exception {
         return flink.with("""
-                {'fetch': [{'uri': '%s', 'destPath': 'plugins/s3/s3.jar'}],
-                 'secrets': {'id': {'source': 's3/id'}, 'key': {'source': 's3/key'}},
-                 'env': {'AWS_ACCESS_KEY_ID': {'secret': 'id'}, 'AWS_SECRET_ACCESS_KEY': {'secret': 'key'},
+                {'fetch': [{'url': '%s', 'path': 'plugins/s3/s3.jar'}],
+                 'env': {'AWS_ACCESS_KEY_ID': {'secret': 's3/id'}, 'AWS_SECRET_ACCESS_KEY': {'secret': 's3/key'},
                          'AWS_EC2_METADATA_DISABLED': 'true'},
                  'config': {'conf/config.yaml': {'execution.checkpointing.dir': 's3://state/flink',
                                                  's3.endpoint': '%s', 's3.path.style.access': true}}}""".formatted(plugin.toUri(), ENDPOINT));

@@ -68,7 +68,7 @@ class RayTest {
         // given a worker that sees no process of the head, as on another host
         var example = Example.of("ray").with("""
                 {'version': '2.40.0', 'env': {'IDLE_SECONDS': '5'}, 'components': {'worker':
-                  {'max': 1, 'command': 'exec unshare --pid --fork --mount-proc bin/run bin/start'}}}""");
+                  {'scale': {'max': 1}, 'command': 'exec unshare --pid --fork --mount-proc bin/run bin/start'}}}""");
         try (var host = OfflineHost.onHostAddress(example)) {
             var ray = host.run(example);
             var request =
@@ -101,7 +101,7 @@ class RayTest {
     void shouldKillAndRetryAGreedyTaskAndKeepItsNode() throws Exception {
         try (var host = new OfflineHost("ray")) {
             // given
-            var ray = host.run(Example.of("ray").with("{'components': {'worker': {'count': 1, 'max': 1}}}"));
+            var ray = host.run(Example.of("ray").with("{'components': {'worker': {'scale': {'min': 1, 'max': 1}}}}"));
             var nodes = ray.tasks("");
 
             // when

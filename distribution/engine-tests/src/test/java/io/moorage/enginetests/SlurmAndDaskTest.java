@@ -46,10 +46,10 @@ class SlurmAndDaskTest {
         // Each host has room for two workers. They never time out, so only a hand-over ends one.
         var slurm = Example.of("slurm")
                 .with("{'env': {'WORK_DIRECTORY': '%s', 'IDLE_SECONDS': '3600'}}".formatted(work))
-                .with("{'components': {'worker': {'cpus': 3, 'max': %d}}}".formatted(WORKERS));
+                .with("{'components': {'worker': {'cpus': 3, 'scale': {'max': %d}}}}".formatted(WORKERS));
         var service = new Example(Example.JSON.createObjectNode())
                 .with("{'id': 'web', 'cpus': 0.1, 'mem': 32, 'instances': 2, 'cmd': 'exec sleep 3600'}");
-        dask = dask.with("{'components': {'worker': {'cpus': 0.5, 'max': 2}}}");
+        dask = dask.with("{'components': {'worker': {'cpus': 0.5, 'scale': {'max': 2}}}}");
         red.run("moor run " + service.write(red.home()));
         red.run("moor run " + dask.write(red.home()));
         var printed = red.run("moor run " + slurm.write(red.home()));

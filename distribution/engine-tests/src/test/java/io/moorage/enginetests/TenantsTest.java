@@ -132,7 +132,7 @@ class TenantsTest {
         var hadoop = cluster.install("hadoop")
                 .with("{'config': {'conf/hdfs-site.xml': {'dfs.replication': 1}}}")
                 .with("{'components': {'namenode': {%1$s}, 'resourcemanager': {%1$s}}}".formatted(FIRST))
-                .with("{'components': {'datanode': {'count': 1, %1$s}, 'nodemanager': {%1$s}}}".formatted(SECOND));
+                .with("{'components': {'datanode': {'instances': 1, %1$s}, 'nodemanager': {%1$s}}}".formatted(SECOND));
 
         assertThat(runWithHints(hadoop)).contains("Estimated value of Pi", "/user");
 

@@ -135,8 +135,8 @@ class ClusterModeTest {
                 .replace("127.0.0.1:5050", cluster.address())
                 .replace("/opt/spark", Spark.V3.home().toString())
                 .replaceFirst("# DRIVER_JAR: .*", "DRIVER_JAR: " + Spark.V3.clientJar())
-                .replace("port: 31077", "port: " + port)
-                .replace("port: 31081", "port: " + ui);
+                .replace("hostPort: 31077", "hostPort: " + port)
+                .replace("hostPort: 31081", "hostPort: " + ui);
         var file = Files.writeString(directory.resolve("dispatcher.yaml"), example);
         cluster.output("run", "--timeout=240", file.toString());
 

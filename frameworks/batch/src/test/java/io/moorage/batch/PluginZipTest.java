@@ -2,6 +2,7 @@ package io.moorage.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.testkit.SchedulerHost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,9 +33,10 @@ class PluginZipTest {
     @Test
     void shouldTakeItsOwnExample() throws IOException {
         // given
-        var host = new BatchHost(1);
+        var host = new SchedulerHost(new BatchSchedulerFactory(), 1);
         // when
-        var response = host.request("POST", "", Files.readString(Path.of("../../examples/sweep.json")));
+        var response = host.requestExactly(
+                "PUT", "/moorage/v1/workloads/batch", Files.readString(Path.of("../../examples/sweep.json")));
         // then
         assertThat(response.status()).as(response.body().toUtf8()).isEqualTo(201);
     }

@@ -33,7 +33,7 @@ class PluginZipTest {
     void shouldTakeItsOwnExample() throws IOException {
         var host = new SchedulerHost(new CronSchedulerFactory(), 1);
         var body = Files.readString(Path.of("../../examples/nightly.json"));
-        var taken = host.requestExactly("POST", "/v1/scheduler/iso8601", body);
-        assertThat(taken.status()).as(taken.body().toUtf8()).isEqualTo(204);
+        var taken = host.requestExactly("PUT", "/moorage/v1/workloads/cron", body);
+        assertThat(taken.status()).as(taken.body().toUtf8()).isEqualTo(201);
     }
 }

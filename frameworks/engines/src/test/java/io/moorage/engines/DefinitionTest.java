@@ -28,8 +28,10 @@ class DefinitionTest {
     @ParameterizedTest
     @ValueSource(strings = {"ray", "flink", "hadoop"})
     void shouldLaunchABundledTemplateAndAnEqualCopy(String name) throws IOException {
-        var example =
-                (ObjectNode) new ObjectMapper().readTree(Files.readString(Path.of("../../examples", name + ".json")));
+        var example = (ObjectNode) ConversionTest.olderDefinitions().stream()
+                .filter(older -> older.path("id").asText().equals(name))
+                .findFirst()
+                .orElseThrow();
         example.put("id", "c").remove("passEnv");
         assertThat(host.requestExactly("POST", PATH, example.toString()).body().toUtf8())
                 .contains("\"created\":true");
@@ -51,7 +53,7 @@ class DefinitionTest {
         ObjectNode example =
                 new ObjectMapper().valueToTree(new Load(LoadSettings.builder().build()).loadFromString(yaml));
 
-        var response = host.requestExactly("POST", PATH, example.put("id", "c").toString());
+        var response = host.requestExactly("PUT", PATH, example.put("id", "c").toString());
         engine.converge();
 
         assertThat(response.status()).as(response.body().toUtf8()).isEqualTo(201);

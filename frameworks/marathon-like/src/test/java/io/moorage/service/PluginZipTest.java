@@ -43,7 +43,7 @@ class PluginZipTest {
     void shouldTakeItsOwnExamples(String name) throws IOException {
         var host = new SchedulerHost(new ServiceSchedulerFactory(), 1);
         var body = Files.readString(Path.of("../../examples", name + ".json"));
-        var quoted = host.requestExactly("POST", "/v2/apps", body);
+        var quoted = host.requestExactly("PUT", "/moorage/v1/workloads/service", body);
         assertThat(quoted.status()).as(quoted.body().toUtf8()).isEqualTo(201);
     }
 }

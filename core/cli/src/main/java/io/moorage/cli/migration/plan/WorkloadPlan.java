@@ -75,7 +75,7 @@ public record WorkloadPlan(Inventory old, Inventory here) {
         }
         return mesosImage
                 ? List.of(
-                        "Docker runs its image here. Check its user and working directory; see docs/workloads/tasks.md#images-of-type-mesos.")
+                        "Docker runs its image here. Check its user and working directory; see docs/start/from-mesos.md#containers-and-volumes.")
                 : List.of();
     }
 
