@@ -96,7 +96,7 @@ public final class FileTemplate {
     public JsonNode restore(JsonNode converted, Set<String> kept) {
         var byStandIn = kept.stream()
                 .collect(Collectors.toMap(
-                        standIns::get,
+                        name -> Objects.requireNonNull(standIns.get(name)),
                         name -> Objects.requireNonNull(references.get(name)).text()));
         var pattern = Pattern.compile(byStandIn.isEmpty() ? "(?!)" : String.join("|", byStandIn.keySet()));
         return replaceValues(
