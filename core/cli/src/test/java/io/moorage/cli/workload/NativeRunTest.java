@@ -101,6 +101,22 @@ class NativeRunTest {
     }
 
     @Test
+    void shouldRemoveAScheduleThatTheFileNoLongerHas() throws IOException {
+        master.answer("PUT batch", 200, "{'changed': false, 'role': '*'}")
+                .answer("GET " + FormatMaster.ROOT, 200, "{'kinds': [{'name': 'batch'}, {'name': 'cron'}]}")
+                .answer("GET batch/j", 200, "{'id': 'j'}")
+                .answer("GET cron/j", 200, "{'converted': false, 'complete': {}}")
+                .answer("DELETE cron/j", 200, "{}");
+        var file = master.write("a.yaml", "{moorage: 1, kind: job, id: j, command: work}");
+
+        assertThat(master.moor("run", file, "--check").exitCode()).isEqualTo(1);
+        assertThat(master.writes()).isEmpty();
+        assertThat(master.moor("run", file, "--detach").output()).contains("Removed cron:j");
+
+        assertThat(master.writes()).containsExactly("PUT batch", "DELETE cron/j");
+    }
+
+    @Test
     void shouldReportAStepThatCanNeverFit() throws IOException {
         master.answer(
                 "PUT batch", 200, "{'changed': true, 'after': {'steps': {'big': {'cpus': 0.1, 'mem': '9000GiB'}}}}");

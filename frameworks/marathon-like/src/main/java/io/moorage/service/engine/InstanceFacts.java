@@ -156,6 +156,8 @@ final class InstanceFacts implements InstanceListener<Instance> {
         if (status.source() == StatusSource.MASTER && end.cause() == TaskEnd.Cause.STALE_OFFER) {
             return; // The offer was taken back before the launch, which is simply repeated.
         }
+        // In the format, such an end neither delays the replacement nor counts against an update.
+        boolean blameless = app.get().definition().isNative() && end.blameless();
         var finished = new FinishedInstances(state).after(instance, status);
         var history = finished.orElseGet(() -> state.history(instance.appId()))
                 .with(new Exit(
@@ -163,7 +165,7 @@ final class InstanceFacts implements InstanceListener<Instance> {
                         instance.version(),
                         instance.agentId(),
                         instance.place().host(),
-                        status.state(),
+                        blameless ? TaskState.TASK_KILLED : status.state(),
                         status.exit(),
                         killedAsUnhealthy(app.get(), instance, status)
                                 ? Exit.healthCheckMessage(
@@ -172,6 +174,7 @@ final class InstanceFacts implements InstanceListener<Instance> {
                         status.timestamp()));
         // A deployment that is on hold launches the previous version, which must back off too.
         if (delays(end)
+                && !blameless
                 && finished.isEmpty()
                 && (app.get().matches(instance)
                         || instance.stagedAt().isAfter(app.get().version()))) {

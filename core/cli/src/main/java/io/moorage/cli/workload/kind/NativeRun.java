@@ -111,7 +111,9 @@ public final class NativeRun implements Submission {
         validate();
         printWarnings();
         boolean exists = response.has("before");
-        boolean differs = response.path("changed").asBoolean();
+        var dropped = droppedSchedule();
+        dropped.ifPresent(cron -> verb.say("- " + cron.reference(id())));
+        boolean differs = response.path("changed").asBoolean() || dropped.isPresent();
         var json = Json.object()
                 .put("kind", kind.name())
                 .put("id", id())
@@ -153,6 +155,11 @@ public final class NativeRun implements Submission {
         boolean created = response.path("created").asBoolean();
         verb.say((created ? "Created %s." : changed ? "Updated %s." : "%s is unchanged.").formatted(reference()));
         printWarnings();
+        droppedSchedule().ifPresent(cron -> {
+            cron.delete(id())
+                    .orFail("Cannot remove the schedule of '%s'.".formatted(id()), "Fix the error above and retry.");
+            verb.say("Removed %s, because the file has no schedule any more.".formatted(cron.reference(id())));
+        });
         if (created
                 && definition.json().findValues("volumes").stream()
                         .anyMatch(volumes -> volumes.findValue("size") != null)) {
@@ -167,6 +174,30 @@ public final class NativeRun implements Submission {
                 id(),
                 changed,
                 complete().put("role", response.path("role").asText("*"))));
+    }
+
+    /** Returns the kind {@code cron} if it still has this job, whose file has lost its schedule. */
+    private Optional<KindClient> droppedSchedule() {
+        if (!kind.name().equals("batch")) {
+            return Optional.empty();
+        }
+        var cron = KindClient.all(kind.master(), loading -> {}).stream()
+                .filter(one -> one.name().equals("cron"))
+                .findFirst();
+        if (cron.isEmpty()) {
+            return cron;
+        }
+        var answer = cron.get().view(id(), "definition");
+        if (!answer.ok() || answer.json().path("converted").asBoolean()) {
+            return Optional.empty();
+        }
+        var stored = answer.json().path("complete");
+        boolean sameOwner =
+                stored.path("role").asText("*").equals(response.path("role").asText("*"))
+                        && (!stored.has("source")
+                                || !definition.json().has("source")
+                                || stored.get("source").equals(definition.json().get("source")));
+        return cron.filter(any -> sameOwner);
     }
 
     private ObjectNode complete() {
