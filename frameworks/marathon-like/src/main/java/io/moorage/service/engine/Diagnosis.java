@@ -76,6 +76,12 @@ final class Diagnosis {
                     .orElse("");
             sentences.add("%s not passing the health check%s%s."
                     .formatted(Explanation.instancesAre(unhealthy), checks, failure));
+            if (failure.isEmpty()
+                    && defined.stream()
+                            .anyMatch(check ->
+                                    check.isNative() && check.portIndex().isPresent())) {
+                sentences.add("The program must listen on 0.0.0.0, at the port in $PORT.");
+            }
         }
         var unready = running.stream()
                 .map(Instance::serving)
@@ -160,7 +166,9 @@ final class Diagnosis {
 
     private static String describe(HealthCheckDefinition check) {
         return "%s %.200s"
-                .formatted(check.protocol(), check.protocol().http() ? check.path() : check.command())
+                .formatted(
+                        check.isNative() ? check.protocol().name().replace("MESOS_", "") : check.protocol(),
+                        check.protocol().http() ? check.path() : check.command())
                 .strip();
     }
 }

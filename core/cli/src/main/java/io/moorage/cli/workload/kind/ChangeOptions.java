@@ -1,6 +1,7 @@
 package io.moorage.cli.workload.kind;
 
 import java.time.Duration;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** The options of a command that changes a workload and follows its progress. */
@@ -14,8 +15,8 @@ public final class ChangeOptions {
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
-            description = "stop waiting after this long without progress (default: ${DEFAULT-VALUE})")
-    private int timeoutSeconds = 60;
+            description = "stop waiting after this long without progress (default: 60)")
+    private Optional<Integer> timeoutSeconds = Optional.empty();
 
     /** Returns the same options without {@code --detach}. */
     public ChangeOptions waiting() {
@@ -34,6 +35,15 @@ public final class ChangeOptions {
     }
 
     public Duration timeout() {
-        return Duration.ofSeconds(timeoutSeconds);
+        return Duration.ofSeconds(timeoutSeconds.orElse(60));
+    }
+
+    /** Returns options that wait until the master has judged an update by this deadline, unless the user has set a timeout. */
+    public ChangeOptions outlasting(Duration deadline) {
+        var copy = waiting();
+        copy.detach = detach;
+        copy.timeoutSeconds = timeoutSeconds.or(
+                () -> Optional.of((int) deadline.plus(timeout()).toSeconds()));
+        return copy;
     }
 }

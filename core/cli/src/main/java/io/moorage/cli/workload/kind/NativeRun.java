@@ -29,7 +29,7 @@ public final class NativeRun implements Submission {
     }
 
     /** A definition that the master has accepted. {@code complete} has all its defaults if the kind is bundled. */
-    public record Submitted(KindClient kind, String id, boolean changed, ObjectNode complete) {
+    public record Submitted(KindClient kind, String id, boolean created, boolean changed, ObjectNode complete) {
         /** Returns why a task is too large for every agent. It is empty during a failover, which must not fail an accepted workload. */
         public Optional<String> neverFits() {
             try {
@@ -132,7 +132,7 @@ public final class NativeRun implements Submission {
         if (response.path("converted").asBoolean()) {
             verb.say("  Would change from the older syntax to the format 'moorage: 1'.");
         }
-        var never = new Submitted(kind, id(), differs, response.withObjectProperty("after")).neverFits();
+        var never = new Submitted(kind, id(), !exists, differs, response.withObjectProperty("after")).neverFits();
         never.ifPresent(why -> verb.say("Cannot be placed on any agent: " + why));
         never.ifPresent(why -> json.put("whyNot", why));
         neverFits = never.isPresent();
@@ -172,6 +172,7 @@ public final class NativeRun implements Submission {
         return outcome.await(new Submitted(
                 kind,
                 id(),
+                response.path("created").asBoolean(),
                 changed,
                 complete().put("role", response.path("role").asText("*"))));
     }

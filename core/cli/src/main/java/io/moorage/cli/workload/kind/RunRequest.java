@@ -22,6 +22,10 @@ public record RunRequest(
         Optional<Duration> requestedWatch) {
     private static final Duration WATCH = Duration.ofSeconds(3);
 
+    public RunRequest withOptions(ChangeOptions changed) {
+        return new RunRequest(verb, definition, siblings, changed, replace, takeOver, requestedWatch);
+    }
+
     public Duration watch() {
         return requestedWatch.orElse(WATCH);
     }

@@ -7,6 +7,7 @@ import io.moorage.cli.workload.kind.KindClient;
 import io.moorage.cli.workload.kind.KindRun;
 import io.moorage.cli.workload.kind.NativeRun;
 import io.moorage.cli.workload.kind.RunRequest;
+import io.moorage.workload.format.Units;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -49,15 +50,19 @@ final class ServiceOutcome implements NativeRun.Outcome {
                 .anyMatch(task ->
                         task.path("health").isObject() || task.path("ready").isObject());
         var watch = request.requestedWatch().orElse(checked || !submitted.changed() ? Duration.ZERO : request.watch());
+        var options = Units.duration(submitted.complete().at("/update/timeout").asText())
+                .filter(deadline -> submitted.changed() && !submitted.created())
+                .map(request.options()::outlasting)
+                .orElse(request.options());
         if (pod) {
             var hooks = new PodHooks(services, request.verb(), watch, Optional.of(version));
-            return KindRun.await(request, KindClient.named(services.master(), "pod"), id, hooks);
+            return KindRun.await(request.withOptions(options), KindClient.named(services.master(), "pod"), id, hooks);
         }
         if (request.options().detach()) {
             request.printDetached(id);
             return services.app(id).map(App::json).orElseGet(Json::object);
         }
-        try (var follower = new AppFollower(services, id, request.options().timeout(), request.verb()::say)) {
+        try (var follower = new AppFollower(services, id, options.timeout(), request.verb()::say)) {
             if (submitted.changed()) {
                 follower.includeExitsSince(version);
                 follower.expectRollbackAfter(
