@@ -49,7 +49,7 @@ export const workFacts = (definition: Definition): Fact[] => [
 export const nativeFacts = (definition: Definition): Fact[] => [
   ...workFacts(definition),
   ['Port', inline(definition.port)],
-  ['Routes', lines(definition.routes)],
+  ['Routes', lines([definition.routes ?? []].flat().map((route) => inner(route, 'match')))],
   ['Health check', inline(definition.health)],
   ['Time limit', inline(definition.timeout)],
   ['Retries', inline(inner(definition.retries, 'count'))],
