@@ -7,7 +7,6 @@ import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Exit;
 import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.model.AppWriter;
-import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.http.Call;
 import io.moorage.workload.json.JsonText;
 import java.time.Instant;
@@ -82,9 +81,7 @@ public final class AppJson {
     /** Returns the definition of an app or pod with its version. */
     public static ObjectNode definition(App app) {
         var json = AppWriter.write(app.definition());
-        if (app.definition().isNative()) {
-            json.put("format", FieldTable.VERSION);
-        }
+
         if (app.definition().isPod()) {
             return json.put("version", Timestamps.print(app.version()));
         }
