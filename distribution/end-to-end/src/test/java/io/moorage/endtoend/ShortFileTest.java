@@ -34,6 +34,7 @@ import org.junit.jupiter.api.condition.OS;
 @Tag("docker")
 @EnabledOnOs(OS.LINUX)
 class ShortFileTest {
+    @SuppressWarnings("InlineFormatString") // The file is the subject of the test.
     private static final String FILE = """
             moorage: 1
             kind: service

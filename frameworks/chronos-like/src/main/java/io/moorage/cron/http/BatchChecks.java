@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
@@ -83,8 +84,8 @@ public final class BatchChecks {
             turn.call(new Respond(
                     requested.requestId(),
                     Answer.message(failed.cause() == IoEvent.FailureCause.NOT_ALLOWED ? 422 : 503, message)));
-        } else if (event instanceof IoEvent.HttpResponded(var id, var response)
-                && pending.remove(id) instanceof Pending waiting) {
+        } else if (event instanceof IoEvent.HttpResponded(var id, var response) && pending.containsKey(id)) {
+            var waiting = Objects.requireNonNull(pending.remove(id));
             turn.call(new Respond(
                     waiting.requested().requestId(),
                     response.status() == 200 ? resume(turn, waiting, kind) : response));

@@ -36,7 +36,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
@@ -44,9 +43,6 @@ import java.util.stream.Stream;
 public final class ServiceReader {
     /** The name of the port in the field {@code port}. In a container, that port has the container's name. */
     static final String PORT_NAME = "default";
-
-    /** The engine checks templates at submission, because the variables depend on the whole service. */
-    private static final Predicate<String> ANY_VARIABLE = name -> true;
 
     private final Values service;
     private final AppId id;
@@ -217,7 +213,8 @@ public final class ServiceReader {
     }
 
     private TaskSpec spec(Values task) {
-        var spec = TaskFields.read(task, ANY_VARIABLE);
+        // The engine checks templates at submission, because the variables depend on the whole service.
+        var spec = TaskFields.read(task, name -> true);
         if (!task.has("image")
                 && !spec.command().shell()
                 && spec.command().arguments().isEmpty()) {

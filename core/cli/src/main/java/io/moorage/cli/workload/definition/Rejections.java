@@ -69,7 +69,7 @@ public final class Rejections {
             var key = value.propertyStream()
                     .map(Map.Entry::getKey)
                     .filter(name -> rest.startsWith(name + "/"))
-                    .max(Comparator.comparing(String::length))
+                    .max(Comparator.comparingInt(String::length))
                     .orElse(rest.substring(0, rest.indexOf('/')));
             line = value.has(key) ? definition.source().line(value, key) : line;
             value = value.isArray() && key.matches("\\d{1,9}") ? value.path(Integer.parseInt(key)) : value.path(key);
