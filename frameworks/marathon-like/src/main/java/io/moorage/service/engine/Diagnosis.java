@@ -76,7 +76,7 @@ final class Diagnosis {
                     .orElse("");
             sentences.add("%s not passing the health check%s%s."
                     .formatted(Explanation.instancesAre(unhealthy), checks, failure));
-            if (failure.isEmpty()
+            if (!failure.contains("status")
                     && defined.stream()
                             .anyMatch(check ->
                                     check.isNative() && check.portIndex().isPresent())) {
@@ -126,7 +126,7 @@ final class Diagnosis {
     /** Returns the text of the health check that has failed most often in a row. */
     static Optional<String> healthFailure(Instance instance) {
         return instance.details().healthResults().stream()
-                .filter(result -> result.consecutiveFailures() > 0)
+                .filter(result -> !result.alive() || result.consecutiveFailures() > 0)
                 .max(Comparator.comparingInt(HealthResult::consecutiveFailures))
                 .map(HealthResult::lastFailureCause)
                 .filter(cause -> !cause.isEmpty());

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The probes of one container for one purpose, its health or its check; they come one after the other. */
 final class Watch {
+    /** A program that starts within this time is never shown as failing its check. */
+    private static final Duration SLOW_START = Duration.ofSeconds(5);
+
     private final ContainerConfig container;
     private final ProbeHosts hosts;
     private final CheckInfo schedule;
@@ -143,6 +146,12 @@ final class Watch {
         }
         var step = before.observe(result.works(), sinceStart());
         tally = step.next();
+        if (!result.works()
+                && step.verdict() == HealthTally.Verdict.NOTHING
+                && schedule.quickStart()
+                && sinceStart().compareTo(SLOW_START) >= 0) {
+            return explainSlowStart(problem(result));
+        }
         var problem = step.verdict() == HealthTally.Verdict.NOTHING ? "" : problem(result);
         if (result.works()) {
             health = health.afterSuccess(Instant.now());
@@ -156,6 +165,17 @@ final class Watch {
             case UNHEALTHY, KILL ->
                 Optional.of(new HealthReport.Unhealthy(id(), step.next().consecutiveFailures(), over, problem));
         };
+    }
+
+    /** Reports each new cause of a failure in the grace period, without counting the failure. */
+    private Optional<HealthReport> explainSlowStart(String problem) {
+        var cause = health.afterFailure(Instant.now(), problem);
+        if (cause.lastFailureCause().equals(health.lastFailureCause())) {
+            return Optional.empty();
+        }
+        health = new HealthResult(
+                false, 0, cause.firstSuccess(), cause.lastSuccess(), cause.lastFailure(), cause.lastFailureCause());
+        return Optional.of(new HealthReport.Unhealthy(id(), 0, false, problem));
     }
 
     /** Returns whether this is a passing health check, or a general check, which does not affect health. */

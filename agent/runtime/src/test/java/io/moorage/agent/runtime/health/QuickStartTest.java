@@ -104,6 +104,22 @@ class QuickStartTest {
     }
 
     @Test
+    void shouldReportWhyASlowStartFailsWithoutCountingIt() throws Exception {
+        int port = freePort();
+        try (var proxy = closingProxy()) {
+            checker.watch(
+                    bridged(proxy.getLocalPort(), port, Duration.ofSeconds(1), Duration.ofHours(1)), CONTAINER_IP);
+
+            assertThat(next())
+                    .isEqualTo(new HealthReport.Unhealthy(
+                            new ContainerId("c"),
+                            0,
+                            false,
+                            "Nothing listens on port %d of the container".formatted(port)));
+        }
+    }
+
+    @Test
     void shouldPassThroughThePublishedPortIfTheContainersAddressIsUnreachable() throws Exception {
         try (var proxy = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             checker.watch(bridged(proxy.getLocalPort(), freePort()), CONTAINER_IP);
@@ -155,9 +171,12 @@ class QuickStartTest {
     }
 
     private static ContainerConfig bridged(int hostPort, int containerPort) {
+        return bridged(hostPort, containerPort, Duration.ofHours(1), Duration.ZERO);
+    }
+
+    private static ContainerConfig bridged(int hostPort, int containerPort, Duration interval, Duration gracePeriod) {
         var mapping = new ContainerInfo.PortMapping(hostPort, containerPort, "tcp");
-        var check = new HealthCheck(
-                new HealthCheck.Tcp(hostPort), Duration.ZERO, Duration.ofHours(1), INTERVAL, Duration.ZERO, 2);
+        var check = new HealthCheck(new HealthCheck.Tcp(hostPort), Duration.ZERO, interval, INTERVAL, gracePeriod, 2);
         var task = TaskInfo.builder(new TaskId("t"), new AgentId("a"))
                 .container(Optional.of(new ContainerInfo(
                         "image", ContainerInfo.Network.BRIDGE, List.of(mapping), List.of(), List.of(), false, false)))
