@@ -100,6 +100,15 @@ class DirectoryRunTest {
     }
 
     @Test
+    void shouldRejectOneJobWithAndWithoutASchedule() throws IOException {
+        master.write("shop/a.yaml", "{moorage: 1, kind: job, id: a, command: x, schedule: '@daily'}");
+        master.write("shop/b.yaml", "{moorage: 1, kind: job, id: a, command: x}");
+
+        assertThat(run("shop").errors()).contains("b.yaml", "'a' is already defined in");
+        assertThat(master.writes()).isEmpty();
+    }
+
+    @Test
     void shouldSkipFilesThatAreNoDefinitions() throws IOException {
         master.acceptCrews("a");
         master.write("shop/a.yaml", crew("a"));

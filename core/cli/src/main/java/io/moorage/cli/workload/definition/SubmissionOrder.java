@@ -7,9 +7,12 @@ import java.util.function.BiFunction;
 
 /** Orders definitions so that each follows its prerequisites. Rejects duplicates and cycles. */
 final class SubmissionOrder {
+    /** In the format {@code moorage: 1}, a job without a schedule replaces the scheduled one with its ID. */
     private record Key(String kind, String id) {
         Key(Definition definition) {
-            this(definition.kindName(), definition.id());
+            this(
+                    definition.isNative() && definition.kindName().equals("cron") ? "batch" : definition.kindName(),
+                    definition.id());
         }
     }
 
