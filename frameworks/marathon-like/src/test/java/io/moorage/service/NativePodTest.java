@@ -59,6 +59,28 @@ class NativePodTest {
     }
 
     @Test
+    void shouldRejectADockerOptionWithWhichAContainerCannotStart() {
+        var answer = cluster.put(
+                FormatScenario.KIND,
+                FormatScenario.definition(
+                        "q",
+                        "'containers':{'web':{'image':'a'},'log':{'image':{'name':'b','options':'shm-size=much'}}}"));
+
+        assertThat(answer.status()).isEqualTo(422);
+        assertThat(answer.json().at("/details/0/path").asText()).isEqualTo("/containers/log/image/options/0");
+    }
+
+    @Test
+    void shouldAskForTheNameOfAVolumeWhosePathCannotBeOne() {
+        var answer = cluster.put(
+                FormatScenario.KIND,
+                FormatScenario.definition("q", "'containers':{'db':{'image':'a','volumes':{'/var/lib/db':'1GiB'}}}"));
+
+        assertThat(answer.status()).isEqualTo(422);
+        assertThat(answer.json().at("/details/0/errors/0").asText()).contains("Needs a name in 'shared'");
+    }
+
+    @Test
     void shouldRestartAFailedSidecarAlone() {
         exit("prepare", 0);
         var web = task("web").info().taskId();

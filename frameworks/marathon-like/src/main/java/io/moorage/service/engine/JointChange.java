@@ -32,7 +32,6 @@ import io.moorage.service.model.Refusals;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.RoleUse;
 import io.moorage.workload.spec.Admission;
-import io.moorage.workload.spec.ParameterProblem;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -249,8 +248,7 @@ final class JointChange {
                 .filter(view::foreign)
                 .forEach(id -> refuse(Refusal.of(
                         Kind.FORBIDDEN, "Dependency '%s' is in another role. Remove the dependency.".formatted(id))));
-        ParameterProblem.find(given.spec(), given.options().process().limits())
-                .ifPresent(problem -> refuse(Refusals.invalidObject(problem.path(), problem.message())));
+        DefinitionRules.parameters(given).ifPresent(this::refuse);
         IpProtocolRules.check(given).ifPresent(this::refuse);
         TemplateRules.check(given).ifPresent(this::refuse);
         var admission = Admission.of(turn.caller(), given.spec(), stored.map(AppDefinition::spec));

@@ -52,7 +52,11 @@ final class Volumes {
         });
     }
 
+    /** Returns nothing after an error, which may be an invalid name. */
     List<SharedDirectory> directories(Values container) {
+        if (!container.isValid()) {
+            return List.of();
+        }
         return container.objectByName("volumes").entrySet().stream()
                 .filter(entry ->
                         entry.getValue().has("size") || entry.getValue().has("shared"))

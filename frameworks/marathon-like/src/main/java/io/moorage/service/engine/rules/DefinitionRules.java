@@ -8,7 +8,9 @@ import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.EveryAgent;
 import io.moorage.service.model.Refusals;
 import io.moorage.workload.spec.Admission;
+import io.moorage.workload.spec.ParameterProblem;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The rules for a submitted definition that depend on the caller or on other apps, or that scaling can break. */
@@ -21,6 +23,22 @@ public final class DefinitionRules {
                 .flatMap(task -> Admission.violation(caller, task.policySpec()).stream())
                 .findFirst()
                 .map(message -> Refusal.of(Refusal.Kind.FORBIDDEN, message));
+    }
+
+    /** Rejects a Docker parameter with which the app, or a container of the pod, could not start. */
+    public static Optional<Refusal> parameters(AppDefinition app) {
+        var tasks = app.tasks();
+        return IntStream.range(0, tasks.size())
+                .boxed()
+                .flatMap(i ->
+                        ParameterProblem.find(
+                                        tasks.get(i).spec(),
+                                        tasks.get(i).options().process().limits())
+                                .stream()
+                                .map(problem -> Refusals.invalidObject(
+                                        (app.isPod() ? "/containers(%d)".formatted(i) : "") + problem.path(),
+                                        problem.message())))
+                .findFirst();
     }
 
     /** Rejects a change of {@code everyAgent}, and a count for it, which only scaling can set. */
