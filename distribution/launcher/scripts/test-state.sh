@@ -19,6 +19,7 @@ GeneratedReferenceTest ^docs/reference/generated/
 ManualLengthTest    ^docs/
 MonitoringTest      ^docs/operate/monitoring[.]md
 GuidesTest          ^docs/guides/
+DocumentedDefinitionsTest .
 PluginTutorialsTest ^docs/extend/your-first-
 TenantIsolationTest ^docs/workloads/spark[.]md
 TABLE
