@@ -156,6 +156,14 @@ class OpenApiResponsesTest {
         api.call("PATCH", "/workloads/engine/other", "{'count':0}");
         api.call("POST", "/workloads/engine/other", "{'component':'giant','count':1}");
         api.call("DELETE", "/workloads/engine/other?purge=true", "");
+        var service = "{'moorage':1,'kind':'service','id':'short','command':'true','instances':0,'source':'here'}";
+        api.call("PUT", "/workloads/service", service);
+        api.call("PUT", "/workloads/service?dryRun=true", service);
+        api.call("PUT", "/workloads/service?convert=true", "{'id':'/older','cmd':'true','tty':true}");
+        api.get("/workloads/service/short?view=definition");
+        api.get("/workloads/service?view=sources&source=here");
+        api.get("/workloads/service?view=fields");
+        api.call("DELETE", "/workloads/service/short", "");
 
         assertThat(api.violations).isEmpty();
         for (var path : pluginPaths()) {
