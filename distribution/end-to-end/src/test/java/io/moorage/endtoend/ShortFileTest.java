@@ -158,7 +158,7 @@ class ShortFileTest {
                     name,
                     "agent join %s --http 127.0.0.1:0 --ip 127.0.0.1 --hostname %s --resources cpus:2;mem:2048;ports:[%d-%d] --data %s"
                             .formatted(
-                                    find("moor-join-\\S+", operator.output("cluster token")),
+                                    find("moor-join-\\S+", operator.output("cluster token --master " + master)),
                                     name,
                                     ports,
                                     ports + 19,
