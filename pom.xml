@@ -92,6 +92,7 @@
     <httpclient.version>5.7</httpclient.version>
     <jna.version>5.19.1</jna.version>
     <bouncycastle.version>1.87</bouncycastle.version>
+    <acme4j.version>4.0.0</acme4j.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <oauth2-oidc-sdk.version>11.39</oauth2-oidc-sdk.version>
     <picocli.version>4.7.7</picocli.version>
@@ -291,6 +292,12 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcutil-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
+      </dependency>
+      <!-- Orders the routes' certificates from an ACME service; the JDK has no client for that protocol. Apache-2.0. -->
+      <dependency>
+        <groupId>org.shredzone.acme4j</groupId>
+        <artifactId>acme4j-client</artifactId>
+        <version>${acme4j.version}</version>
       </dependency>
       <!-- Single sign-on: the messages of OpenID Connect and the validation of ID tokens, which the JDK lacks. Apache-2.0. -->
       <dependency>
