@@ -9,10 +9,13 @@ import java.util.Optional;
  * @param logBytesMax how much of the newest output of each stream is kept; absent to keep everything
  * @param enforceQuota whether a task that exceeds its {@code disk} resource is killed
  * @param quotaInterval the time between quota checks
+ * @param manageDisk whether unused images and caches are removed first, and Docker's files count toward their tasks
  */
-public record SandboxLimits(Optional<Long> logBytesMax, boolean enforceQuota, Duration quotaInterval) {
+public record SandboxLimits(
+        Optional<Long> logBytesMax, boolean enforceQuota, Duration quotaInterval, boolean manageDisk) {
     /** Mesos' defaults: no limits. */
-    public static final SandboxLimits DEFAULT = new SandboxLimits(Optional.empty(), false, Duration.ofSeconds(15));
+    public static final SandboxLimits DEFAULT =
+            new SandboxLimits(Optional.empty(), false, Duration.ofSeconds(15), false);
 
     public SandboxLimits {
         if (!quotaInterval.isPositive()) {

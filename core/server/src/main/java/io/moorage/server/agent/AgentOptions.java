@@ -78,6 +78,15 @@ public final class AgentOptions {
     private Optional<Long> taskLogMax = Optional.empty();
 
     @Option(
+            names = "--manage-disk",
+            negatable = true,
+            arity = "0..1",
+            fallbackValue = "true",
+            description = "as a disk fills, remove unused images that this agent pulled, and caches, before any logs "
+                    + "(default: ${DEFAULT-VALUE})")
+    private boolean manageDisk;
+
+    @Option(
             names = "--enforce-container-disk-quota",
             negatable = true,
             arity = "0..1",
@@ -205,7 +214,7 @@ public final class AgentOptions {
                     Duration.ofSeconds(gcDelay),
                     gcDiskHeadroom,
                     Duration.ofSeconds(diskWatchInterval),
-                    new SandboxLimits(taskLogMax, enforceDiskQuota, Duration.ofSeconds(quotaInterval)));
+                    new SandboxLimits(taskLogMax, enforceDiskQuota, Duration.ofSeconds(quotaInterval), manageDisk));
         } catch (IllegalArgumentException malformed) {
             throw FailedException.usage(
                     "Invalid sandbox cleanup options.",
