@@ -13,6 +13,7 @@ import io.moorage.trust.Authority;
 import io.moorage.trust.Certificates;
 import io.moorage.trust.ClusterSecret;
 import io.moorage.trust.JoinToken;
+import io.moorage.trust.RecoveryKey;
 import io.moorage.zookeeper.ZooKeeperAddress;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -31,6 +32,7 @@ import picocli.CommandLine.Parameters;
             "init                       create the cluster secret; pass the file to each master with --cluster-secret",
             "token --master HOST:PORT   print a token for 'moor agent join' on another host",
             "authority                  print the CA certificate, for browsers and curl --cacert",
+            "recovery-key               print the key that 'moor restore --from' needs; keep it outside the cluster",
             "rotate                     reissue an old cluster's CA certificate for strict TLS clients",
             "",
             "Run these on a host that holds the secret. They do not need a running master."
@@ -42,7 +44,13 @@ public final class ClusterVerb extends Verb {
         init,
         token,
         authority,
-        rotate
+        rotate,
+        recoveryKey;
+
+        @Override
+        public String toString() {
+            return this == recoveryKey ? "recovery-key" : name();
+        }
     }
 
     @Parameters(index = "0", paramLabel = "ACTION", description = "one of ${COMPLETION-CANDIDATES}")
@@ -90,6 +98,7 @@ public final class ClusterVerb extends Verb {
             case token -> token();
             case authority -> authority();
             case rotate -> rotate();
+            case recoveryKey -> recoveryKey();
         };
     }
 
@@ -198,6 +207,13 @@ public final class ClusterVerb extends Verb {
             say(
                     "The CA certificate is already in the current format; nothing changed. Replacing its key requires a new secret.");
         }
+        return ExitCode.OK;
+    }
+
+    private ExitCode recoveryKey() {
+        var text = RecoveryKey.of(secret()).text();
+        answer(Json.object().put("recoveryKey", text));
+        say(text);
         return ExitCode.OK;
     }
 

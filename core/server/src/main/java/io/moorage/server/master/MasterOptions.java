@@ -164,6 +164,9 @@ public final class MasterOptions {
     private RetentionOptions retention = new RetentionOptions();
 
     @Mixin
+    private BackupOptions backups = new BackupOptions();
+
+    @Mixin
     private TlsOptions tls = new TlsOptions();
 
     @Option(
@@ -214,7 +217,7 @@ public final class MasterOptions {
                     .listeningOn(listening)
                     .withGridPort(gridPort)
                     .withPlugins(plugins)
-                    .retaining(retention.config())
+                    .retaining(retention.config(backups.config(verb)))
                     .withLimits(limits(domain, patience))
                     .withAllocator(Optional.of(allocator)
                             .filter(name -> !name.equals("drf"))

@@ -3,6 +3,7 @@ package io.moorage.server.master;
 import io.moorage.cli.client.FailedException;
 import io.moorage.master.RetentionConfig;
 import io.moorage.master.archive.ArchiveConfig;
+import io.moorage.master.backup.BackupConfig;
 import io.moorage.master.bundles.BundleConfig;
 import io.moorage.master.taskhistory.HistoryConfig;
 import io.moorage.server.options.ByteSize;
@@ -73,7 +74,7 @@ final class RetentionOptions {
             description = "size of all uploaded directories of one tenant (default: 10GB)")
     private long quotaBytes = BundleConfig.DEFAULT.quotaBytes();
 
-    RetentionConfig config() {
+    RetentionConfig config(Optional<BackupConfig> backups) {
         if (days < (archive.isPresent() ? 1 : 0) || days > DAYS_MAX) {
             throw FailedException.usage(
                     "Invalid value for --history-days: %d.".formatted(days),
@@ -96,10 +97,11 @@ final class RetentionOptions {
                 new HistoryConfig(Duration.ofDays(days), bytes, archiveQuota),
                 archive.map(location ->
                         new ArchiveConfig(absolute("--archive", location), HostVerb.seconds("--archive-wait", wait))),
-                new BundleConfig(bundles.map(location -> absolute("--bundles", location)), bundleBytes, quotaBytes));
+                new BundleConfig(bundles.map(location -> absolute("--bundles", location)), bundleBytes, quotaBytes),
+                backups);
     }
 
-    private static String absolute(String flag, String location) {
+    static String absolute(String flag, String location) {
         if (location.isBlank()) {
             throw FailedException.usage(
                     "Invalid value for %s: it is empty.".formatted(flag),

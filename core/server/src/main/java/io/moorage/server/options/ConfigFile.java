@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -74,6 +75,16 @@ public final class ConfigFile implements IDefaultValueProvider {
         settings.forEach((plugin, values) -> values.forEach((key, value) ->
                 text.append(PLUGIN_PREFIX + escaped(plugin.value() + "/" + key) + "=" + escaped(value) + "\n")));
         return text.toString();
+    }
+
+    /** Returns the settings of plugins by their keys in a config file. */
+    public static Map<String, String> pluginKeys(Map<PluginId, Map<String, String>> settings) {
+        var keys = new TreeMap<String, String>();
+        settings.forEach((plugin, values) -> values.forEach((key, value) -> {
+            var separator = plugin.value().contains(".") || key.contains("/") ? "/" : ".";
+            keys.put(PLUGIN_PREFIX + plugin.value() + separator + key, value);
+        }));
+        return keys;
     }
 
     private static String escaped(String text) {

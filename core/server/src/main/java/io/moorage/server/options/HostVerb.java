@@ -10,10 +10,14 @@ import io.moorage.endpoints.logging.JsonLogs;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** A verb that is a master, an agent or both, until it is told to stop. */
 public abstract class HostVerb extends Verb implements FlagSources {
@@ -37,6 +41,9 @@ public abstract class HostVerb extends Verb implements FlagSources {
 
     @Mixin
     private PluginSettingsOption plugins = new PluginSettingsOption();
+
+    @Spec
+    private @Nullable CommandSpec command;
 
     protected HostVerb(Surroundings surroundings) {
         super(surroundings);
@@ -71,6 +78,10 @@ public abstract class HostVerb extends Verb implements FlagSources {
 
     public Map<PluginId, Map<String, String>> pluginSettings() {
         return plugins.byPlugin();
+    }
+
+    public CommandSpec commandSpec() {
+        return Objects.requireNonNull(command);
     }
 
     public boolean insecureListen() {

@@ -1,0 +1,108 @@
+package io.moorage.server.master;
+
+import io.moorage.cli.client.FailedException;
+import io.moorage.master.backup.BackupConfig;
+import io.moorage.master.stores.StoreLocations;
+import io.moorage.server.options.ConfigFile;
+import io.moorage.server.options.HostVerb;
+import io.moorage.workload.format.Units;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+
+/** The flags of automatic backups. */
+final class BackupOptions {
+    private static final Duration INTERVAL_MAX = Duration.ofDays(365);
+
+    /** The flags that would be wrong on the host of a restore. */
+    private static final Set<String> HOST_SPECIFIC =
+            Set.of("http", "hostname", "masters", "quorum", "join", "data", "config", "cluster-secret", "output");
+
+    @Option(
+            names = "--backups",
+            paramLabel = "DIR|s3://BUCKET/PREFIX",
+            description =
+                    "write encrypted backups here; the same on all masters, and may equal --archive (default: none)")
+    private Optional<String> location = Optional.empty();
+
+    @Option(
+            names = "--backup-interval",
+            paramLabel = "TIME",
+            description = "time between backups (default: ${DEFAULT-VALUE})")
+    private String interval = "1h";
+
+    @Option(
+            names = "--backup-keep",
+            paramLabel = "N",
+            description =
+                    "number of backups to keep; only a new backup displaces an old one (default: ${DEFAULT-VALUE})")
+    private int keep = 72;
+
+    Optional<BackupConfig> config(HostVerb verb) {
+        if (location.isEmpty()) {
+            return Optional.empty();
+        }
+        var pause = Units.duration(interval)
+                .filter(time -> time.toSeconds() >= 1 && time.compareTo(INTERVAL_MAX) <= 0)
+                .orElseThrow(() -> FailedException.usage(
+                        "Invalid value for --backup-interval: '%s'.".formatted(interval),
+                        "Expected a time from 1s to %dd.".formatted(INTERVAL_MAX.toDays()),
+                        "Example: --backup-interval 30m"));
+        if (keep < 1 || keep > BackupConfig.KEEP_MAX) {
+            throw FailedException.usage(
+                    "Invalid value for --backup-keep: %d.".formatted(keep),
+                    "Expected 1 to %d backups.".formatted(BackupConfig.KEEP_MAX),
+                    "Example: --backup-keep 72");
+        }
+        var flags = new HashMap<String, String>();
+        var files = new HashMap<String, Path>();
+        for (var option : masterOptions(verb.commandSpec())) {
+            var key = option.longestName().substring("--".length());
+            given(verb.commandSpec(), option)
+                    .filter(any -> !HOST_SPECIFIC.contains(key) && !key.equals("set"))
+                    .ifPresent(value -> {
+                        flags.put(
+                                key, option.paramLabel().startsWith("DIR") ? StoreLocations.normalized(value) : value);
+                        if (option.paramLabel().startsWith("FILE")
+                                && !value.stripLeading().startsWith("{")) {
+                            files.put(
+                                    key,
+                                    Path.of(value.replaceFirst("^file://", "")).toAbsolutePath());
+                        }
+                    });
+        }
+        flags.putAll(ConfigFile.pluginKeys(verb.pluginSettings()));
+        return Optional.of(
+                new BackupConfig(RetentionOptions.absolute("--backups", location.get()), pause, keep, flags, files));
+    }
+
+    /** {@code moor up} also has the options of agents. */
+    private static List<OptionSpec> masterOptions(CommandSpec command) {
+        return command.userObject() instanceof MasterVerb
+                ? command.options()
+                : Stream.of("master", "domain")
+                        .flatMap(name -> Stream.ofNullable(command.mixins().get(name)))
+                        .flatMap(mixin -> mixin.options().stream())
+                        .toList();
+    }
+
+    /** Returns the value from the command line or the config file. */
+    private static Optional<String> given(CommandSpec command, OptionSpec option) {
+        if (!option.originalStringValues().isEmpty()) {
+            return Optional.of(
+                    option.getValue() instanceof Boolean enabled
+                            ? enabled.toString()
+                            : String.join(",", option.originalStringValues()));
+        }
+        return command.defaultValueProvider() instanceof ConfigFile config
+                ? Optional.ofNullable(config.defaultValue(option))
+                : Optional.empty();
+    }
+}
