@@ -82,7 +82,10 @@ public final class Master implements AutoCloseable {
         return secret.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new MasterTrust(
-                        ClusterSecret.read(secret.get()), config.http().reachedAs(), Clock.systemUTC()));
+                        ClusterSecret.read(secret.get()),
+                        config.http().reachedAs(),
+                        config.http().https().issued(),
+                        Clock.systemUTC()));
     }
 
     private static Master start(

@@ -399,6 +399,12 @@ public record MasterConfig(
         flags.put("max_completed_tasks_per_framework", String.valueOf(Chronicle.TASKS_MAX));
         flags.put("max_unreachable_tasks_per_framework", String.valueOf(Chronicle.TASKS_MAX));
         flags.put("max_operator_event_stream_subscribers", String.valueOf(OperatorStreams.STREAMS_MAX));
+        if (identity.secret().isPresent()) {
+            flags.put("certificate_ttl", seconds(http.https().issued().ttl()));
+            flags.put(
+                    "renew_expired_certificates",
+                    String.valueOf(http.https().issued().renewExpired()));
+        }
         flags.put("registry", "replicated_log");
         flags.put("quorum", String.valueOf(group.map(MasterGroup::quorum).orElse(1)));
         zooKeeper.ifPresent(config -> {

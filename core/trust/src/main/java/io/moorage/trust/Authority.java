@@ -45,11 +45,8 @@ import org.bouncycastle.operator.bc.BcContentSignerBuilder;
  * that share the secret are one authority and never speak about it.
  */
 public final class Authority {
-    /** How long a certificate is good; it is renewed long before, so this is how long an agent may be switched off. */
+    /** The default and the longest lifetime of a certificate. */
     public static final Duration LIFE = TrustedPeers.CERTIFICATE_LIFE;
-
-    /** Clocks of two hosts may differ by as much. */
-    private static final Duration SKEW = Duration.ofMinutes(10);
 
     private static final String CURVE = "P-256"; // what every browser takes
     private static final String NAME = "CN=Moorage cluster authority";
@@ -61,12 +58,15 @@ public final class Authority {
     private static final Instant BEGINNING = Instant.parse("2026-01-01T00:00:00Z");
 
     private final ECPrivateKeyParameters key;
+    private final Duration life;
     private final X500Name name;
     private final byte[] keyId;
     private final X509Certificate certificate;
     private final SecureRandom random = new SecureRandom();
 
-    private Authority(ECPrivateKeyParameters key, SubjectPublicKeyInfo publicKey, AuthorityFormat format) {
+    private Authority(
+            ECPrivateKeyParameters key, SubjectPublicKeyInfo publicKey, AuthorityFormat format, Duration life) {
+        this.life = life;
         this.key = key;
         keyId = keyId(publicKey).getKeyIdentifier();
         name = new X500Name(
@@ -86,6 +86,11 @@ public final class Authority {
     }
 
     public static Authority of(ClusterSecret secret) {
+        return of(secret, LIFE);
+    }
+
+    /** Returns the CA, which issues certificates with the given lifetime. */
+    static Authority of(ClusterSecret secret, Duration life) {
         var curve = ECNamedCurveTable.getParameterSpec(CURVE);
         // More bits than the order has, so that no key is likelier than another (FIPS 186-5, A.2.1).
         var bits = new BigInteger(1, secret.derive("authority"))
@@ -99,7 +104,8 @@ public final class Authority {
             return new Authority(
                     new ECPrivateKeyParameters(scalar, domain),
                     SubjectPublicKeyInfoFactory.createSubjectPublicKeyInfo(new ECPublicKeyParameters(point, domain)),
-                    secret.authorityFormat());
+                    secret.authorityFormat(),
+                    life);
         } catch (IOException e) {
             throw new IllegalStateException("Cannot encode the public key.", e);
         }
@@ -120,8 +126,8 @@ public final class Authority {
         var builder = new X509v3CertificateBuilder(
                 name,
                 new BigInteger(127, random).add(BigInteger.ONE),
-                Date.from(now.minus(SKEW)),
-                Date.from(now.plus(LIFE)),
+                Date.from(now.minus(Identity.BACKDATING)),
+                Date.from(now.plus(life)),
                 new X500Name("CN=Moorage " + peer.role().word()),
                 subjectKey);
         var names = new ArrayList<GeneralName>();

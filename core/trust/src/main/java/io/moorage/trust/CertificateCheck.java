@@ -3,6 +3,8 @@ package io.moorage.trust;
 import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
@@ -11,6 +13,9 @@ import javax.net.ssl.X509ExtendedTrustManager;
  * host names.
  */
 abstract class CertificateCheck extends X509ExtendedTrustManager {
+    /** The longest time for which a session can be resumed (RFC 8446, section 4.6.1). */
+    private static final Duration RESUMPTION_MAX = Duration.ofDays(7);
+
     /** @param chain the client's own certificate first */
     abstract void checkClient(X509Certificate... chain) throws CertificateException;
 
@@ -32,6 +37,15 @@ abstract class CertificateCheck extends X509ExtendedTrustManager {
     public final void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine)
             throws CertificateException {
         checkClient(chain);
+        // A resumed session keeps the certificate of its first handshake, even if the client has renewed it since.
+        var session = engine.getHandshakeSession();
+        if (session != null) {
+            var now = Instant.ofEpochMilli(session.getCreationTime());
+            if (now.plus(RESUMPTION_MAX).isAfter(chain[0].getNotAfter().toInstant())
+                    || now.isBefore(chain[0].getNotBefore().toInstant())) {
+                session.invalidate();
+            }
+        }
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -24,6 +25,9 @@ import java.util.regex.Pattern;
  * @param certificate issued by the authority
  */
 public record Identity(PrivateKey key, X509Certificate certificate, X509Certificate authority) {
+    /** How long before its issue a certificate is valid, because the clocks of hosts differ. */
+    static final Duration BACKDATING = Duration.ofMinutes(10);
+
     private static final String AUTHORITY_KEY_IDENTIFIER = "2.5.29.35"; // RFC 5280, section 4.2.1.1
     private static final Pattern BLOCK =
             Pattern.compile("-----BEGIN ([A-Z ]+)-----([A-Za-z0-9+/=\\s]+)-----END \\1-----");
@@ -68,9 +72,16 @@ public record Identity(PrivateKey key, X509Certificate certificate, X509Certific
         return certificate.getNotAfter().toInstant();
     }
 
-    /** Whether it is time to ask for the next one: two thirds of its life are left for that. */
+    /** Returns the time from the certificate's issue to its expiry. */
+    public Duration lifetime() {
+        return Duration.between(certificate.getNotBefore().toInstant(), expires())
+                .minus(BACKDATING);
+    }
+
+    /** Returns whether renewal is due: a third of the lifetime has passed, or the clock was set back to before its start. */
     public boolean ages(Instant now) {
-        return now.plus(Authority.LIFE.multipliedBy(2).dividedBy(3)).isAfter(expires());
+        return now.plus(lifetime().multipliedBy(2).dividedBy(3)).isAfter(expires())
+                || now.isBefore(certificate.getNotBefore().toInstant());
     }
 
     /**

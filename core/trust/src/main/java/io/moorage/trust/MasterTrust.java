@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class MasterTrust {
     private final ClusterSecret secret;
     private final Authority authority;
+    private final CertificatePolicy policy;
     private final List<String> hosts;
     private final InstantSource clock;
     private final IdentityKeys keys = new IdentityKeys(this::identity);
@@ -18,8 +19,13 @@ public final class MasterTrust {
 
     /** @param hosts names and addresses of this master, for browsers and other clients that know nothing of roles */
     public MasterTrust(ClusterSecret secret, Collection<String> hosts, InstantSource clock) {
+        this(secret, hosts, CertificatePolicy.DEFAULT, clock);
+    }
+
+    public MasterTrust(ClusterSecret secret, Collection<String> hosts, CertificatePolicy policy, InstantSource clock) {
+        this.policy = policy;
         this.secret = secret;
-        this.authority = Authority.of(secret);
+        this.authority = Authority.of(secret, policy.ttl());
         this.hosts = List.copyOf(hosts);
         this.clock = clock;
         // The first one that dials should not have to wait for it.
@@ -28,6 +34,10 @@ public final class MasterTrust {
 
     public ClusterSecret secret() {
         return secret;
+    }
+
+    public CertificatePolicy policy() {
+        return policy;
     }
 
     public Authority authority() {
@@ -55,9 +65,7 @@ public final class MasterTrust {
     private synchronized Identity identity() {
         Instant now = clock.instant();
         var present = identity;
-        if (present == null
-                || present.ages(now)
-                || now.isBefore(present.certificate().getNotBefore().toInstant())) {
+        if (present == null || present.ages(now)) {
             var key = Identity.newKey();
             var certificate = authority.issue(key.getPublic(), new Peer(PeerRole.MASTER, "master"), hosts, now);
             present = new Identity(key.getPrivate(), certificate, authority.certificate());

@@ -7,13 +7,12 @@ import io.moorage.trust.IdentityKeys;
 import io.moorage.trust.KnownAuthorities;
 import io.moorage.trust.NativeCrypto;
 import io.moorage.trust.PeerRole;
-import io.moorage.trust.Readmission;
 import io.moorage.trust.TrustedPeers;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientRequest;
-import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.ClientOptionsBase;
@@ -22,12 +21,14 @@ import io.vertx.core.net.TrustOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.KeyPair;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Base64;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 import org.slf4j.Logger;
@@ -39,19 +40,24 @@ import org.slf4j.LoggerFactory;
  */
 final class AgentIdentity {
     private static final String RENEWAL = "/moorage/v1/cluster/renewal";
+    private static final Duration PAUSE_MIN = Duration.ofSeconds(1);
+    private static final Duration PAUSE_MAX = Duration.ofHours(1);
+    private static final long RESPONSE_MILLIS = 15_000;
     private static final Logger LOG = LoggerFactory.getLogger(AgentIdentity.class);
 
     private final Vertx vertx;
     private final Path file;
     private final InstantSource clock;
-    private final AtomicBoolean asking = new AtomicBoolean();
+    private Future<Identity> renewal = Future.succeededFuture();
+    private Duration pause = PAUSE_MIN;
+    private long nextAttemptNanos = System.nanoTime();
     private volatile HttpClient client;
     private volatile Identity present;
     private Optional<SSLSocketFactory> sockets = Optional.empty();
     /** Cleared by any renewal, because an older master would issue another certificate without key identifiers. */
     private volatile boolean outdated;
 
-    /** @throws IOException with a sentence if the file holds none, or one that has expired */
+    /** @throws IOException with a sentence if the file holds none */
     AgentIdentity(Vertx vertx, Path file, InstantSource clock) throws IOException {
         this.vertx = vertx;
         this.file = file;
@@ -60,15 +66,16 @@ final class AgentIdentity {
         present = Identity.read(file);
         outdated = !present.identifiesAuthorityKey();
         if (!clock.instant().isBefore(present.expires())) {
-            throw new IOException(
-                    "The agent certificate expired at %s because the agent was offline too long to renew it. %s"
-                            .formatted(present.expires(), Readmission.ADVICE));
+            LOG.warn(
+                    "The agent certificate expired at {}. Masters renew it only with --renew-expired-certificates.",
+                    present.expires());
         }
         client = client(new HttpClientOptions());
     }
 
     private HttpClient client(HttpClientOptions options) {
-        secure(options.setVerifyHost(false).setConnectTimeout(5_000));
+        // A connection that stays open would present the previous certificate at the next renewal.
+        secure(options.setKeepAlive(false).setVerifyHost(false).setConnectTimeout(5_000));
         return vertx.createHttpClient(options);
     }
 
@@ -116,31 +123,60 @@ final class AgentIdentity {
         return KeyCertOptions.wrap(new IdentityKeys(() -> present));
     }
 
-    /** Asks for the next certificate if it is time to. */
-    void renewAt(Address master) {
-        if ((outdated || present.ages(clock.instant())) && asking.compareAndSet(false, true)) {
+    /** A master's final rejection of a renewal. */
+    static final class RejectedException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        RejectedException(String message) {
+            super(message);
+        }
+    }
+
+    /** Renews the certificate if that is due. Backs off while it stays due, after failures or with a wrong clock. */
+    synchronized void renewAt(Address master) {
+        long now = System.nanoTime();
+        if (!outdated && !present.ages(clock.instant())) {
+            pause = PAUSE_MIN;
+            nextAttemptNanos = now;
+        } else if (renewal.isComplete() && now - nextAttemptNanos >= 0) {
+            nextAttemptNanos = now + pause.toNanos();
+            pause = Collections.min(
+                    List.of(pause.multipliedBy(2), present.lifetime().dividedBy(10), PAUSE_MAX));
+            renewNow(master);
+        }
+    }
+
+    /** Requests the next certificate, or returns the request that is in progress. */
+    synchronized Future<Identity> renewNow(Address master) {
+        if (renewal.isComplete()) {
             var key = Identity.newKey();
             var body = new JsonObject()
                     .put(
                             "publicKey",
                             Base64.getEncoder().encodeToString(key.getPublic().getEncoded()));
-            client.request(HttpMethod.POST, master.port(), master.host(), RENEWAL)
+            renewal = client.request(HttpMethod.POST, master.port(), master.host(), RENEWAL)
                     .compose(request -> send(request, body))
                     .compose(answer -> vertx.executeBlocking(() -> keep(key, answer)))
                     .onSuccess(renewed -> LOG.info("Renewed the agent certificate; valid until {}.", renewed.expires()))
                     .onFailure(error -> LOG.warn(
-                            "Failed to renew the agent certificate (valid until {}); will retry: {}",
+                            "Cannot renew the agent certificate (valid until {}): {}",
                             present.expires(),
-                            error.getMessage()))
-                    .onComplete(done -> asking.set(false));
+                            error.getMessage()));
         }
+        return renewal;
     }
 
-    private static io.vertx.core.Future<JsonObject> send(HttpClientRequest request, JsonObject body) {
+    private static Future<JsonObject> send(HttpClientRequest request, JsonObject body) {
         return request.putHeader("content-type", "application/json")
                 .send(body.toBuffer())
-                .compose(HttpClientResponse::body)
-                .map(JsonObject::new);
+                .compose(response -> response.body()
+                        .map(JsonObject::new)
+                        .compose(answer -> response.statusCode() == 403
+                                ? Future.<JsonObject>failedFuture(
+                                        new RejectedException(answer.getString("message", "no reason given.")))
+                                : Future.succeededFuture(answer)))
+                .timeout(RESPONSE_MILLIS, TimeUnit.MILLISECONDS)
+                .onFailure(error -> request.connection().close());
     }
 
     private Identity keep(KeyPair key, JsonObject answer) throws IOException {

@@ -30,6 +30,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
 import java.security.cert.CertificateException;
+import java.security.cert.CertificateExpiredException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +56,10 @@ final class MasterLink implements AutoCloseable {
     /** Of the silence after which a link is broken; more than the 15 s between two pings, with the defaults of both. */
     private static final int DOUBT_PART = 4;
 
-    private static final Duration RENEWAL_LOOK = Duration.ofHours(1);
+    private static final Duration RENEWAL_LOOK = Duration.ofSeconds(1);
+
+    /** After a master's certificate appeared expired: the clocks differ, which time synchronization soon corrects. */
+    private static final Duration CLOCK_PAUSE = Duration.ofSeconds(5);
 
     /** An elected master rejects agents until it has applied its log. */
     private static final int ELECTED_ATTEMPTS_MAX = 20;
@@ -364,17 +368,18 @@ final class MasterLink implements AutoCloseable {
         LOG.debug("Cannot reach master {}: {}", master, e.toString());
         redirected = leader(e);
         if (e instanceof UpgradeRejectedException rejected && rejected.getStatus() == FORBIDDEN) {
-            listener.refused("Master %s rejected this agent: %s".formatted(master, sentence(rejected)));
+            identity.ifPresentOrElse(held -> renewRejected(held, master), () -> exit(master, sentence(rejected)));
             return;
         }
         var distrust = distrust(e);
         if (distrust.isPresent()) {
+            var delay = distrust.get() instanceof CertificateExpiredException ? CLOCK_PAUSE : DISTRUST_PAUSE;
             LOG.warn(
                     "The server at {} is not a master of this cluster: {} Trying the next master in {} s.",
                     master,
-                    distrust.get(),
-                    DISTRUST_PAUSE.toSeconds());
-            dialAfter(DISTRUST_PAUSE.toMillis());
+                    distrust.get().getMessage(),
+                    delay.toSeconds());
+            dialAfter(delay.toMillis());
         } else if (electedAttemptsLeft > 0 && e instanceof UpgradeRejectedException) {
             electedAttemptsLeft--;
             redirected = redirected.or(() -> Optional.of(master));
@@ -384,6 +389,21 @@ final class MasterLink implements AutoCloseable {
         } else {
             dialLater();
         }
+    }
+
+    /** The master decides whether a certificate has expired, and whether it can still be renewed. */
+    private void renewRejected(AgentIdentity held, Address master) {
+        held.renewNow(master).onComplete(result -> {
+            if (result.cause() instanceof AgentIdentity.RejectedException rejected) {
+                exit(master, String.valueOf(rejected.getMessage()));
+            } else {
+                dialLater();
+            }
+        });
+    }
+
+    private void exit(Address master, String reason) {
+        listener.refused("Master %s rejected this agent: %s".formatted(master, reason));
     }
 
     /**
@@ -411,10 +431,10 @@ final class MasterLink implements AutoCloseable {
         }
     }
 
-    private static Optional<String> distrust(Throwable error) {
+    private static Optional<Throwable> distrust(Throwable error) {
         for (Throwable cause = error; cause != null; cause = cause.getCause()) {
             if (cause instanceof CertificateException) {
-                return Optional.of(String.valueOf(cause.getMessage()));
+                return Optional.of(cause);
             }
         }
         return Optional.empty();

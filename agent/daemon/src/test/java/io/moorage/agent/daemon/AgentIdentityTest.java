@@ -1,7 +1,6 @@
 package io.moorage.agent.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.agent.daemon.AgentSettings.Address;
 import io.moorage.testing.Await;
@@ -70,16 +69,21 @@ class AgentIdentityTest {
     }
 
     @Test
-    void shouldRefuseToBeginWithACertificateThatHasExpired() throws Exception {
-        // given
+    void shouldRenewAfterTheClockWasSetBack() throws Exception {
+        var secret = ClusterSecret.create(dir.resolve("secret"));
         var file = dir.resolve("identity.pem");
-        issued(ClusterSecret.create(dir.resolve("secret")), now.minus(Duration.ofDays(91)))
-                .write(file);
+        issued(secret, now.plus(Duration.ofDays(2))).write(file);
 
-        // when / then
-        assertThatThrownBy(() -> new AgentIdentity(vertx, file, InstantSource.system()))
-                .hasMessageContaining("expired at")
-                .hasMessageContaining("moor agent join TOKEN");
+        new AgentIdentity(vertx, file, InstantSource.system())
+                .renewAt(renewingMaster(secret, new CompletableFuture<>()));
+
+        Await.until(
+                "the identity is renewed",
+                () -> Identity.read(file)
+                        .certificate()
+                        .getNotBefore()
+                        .toInstant()
+                        .isBefore(now));
     }
 
     private static Identity issued(ClusterSecret secret, Instant at) {

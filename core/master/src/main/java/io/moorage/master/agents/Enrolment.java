@@ -1,6 +1,7 @@
 package io.moorage.master.agents;
 
 import io.moorage.engine.state.AdmittedAgent;
+import io.moorage.engine.state.CertificateName;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.Decided;
 import io.moorage.trust.JoinToken;
@@ -17,6 +18,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -65,21 +67,63 @@ public final class Enrolment {
             return Answer.no(problem.get());
         }
         return take(token, key, state.decided(), now)
-                .map(name -> readmission.flatMap(Readmission::identity).orElse(name))
+                .map(name -> readmission
+                        .flatMap(Readmission::identity)
+                        .map(this::readmitted)
+                        .orElse(name))
                 .map(name -> issue(key, name, address, now))
                 .orElseGet(() -> Answer.no(
                         "The join token has reached its usage limit of %d. Create a new one with 'moor cluster token'."
                                 .formatted(token.uses())));
     }
 
-    /** For an agent whose certificate ages. One that an operator marked gone gets no other. */
+    /** Where expiry does not retire the lost certificate, a new name must. */
+    private String readmitted(String name) {
+        return renewsExpired() ? CertificateName.parse(name).next() : name;
+    }
+
+    boolean renewsExpired() {
+        return trust.policy().renewExpired();
+    }
+
+    /** Issues the next certificate, unless the agent was marked gone or readmitted with another certificate. */
     public Answer renew(String name, String publicKey, String address, Decided decided, Instant now) {
-        var agents = decided.agents().values().stream()
-                .filter(agent -> agent.identity().equals(Optional.of(name)))
+        var agents = holders(name, decided);
+        if (!agents.isEmpty() && agents.stream().allMatch(AdmittedAgent::gone)) {
+            return Answer.no(
+                    "The agent with the certificate '%s' was marked gone. Join with an empty data directory and a new token."
+                            .formatted(name));
+        }
+        return agents.stream()
+                        .allMatch(agent ->
+                                CertificateName.matches(name, agent.identity().orElseThrow()))
+                ? issue(key(publicKey), name, address, now)
+                : Answer.no(replaced(name));
+    }
+
+    /** Also rejects an unknown name, once the registry may have deleted the record that marked it gone. */
+    Answer renewExpired(String name, String publicKey, String address, Decided decided, Instant now) {
+        long gone =
+                decided.agents().values().stream().filter(AdmittedAgent::gone).count();
+        return gone >= Decided.GONE_MAX && holders(name, decided).isEmpty()
+                ? Answer.no(
+                        "Cannot renew the expired certificate '%s': no agent has it. Join with an empty data directory and a new token."
+                                .formatted(name))
+                : renew(name, publicKey, address, decided, now);
+    }
+
+    static String replaced(String name) {
+        return "Cannot renew the certificate '%s': it was replaced by a later one. %s"
+                .formatted(name, io.moorage.trust.Readmission.ADVICE);
+    }
+
+    private static List<AdmittedAgent> holders(String name, Decided decided) {
+        var base = CertificateName.parse(name).base();
+        return decided.agents().values().stream()
+                .filter(agent -> agent.identity()
+                        .filter(own -> own.startsWith(base) && CertificateName.matches(own, base))
+                        .isPresent())
                 .toList();
-        return !agents.isEmpty() && agents.stream().allMatch(AdmittedAgent::gone)
-                ? Answer.no("The agent with the certificate '%s' was marked gone.".formatted(name))
-                : issue(key(publicKey), name, address, now);
     }
 
     private synchronized Optional<String> take(JoinToken token, PublicKey key, Decided decided, Instant now) {
@@ -90,6 +134,7 @@ public final class Enrolment {
         decided.agents().values().stream()
                 .flatMap(agent -> agent.identity().stream())
                 .filter(name -> name.startsWith(prefix))
+                .map(name -> CertificateName.parse(name).base())
                 .forEach(used::add);
         // The name follows from the key, so an agent that repeats a request after a timeout uses the token only once.
         var bytes = trust.secret().derive("agent name " + HexFormat.of().formatHex(key.getEncoded()));

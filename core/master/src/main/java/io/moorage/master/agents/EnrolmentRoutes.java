@@ -57,22 +57,35 @@ record EnrolmentRoutes(
     }
 
     private void renew(RoutingContext context) {
-        String name;
         try {
-            name = entrance.enter(context.request()).orElseThrow();
+            renew(context, entrance.enter(context.request()).orElseThrow(), false);
+        } catch (CertificateException refused) {
+            if (enrolment.renewsExpired()) {
+                renewExpired(context);
+            } else {
+                Answers.refuse(context, 403, String.valueOf(refused.getMessage()));
+            }
+        }
+    }
+
+    private void renewExpired(RoutingContext context) {
+        try {
+            renew(context, entrance.enterExpired(context.request()), true);
         } catch (CertificateException refused) {
             Answers.refuse(context, 403, String.valueOf(refused.getMessage()));
-            return;
         }
-        AuditLog.asked(context, new JsonObject().put("certificate", name));
-        answer(
-                context,
-                (body, now) -> enrolment.renew(
-                        name,
-                        text(body, "publicKey"),
-                        address(context),
-                        loop.published().state().decided(),
-                        now));
+    }
+
+    private void renew(RoutingContext context, String name, boolean expired) {
+        var audited = new JsonObject().put("certificate", name);
+        AuditLog.asked(context, expired ? audited.put("expired", true) : audited);
+        answer(context, (body, now) -> {
+            var key = text(body, "publicKey");
+            var decided = loop.published().state().decided();
+            return expired
+                    ? enrolment.renewExpired(name, key, address(context), decided, now)
+                    : enrolment.renew(name, key, address(context), decided, now);
+        });
     }
 
     /** The body is not for the audit log: a token may be good for more than one. */

@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLPeerUnverifiedException;
 
 /** The current masters of the cluster. Thread-safe; no method blocks. */
 public final class Peers {
@@ -106,12 +105,10 @@ public final class Peers {
     public boolean isMaster(HttpServerRequest request) {
         try {
             if (trust.isPresent()) {
-                trust.get()
-                        .trusting(PeerRole.MASTER)
-                        .verify(request.sslSession().getPeerCertificates());
+                trust.get().trusting(PeerRole.MASTER).verify(request.sslSession());
             }
             return true;
-        } catch (CertificateException | SSLPeerUnverifiedException e) {
+        } catch (CertificateException e) {
             return false;
         }
     }

@@ -6,12 +6,15 @@ import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.Ticket;
 import io.moorage.engine.scene.FakeAgent;
 import io.moorage.engine.scene.Scene;
+import io.moorage.engine.state.Decided;
+import io.moorage.trust.CertificatePolicy;
 import io.moorage.trust.ClusterSecret;
 import io.moorage.trust.Identity;
 import io.moorage.trust.JoinToken;
 import io.moorage.trust.MasterTrust;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
@@ -21,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Join tokens that readmit an agent. */
+/** Join tokens that readmit an agent, and renewals of expired certificates. */
 class EnrolmentTest {
     private final Scene scene = new Scene();
     private final FakeAgent agent = new FakeAgent(scene, "host1").shows("first").register();
@@ -73,6 +76,41 @@ class EnrolmentTest {
         scene.agent("plain").closeLink();
 
         assertThat(nameIn(join(token("plain")))).matches("[0-9a-f]{16}-[0-9a-f]{12}");
+    }
+
+    @Test
+    void shouldLockOutTheOldCertificateOnceAReadmittedAgentHasRegistered() {
+        enrolment = new Enrolment(new MasterTrust(
+                trust.secret(), List.of(), new CertificatePolicy(Duration.ofDays(1), true), scene::now));
+        agent.closeLink();
+        assertThat(nameIn(renewExpired("first"))).isEqualTo("first");
+
+        var next = nameIn(join(token("host1")));
+        agent.shows(next).register().closeLink();
+        agent.shows("first").register();
+
+        assertThat(scene.state().agent(agent.id()).orElseThrow().connected()).isFalse();
+        assertThat(renewExpired("first").problem()).contains("was replaced");
+        assertThat(nameIn(renewExpired(next))).isEqualTo(next);
+    }
+
+    @Test
+    void shouldNotRenewForAGoneAgentEvenAfterItsRecordWasDeleted() {
+        scene.submit(new Command.MarkAgentGone(new Ticket(1), agent.id()));
+        assertThat(renewExpired("first").problem()).contains("marked gone");
+
+        for (int i = 0; i < Decided.GONE_MAX; i++) {
+            scene.submit(new Command.MarkAgentGone(
+                    new Ticket(2 + i), scene.agent("other" + i).id()));
+        }
+
+        assertThat(renewExpired("first").problem()).contains("no agent has it");
+    }
+
+    private Enrolment.Answer renewExpired(String name) {
+        var key =
+                Base64.getEncoder().encodeToString(Identity.newKey().getPublic().getEncoded());
+        return enrolment.renewExpired(name, key, "127.0.0.1", scene.state().decided(), scene.now());
     }
 
     private String token(String name) {

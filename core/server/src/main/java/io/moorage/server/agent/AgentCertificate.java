@@ -74,7 +74,11 @@ public final class AgentCertificate {
             boolean readmits = token.agent().isPresent()
                     && !(Files.exists(used) && Files.readString(used).equals(token.id()));
             var now = surroundings.clock().instant();
-            if (readmits || known.filter(held -> held.expires().isAfter(now)).isEmpty()) {
+            // A service that repeats its first command has a spent token, but the masters may renew its certificate.
+            var kept = known.filter(held -> held.expires().isAfter(now)
+                    || !token.expires().isAfter(now)
+                    || held.peer().name().startsWith(token.id()));
+            if (readmits || kept.isEmpty()) {
                 joining.join(file(), source(ownHosts));
             }
             if (readmits) {

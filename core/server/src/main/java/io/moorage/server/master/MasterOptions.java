@@ -120,8 +120,9 @@ public final class MasterOptions {
     @Option(
             names = "--registry-max-agent-age",
             paramLabel = "SECONDS",
-            description = "time before an unreachable agent is considered gone (default: ${DEFAULT-VALUE}, two weeks)")
-    private int unreachableAgentAge = (int) EngineConfig.UNREACHABLE_AGENT_AGE.toSeconds();
+            description =
+                    "time before an unreachable agent is considered gone (default: 1209600, two weeks; ten years with --renew-expired-certificates)")
+    private Optional<Integer> unreachableAgentAge = Optional.empty();
 
     @Option(
             names = "--preempt-after",
@@ -235,11 +236,14 @@ public final class MasterOptions {
 
     private MasterConfig.Limits limits(Optional<FaultDomain> domain, AgentPatience patience) {
         var defaults = MasterConfig.Limits.DEFAULT;
+        // A removed agent can return only with an empty data directory, which needs an operator.
+        int defaultAge = tls.renewsExpired() ? AGE_SECONDS_MAX : (int) EngineConfig.UNREACHABLE_AGENT_AGE.toSeconds();
         return new MasterConfig.Limits(
                 new EngineConfig(
                         patience.reregisterTimeout(),
                         patience.awayMax(),
-                        HostVerb.seconds("--registry-max-agent-age", unreachableAgentAge, AGE_SECONDS_MAX),
+                        HostVerb.seconds(
+                                "--registry-max-agent-age", unreachableAgentAge.orElse(defaultAge), AGE_SECONDS_MAX),
                         HostVerb.seconds("--offer-timeout", offerTimeout),
                         new AllocationConfig(
                                 filterGpuResources,

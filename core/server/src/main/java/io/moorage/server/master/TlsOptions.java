@@ -3,13 +3,18 @@ package io.moorage.server.master;
 import io.moorage.cli.client.FailedException;
 import io.moorage.master.server.HttpsConfig;
 import io.moorage.trust.CertificateFiles;
+import io.moorage.trust.CertificatePolicy;
+import io.moorage.workload.format.Units;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.Option;
 
-/** The flags for a master's HTTPS port. */
+/** The flags for a master's HTTPS port and the cluster's certificates. */
 final class TlsOptions {
+    private static final Duration TTL_MIN = Duration.ofMinutes(1);
+
     @Option(
             names = "--tls-cert",
             paramLabel = "FILE",
@@ -26,6 +31,23 @@ final class TlsOptions {
             description = "oldest TLS version that HTTPS clients may use (default: 1.3)")
     private Optional<String> minVersion = Optional.empty();
 
+    @Option(
+            names = "--certificate-ttl",
+            paramLabel = "TIME",
+            description =
+                    "lifetime of new certificates of masters and agents, from 1m to 90d; they are renewed after a third of it, and clocks must differ by less than that (default: 90d)")
+    private Optional<String> ttl = Optional.empty();
+
+    @Option(
+            names = "--renew-expired-certificates",
+            description =
+                    "let agents return after any time offline: renew an expired certificate unless it was replaced or its agent was marked gone, and keep unreachable agents")
+    private boolean renewExpired;
+
+    boolean renewsExpired() {
+        return renewExpired;
+    }
+
     HttpsConfig config(boolean hasClusterSecret) {
         var version = minVersion.orElse("1.3");
         if (!Set.of("1.2", "1.3").contains(version)) {
@@ -35,13 +57,25 @@ final class TlsOptions {
             throw invalid(
                     "--tls-cert and --tls-key must be used together.", "Specify both; they may name the same file.");
         }
-        if (!hasClusterSecret && (certificate.isPresent() || minVersion.isPresent())) {
+        if (!hasClusterSecret
+                && (certificate.isPresent() || minVersion.isPresent() || ttl.isPresent() || renewExpired)) {
             throw invalid(
                     "The master uses TLS only with a cluster secret.",
                     "Run 'moor cluster init' and add --cluster-secret FILE.");
         }
         return new HttpsConfig(
-                certificate.map(file -> new CertificateFiles(file, key.orElseThrow())), version.equals("1.2"));
+                certificate.map(file -> new CertificateFiles(file, key.orElseThrow())),
+                version.equals("1.2"),
+                new CertificatePolicy(
+                        ttl.map(TlsOptions::lifetime).orElse(CertificatePolicy.DEFAULT.ttl()), renewExpired));
+    }
+
+    private static Duration lifetime(String text) {
+        return Units.duration(text)
+                .filter(time -> time.compareTo(TTL_MIN) >= 0 && time.compareTo(CertificatePolicy.DEFAULT.ttl()) <= 0)
+                .orElseThrow(() -> invalid(
+                        "--certificate-ttl '%s' is not a time from 1m to 90d.".formatted(text),
+                        "Example: --certificate-ttl 7d"));
     }
 
     private static FailedException invalid(String cause, String fix) {

@@ -30,6 +30,7 @@ import io.moorage.engine.effect.Effect.Note;
 import io.moorage.engine.effect.Effect.SendToAgent;
 import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.AdmittedAgent.Standing;
+import io.moorage.engine.state.CertificateName;
 import io.moorage.engine.state.DrainInfo;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.RestoreHold;
@@ -246,7 +247,8 @@ public final class RegisterAgentHandler implements Handler<RegisterAgent> {
                 .flatMap(view.decided()::agent)
                 .filter(known -> shown.isPresent()
                         && known.identity().isPresent()
-                        && !known.identity().equals(shown))
+                        && !CertificateName.matches(
+                                shown.get(), known.identity().get()))
                 .map(known ->
                         "Agent '%s' does not match certificate '%s': the ID belongs to another certificate. To keep the ID and its volumes, run 'moor cluster token --master HOST:PORT --agent %s' on a master's host, then 'moor agent join TOKEN' with the same data directory. With an empty data directory, it would join as a new agent without those volumes."
                                 .formatted(
@@ -255,11 +257,9 @@ public final class RegisterAgentHandler implements Handler<RegisterAgent> {
                                         known.id().value()));
     }
 
-    /** Agents that were here before anybody asked for certificates belong to the first one they show. */
+    /** Binds the ID to the first certificate that the agent presents, or to a later generation of it. */
     private static void identify(View view, Result.Draft draft, RegisterAgent command, AgentId id) {
-        boolean identified =
-                view.decided().agent(id).flatMap(AdmittedAgent::identity).isPresent();
-        if (!identified) {
+        if (!view.decided().agent(id).flatMap(AdmittedAgent::identity).equals(command.identity())) {
             command.identity().ifPresent(name -> draft.change(new AgentIdentified(id, name)));
         }
     }

@@ -12,6 +12,7 @@ import io.moorage.engine.command.time.BeginEpochHandler;
 import io.moorage.engine.effect.Effect;
 import io.moorage.engine.effect.RefusalCode;
 import io.moorage.engine.state.AdmittedAgent;
+import io.moorage.engine.state.CertificateName;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.RestoreHold;
 import io.moorage.link.ToAgent;
@@ -32,7 +33,8 @@ public final class RestoreHandler {
         var admitted = view.decided().agent(command.agentId());
         boolean impostor = command.identity().isPresent()
                 && admitted.flatMap(AdmittedAgent::identity)
-                        .filter(own -> !own.equals(command.identity().get()))
+                        .filter(own ->
+                                !CertificateName.matches(command.identity().get(), own))
                         .isPresent();
         if (impostor || admitted.filter(AdmittedAgent::gone).isPresent()) {
             return Result.Outcome.NOTHING;
