@@ -5,6 +5,7 @@ import io.moorage.api.Devices;
 import io.moorage.api.GroupMemberKind;
 import io.moorage.api.SecretReference;
 import io.moorage.api.TaskMailbox;
+import io.moorage.api.TokenScope;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.ServiceProtection;
 import java.util.Collection;
@@ -83,6 +84,7 @@ public final class Capabilities {
             "task-files",
             "task-groups",
             "task-usage",
+            TokenScope.CAPABILITY,
             UNMASKED_FRAMES,
             WITHDRAWALS));
 

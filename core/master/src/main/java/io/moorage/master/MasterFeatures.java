@@ -85,6 +85,7 @@ import io.moorage.master.stores.StoreThreads;
 import io.moorage.master.taskhistory.HistoryRoutes;
 import io.moorage.master.taskhistory.TaskHistory;
 import io.moorage.master.tokens.AccessRoute;
+import io.moorage.master.tokens.RenewalRoutes;
 import io.moorage.master.tokens.RightsRoute;
 import io.moorage.master.tokens.TokenIssuer;
 import io.moorage.master.tokens.TokenRoutes;
@@ -333,6 +334,7 @@ final class MasterFeatures {
                 certificates,
                 new KeyRotation(context, secrets, membership::commonCapabilities),
                 new TokenRoutes(new TokenIssuer(resources.tokens(), Clock.systemUTC())),
+                new RenewalRoutes(resources.tokens(), config.identity().renewedTokenTtl(), Clock.systemUTC()),
                 new LoginRoutes(
                         context,
                         resources.tokens(),

@@ -19,21 +19,30 @@ public final class RotatingMasters implements MasterApi {
 
     private final Supplier<List<MasterClient>> clients;
     private final Consumer<MasterClient> responded;
+    private final Optional<TokenSession> session;
     private Optional<MasterAddress> last = Optional.empty();
 
     /** The supplier is called for each request, so that it can renew tokens. */
     public RotatingMasters(Supplier<List<MasterClient>> clients) {
-        this(clients, client -> {});
+        this(clients, client -> {}, Optional.empty());
     }
 
-    private RotatingMasters(Supplier<List<MasterClient>> clients, Consumer<MasterClient> responded) {
+    private RotatingMasters(
+            Supplier<List<MasterClient>> clients, Consumer<MasterClient> responded, Optional<TokenSession> session) {
+        this.session = session;
         this.clients = clients;
         this.responded = responded;
     }
 
     /** Returns access that also uses masters that are added later. */
     public static RotatingMasters following(LearnedMasters masters) {
-        return new RotatingMasters(masters, masters::learnFrom);
+        return new RotatingMasters(masters, masters::learnFrom, Optional.empty());
+    }
+
+    /** The same with the tokens of a session. */
+    public static RotatingMasters following(LearnedMasters masters, TokenSession session) {
+        return new RotatingMasters(
+                masters, master -> masters.learnFrom(master.bearing(session.token())), Optional.of(session));
     }
 
     @Override
@@ -46,7 +55,7 @@ public final class RotatingMasters implements MasterApi {
         return rotate(client -> client.put(path, body, TIMEOUT));
     }
 
-    private synchronized JsonNode rotate(Function<MasterClient, Answer> request) throws IOException {
+    synchronized JsonNode rotate(Function<MasterClient, Answer> request) throws IOException {
         var all = new ArrayList<>(clients.get());
         var addresses = all.stream().map(MasterClient::address).toList();
         Collections.rotate(all, -Math.max(0, last.map(addresses::indexOf).orElse(0)));
@@ -54,7 +63,7 @@ public final class RotatingMasters implements MasterApi {
         boolean anyResponse = false;
         for (var client : all) {
             try {
-                var answer = request.apply(client);
+                var answer = session.isPresent() ? session.get().send(client, request) : request.apply(client);
                 if (answer.ok()) {
                     last = Optional.of(client.address());
                     responded.accept(client);

@@ -1,8 +1,11 @@
 package io.moorage.engine.change;
 
 import io.moorage.api.Role;
+import io.moorage.api.TokenScope;
+import io.moorage.api.format.Requires;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What is known of a token that lets its bearer in; nothing here helps to forge one.
@@ -11,19 +14,46 @@ import java.util.List;
  * @param principal who its bearer is
  * @param roles to which it is confined, with those below them; empty if to none
  * @param readOnly whether its bearer may only look
+ * @param renews present for a renewing credential, which only obtains short-lived tokens of this scope
  */
 public record IssuedToken(
-        String id, String principal, List<Role> roles, boolean readOnly, Instant issuedAt, Instant expiresAt) {
+        String id,
+        String principal,
+        List<Role> roles,
+        boolean readOnly,
+        Instant issuedAt,
+        Instant expiresAt,
+        @Requires(TokenScope.CAPABILITY) Optional<TokenScope> renews) {
+    /** The expiry of renewing credentials and their sessions. */
+    public static final Instant NEVER = Instant.parse("9999-01-01T00:00:00Z");
+
     /** Starts the principal of a single sign-on. No other principal can contain a colon. */
     public static final String SSO_PREFIX = "sso:";
 
     private static final String LOGIN_PREFIX = "login.";
+    private static final String SESSION_PREFIX = "session.";
 
     public IssuedToken {
         roles = List.copyOf(roles);
+        renews = renews == null ? Optional.empty() : renews;
         if (!expiresAt.isAfter(issuedAt)) {
             throw new IllegalArgumentException("Token '%s' expires before its issue time.".formatted(id));
         }
+    }
+
+    public IssuedToken(
+            String id, String principal, List<Role> roles, boolean readOnly, Instant issuedAt, Instant expiresAt) {
+        this(id, principal, roles, readOnly, issuedAt, expiresAt, Optional.empty());
+    }
+
+    /** Returns the record of one process that uses this credential. Its tokens are valid only while the record exists. */
+    public IssuedToken session(String name, Instant now) {
+        return new IssuedToken(SESSION_PREFIX + id + "." + name, principal, roles, true, now, NEVER);
+    }
+
+    /** Returns the ID of the credential if this record is a {@link #session}. */
+    public Optional<String> sessionOf() {
+        return id.startsWith(SESSION_PREFIX) ? Optional.of(id.split("\\.", -1)[1]) : Optional.empty();
     }
 
     /** Returns the ID of the record that marks a login attempt as used. */

@@ -5,6 +5,7 @@ import io.moorage.api.FrameworkInfo;
 import io.moorage.api.PluginId;
 import io.moorage.api.Role;
 import io.moorage.api.TaskKey;
+import io.moorage.api.TokenScope;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.api.tenancy.Tenancy;
 import io.moorage.engine.command.Command;
@@ -45,22 +46,26 @@ public final class Authority {
         return rules.current().acls();
     }
 
+    private Acls acls(Caller caller) {
+        return caller.exemptFromAcls() ? Acls.NONE : acls();
+    }
+
     public ActiveRules rules() {
         return rules;
     }
 
     /** Of something that no role has: a caller who is confined to roles has no part in it. */
     public boolean allows(Caller caller, Action action, Optional<String> object) {
-        return caller.owner() || (!caller.confined() && acls().allow(action, caller.principal(), object));
+        return caller.owner() || (!caller.confined() && acls(caller).allow(action, caller.principal(), object));
     }
 
     private boolean allows(Caller caller, Action action, Role role) {
         return caller.owner()
-                || (caller.within(role) && acls().allow(action, caller.principal(), Optional.of(role.value())));
+                || (caller.within(role) && acls(caller).allow(action, caller.principal(), Optional.of(role.value())));
     }
 
     private boolean allowsOf(Caller caller, Action action, FrameworkInfo framework, Optional<String> object) {
-        return caller.owner() || (caller.within(framework) && acls().allow(action, caller.principal(), object));
+        return caller.owner() || (caller.within(framework) && acls(caller).allow(action, caller.principal(), object));
     }
 
     /** What they may see of the cluster. */
@@ -71,7 +76,8 @@ public final class Authority {
     /** They are shown what is made once for all of them. */
     private boolean seesAll(Caller caller) {
         return caller.owner()
-                || (!caller.confined() && VIEWS.stream().allMatch(view -> acls().allowAll(view, caller.principal())));
+                || (!caller.confined()
+                        && VIEWS.stream().allMatch(view -> acls(caller).allowAll(view, caller.principal())));
     }
 
     private final class SightOf implements Sight {
@@ -151,7 +157,7 @@ public final class Authority {
 
     /** The same of one that shows everybody only what is theirs. */
     public boolean readsOwn(Caller caller, String path) {
-        return caller.owner() || acls().allow(Action.GET_ENDPOINT, caller.principal(), Optional.of(path));
+        return caller.owner() || acls(caller).allow(Action.GET_ENDPOINT, caller.principal(), Optional.of(path));
     }
 
     public boolean sandbox(Caller caller, FrameworkId id) {
@@ -172,11 +178,11 @@ public final class Authority {
 
     /** Whether the ACLs let the caller read the files of a framework with this user. The caller must also see the task. */
     public boolean maySeeSandboxesOf(Caller caller, String user) {
-        return caller.owner() || acls().allow(Action.ACCESS_SANDBOX, caller.principal(), Optional.of(user));
+        return caller.owner() || acls(caller).allow(Action.ACCESS_SANDBOX, caller.principal(), Optional.of(user));
     }
 
     private boolean aclsAllow(Caller caller, Action action, FrameworkInfo framework) {
-        return acls().allow(action, caller.principal(), Optional.of(framework.user()));
+        return acls(caller).allow(action, caller.principal(), Optional.of(framework.user()));
     }
 
     boolean shares(Sight sight, FrameworkId id) {
@@ -200,7 +206,8 @@ public final class Authority {
 
     /** Whether they may read the files of all tasks that they see. */
     public boolean allSandboxes(Caller caller) {
-        return caller.owner() || (!caller.confined() && acls().allowAll(Action.ACCESS_SANDBOX, caller.principal()));
+        return caller.owner()
+                || (!caller.confined() && acls(caller).allowAll(Action.ACCESS_SANDBOX, caller.principal()));
     }
 
     /** Returns why the caller may not run commands in a container; empty if it may. */
@@ -219,13 +226,14 @@ public final class Authority {
         return caller.owner()
                 || (!caller.readOnly()
                         && seesAll(caller)
+                        && caller.scope().isEmpty()
                         && Stream.of(Action.MANAGE_PLUGIN, Action.MANAGE_TOKEN)
-                                .allMatch(action -> acls().allowAll(action, caller.principal())));
+                                .allMatch(action -> acls(caller).allowAll(action, caller.principal())));
     }
 
     /** Whether they may install, remove and restart plugins, or the named one. */
     public boolean manages(Caller caller, Optional<String> plugin) {
-        return !caller.readOnly() && allows(caller, Action.MANAGE_PLUGIN, plugin);
+        return !caller.readOnly() && caller.scope().isEmpty() && allows(caller, Action.MANAGE_PLUGIN, plugin);
     }
 
     /** Whether the caller may use a plugin's routes, which show all its tasks unless it separates tenants. */
@@ -244,7 +252,8 @@ public final class Authority {
                 && (reads
                         || (!caller.readOnly()
                                 && (caller.owner()
-                                        || acls().allow(
+                                        || acls(caller)
+                                                .allow(
                                                         Action.USE_PLUGIN,
                                                         caller.principal(),
                                                         Optional.of(plugin.value())))));
@@ -298,6 +307,7 @@ public final class Authority {
         return allows(caller, Action.READ_CERTIFICATE_KEY, role)
                 && (caller.owner()
                         || caller.principal().isEmpty()
+                        || caller.scope().equals(Optional.of(TokenScope.INGRESS))
                         || acls().grants(Action.READ_CERTIFICATE_KEY, caller.principal(), role));
     }
 
@@ -331,7 +341,7 @@ public final class Authority {
                 return caller.owner()
                         || (!caller.readOnly()
                                 && role.map(caller::within).orElse(!caller.confined() || deed == Deed.RUN_TASK)
-                                && acls().allow(Action.valueOf(deed.name()), caller.principal(), object));
+                                && acls(caller).allow(Action.valueOf(deed.name()), caller.principal(), object));
             }
         };
     }

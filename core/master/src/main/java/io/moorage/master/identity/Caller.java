@@ -2,6 +2,7 @@ package io.moorage.master.identity;
 
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Role;
+import io.moorage.api.TokenScope;
 import io.moorage.api.tenancy.Tenancy;
 import io.moorage.engine.change.IssuedToken;
 import io.vertx.ext.web.RoutingContext;
@@ -16,9 +17,17 @@ import java.util.Optional;
  * @param readOnly whether a token lets them only look
  * @param owner whether they can read the master's own key, and so may do everything whatever lists say
  * @param token by whose id their access ends when it is revoked
+ * @param scope present for a renewed token
+ * @param exemptFromAcls whether an administrator has granted the scope, which then replaces the ACLs
  */
 public record Caller(
-        Optional<String> principal, List<Role> roles, boolean readOnly, boolean owner, Optional<String> token) {
+        Optional<String> principal,
+        List<Role> roles,
+        boolean readOnly,
+        boolean owner,
+        Optional<String> token,
+        Optional<TokenScope> scope,
+        boolean exemptFromAcls) {
     /** Anybody, where nobody is asked who they are. */
     public static final Caller ANYBODY = new Caller(Optional.empty(), List.of(), false, false, Optional.empty());
 
@@ -34,6 +43,24 @@ public record Caller(
 
     public Caller {
         roles = List.copyOf(roles);
+    }
+
+    public Caller(
+            Optional<String> principal, List<Role> roles, boolean readOnly, boolean owner, Optional<String> token) {
+        this(principal, roles, readOnly, owner, token, Optional.empty(), false);
+    }
+
+    /** Returns the bearer of a renewed token. */
+    static Caller renewed(String principal, List<Role> roles, String holder, TokenScope scope, boolean exemptFromAcls) {
+        boolean readOnly = scope == TokenScope.READ || scope == TokenScope.MONITORING;
+        return new Caller(
+                Optional.of(principal),
+                roles,
+                readOnly,
+                false,
+                Optional.of(holder),
+                Optional.of(scope),
+                exemptFromAcls);
     }
 
     static Caller of(String principal) {

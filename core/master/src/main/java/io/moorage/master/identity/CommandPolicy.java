@@ -18,6 +18,12 @@ record CommandPolicy(Authority authority, ClusterState state) {
             return Optional.of(
                     "A token from single sign-on cannot create tokens, which could outlive it. Run 'moor token create' on a master's host.");
         }
+        if (command instanceof Command.IssueToken issue
+                && issue.token().renews().isPresent()
+                && !authority.managesBackups(caller)) {
+            return Optional.of(
+                    "Only an administrator can create a renewing credential, because ACLs do not apply to it. Run 'moor token create' on a master's host.");
+        }
         boolean signsOut = caller.signedIn()
                 && command instanceof Command.RevokeToken revoke
                 && caller.token().equals(Optional.of(revoke.id()));

@@ -136,7 +136,10 @@ public final class Gate {
                 && permission != Permission.PLUGIN
                 && permission != Permission.OWN_TOKEN
                 && (permission.scheme() == Permission.Scheme.NATIVE || permission == Permission.MESOS_FRAMEWORK);
-        if (!allowedByMesos) {
+        var outOfScope = caller.scope().flatMap(scope -> ScopedRequests.denial(scope, context.request()));
+        if (outOfScope.isPresent()) {
+            json(context, 403, outOfScope.get());
+        } else if (!allowedByMesos) {
             var body = permission == Permission.MESOS_LOGS ? "" : "403 Forbidden.";
             context.response()
                     .setStatusCode(403)

@@ -2,6 +2,7 @@ package io.moorage.master.identity;
 
 import io.moorage.api.tenancy.LaunchPolicy;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,6 +17,7 @@ import java.util.Optional;
  *     everybody. Absent: one in the master's data, for tokens alone
  * @param oidc the identity provider for single sign-on
  * @param ruleFlags what the flags of the credentials, ACLs and launch policy named at the start
+ * @param renewedTokenTtl the lifetime of the tokens of renewing credentials and tasks
  */
 public record IdentityConfig(
         boolean readonly,
@@ -27,12 +29,37 @@ public record IdentityConfig(
         LaunchPolicy launchPolicy,
         Optional<OidcConfig> oidc,
 
-        List<RuleContent> ruleFlags) {
+        List<RuleContent> ruleFlags,
+        Duration renewedTokenTtl) {
     public IdentityConfig {
         readonly |= secret.isPresent();
         readwrite |= secret.isPresent();
         frameworks |= secret.isPresent();
         ruleFlags = List.copyOf(ruleFlags);
+    }
+
+    /** Creates a configuration whose renewed tokens last an hour. */
+    public IdentityConfig(
+            boolean readonly,
+            boolean readwrite,
+            boolean frameworks,
+            Credentials credentials,
+            Acls acls,
+            Optional<Path> secret,
+            LaunchPolicy launchPolicy,
+            Optional<OidcConfig> oidc,
+            List<RuleContent> ruleFlags) {
+        this(
+                readonly,
+                readwrite,
+                frameworks,
+                credentials,
+                acls,
+                secret,
+                launchPolicy,
+                oidc,
+                ruleFlags,
+                Duration.ofHours(1));
     }
 
     /** Nobody is asked: for loopback. */
@@ -64,7 +91,8 @@ public record IdentityConfig(
                 Optional.of(clusterSecret),
                 launchPolicy,
                 oidc,
-                ruleFlags);
+                ruleFlags,
+                renewedTokenTtl);
     }
 
     public IdentityConfig signingInWith(OidcConfig provider) {
@@ -77,7 +105,8 @@ public record IdentityConfig(
                 secret,
                 launchPolicy,
                 Optional.of(provider),
-                ruleFlags);
+                ruleFlags,
+                renewedTokenTtl);
     }
 
     public boolean asksSomebody() {

@@ -109,6 +109,9 @@ final class Proofs {
             case Tokens.Claim.Owners owners ->
                 Tokens.valid(owners, clock.instant()) ? new Found.Known(Caller.OWNER) : new Found.Nobody();
             case Tokens.Claim.Issued issued -> issued(issued.id());
+            case Tokens.Claim.Renewed renewed ->
+                renewed.expiresAt().isAfter(clock.instant()) ? issued(renewed.holder()) : new Found.Nobody();
+            case Tokens.Claim.Credential credential -> new Found.Nobody();
         };
     }
 
@@ -139,7 +142,16 @@ final class Proofs {
     private Optional<Found> known(Decided decided, String id) {
         return Optional.ofNullable(decided.tokens().get(id))
                 .filter(token -> token.expiresAt().isAfter(clock.instant()))
-                .map(token -> new Found.Known(Caller.of(token)));
+                .flatMap(token ->
+                        token.sessionOf().isPresent() ? ofSession(decided, token) : Optional.of(Caller.of(token)))
+                .map(Found.Known::new);
+    }
+
+    private static Optional<Caller> ofSession(Decided decided, IssuedToken session) {
+        return session.sessionOf()
+                .map(decided.tokens()::get)
+                .flatMap(IssuedToken::renews)
+                .map(scope -> Caller.renewed(session.principal(), session.roles(), session.id(), scope, true));
     }
 
     /** Returns a check of whether a token that is valid now has been revoked. An expired token has not. */

@@ -19,6 +19,9 @@ import javax.crypto.spec.SecretKeySpec;
  */
 public final class Tokens {
     private static final String ISSUED = "moor1";
+    // Older masters reject these two prefixes, so they cannot mistake either for an unrestricted token.
+    private static final String CREDENTIAL = "moorcred1";
+    private static final String RENEWED = "moorrenewed1";
     private static final String OWNERS = "moorowner1";
     private static final Duration OWNERS_LIFE = Duration.ofMinutes(5);
     private static final int ID_BYTES = 9;
@@ -29,6 +32,10 @@ public final class Tokens {
     /** What a token with a good signature says. */
     sealed interface Claim {
         record Issued(String id) implements Claim {}
+
+        record Credential(String id) implements Claim {}
+
+        record Renewed(String holder, Instant expiresAt) implements Claim {}
 
         record Owners(Instant expiresAt) implements Claim {}
     }
@@ -46,6 +53,22 @@ public final class Tokens {
 
     public String of(String id) {
         return signed(ISSUED + "." + id);
+    }
+
+    /** Returns the text of a renewing credential. */
+    public String credential(String id) {
+        return signed(CREDENTIAL + "." + id);
+    }
+
+    /** Returns the ID in a renewing credential that this cluster has signed. */
+    public Optional<String> credentialId(String text) {
+        return read(text).orElse(null) instanceof Claim.Credential(var id) ? Optional.of(id) : Optional.empty();
+    }
+
+    /** Returns a token that is not stored. It is valid until it expires or its holder, a session or a task, ends. */
+    public String renewed(String holder, Instant expiresAt) {
+        var claim = expiresAt.toEpochMilli() + " " + holder;
+        return signed(RENEWED + "." + BASE64.encodeToString(claim.getBytes(StandardCharsets.UTF_8)));
     }
 
     /** For one who can read the secret. */
@@ -78,6 +101,11 @@ public final class Tokens {
         return switch (parts[0]) {
             case ISSUED -> Optional.of(new Claim.Issued(parts[1]));
             case OWNERS -> Optional.of(new Claim.Owners(Instant.ofEpochSecond(Long.parseLong(parts[1]))));
+            case CREDENTIAL -> Optional.of(new Claim.Credential(parts[1]));
+            case RENEWED -> {
+                var words = new String(Base64.getUrlDecoder().decode(parts[1]), StandardCharsets.UTF_8).split(" ", 2);
+                yield Optional.of(new Claim.Renewed(words[1], Instant.ofEpochMilli(Long.parseLong(words[0]))));
+            }
             default -> Optional.empty();
         };
     }

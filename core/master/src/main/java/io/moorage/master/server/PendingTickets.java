@@ -12,6 +12,7 @@ import io.vertx.core.Vertx;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -105,6 +106,11 @@ public final class PendingTickets {
         submit(context, command, new NativeReply(response));
     }
 
+    /** The same without authorization, for a route that has checked a credential of its own. */
+    public void submitAuthorized(RoutingContext context, Function<Ticket, Command> command, Record response) {
+        submit(context, command, new NativeReply(response), any -> Optional.empty());
+    }
+
     /** Submits a question and answers it. On the event loop of the request. */
     public void ask(RoutingContext context, Function<Ticket, Command> command) {
         submit(context, command, new QuestionReply());
@@ -112,6 +118,14 @@ public final class PendingTickets {
 
     /** The same, answered in another way. */
     public void submit(RoutingContext context, Function<Ticket, Command> maker, Reply reply) {
+        submit(context, maker, reply, command -> authority.refusal(Caller.of(context), command));
+    }
+
+    private void submit(
+            RoutingContext context,
+            Function<Ticket, Command> maker,
+            Reply reply,
+            Function<Command, Optional<String>> denial) {
         var ticket = new Ticket(numbers.incrementAndGet());
         // Before the leader check, so that a client does not retry an invalid request.
         var command = maker.apply(ticket);
@@ -120,7 +134,7 @@ public final class PendingTickets {
             reply.later(context, "This master is not the leader.");
             return;
         }
-        var forbidden = authority.refusal(Caller.of(context), command);
+        var forbidden = denial.apply(command);
         if (forbidden.isPresent()) {
             reply.forbidden(context, forbidden.get());
             return;

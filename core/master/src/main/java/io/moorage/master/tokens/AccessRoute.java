@@ -3,6 +3,7 @@ package io.moorage.master.tokens;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
+import io.moorage.api.TokenScope;
 import io.moorage.engine.state.Sight;
 import io.moorage.master.identity.Action;
 import io.moorage.master.identity.Authority;
@@ -39,6 +40,13 @@ public record AccessRoute(MasterLoop loop, Authority authority, Gate gate) imple
         var caller = Caller.of(context);
         var sight = authority.sight(caller);
         boolean all = sight == Sight.ALL;
+        if (caller.scope().equals(Optional.of(TokenScope.MONITORING))) {
+            // An older agent does not know this right, and shows no framework.
+            var rights = all ? List.of("only-metrics") : List.<String>of();
+            var none = Optional.of(List.<String>of());
+            Answers.json(context, 200, new AgentLinkApi.Access(rights, caller.principal(), none, none, none));
+            return;
+        }
         var access = new AgentLinkApi.Access(
                 rights(caller, sight),
                 caller.principal(),

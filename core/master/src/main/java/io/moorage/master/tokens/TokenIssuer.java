@@ -1,11 +1,17 @@
 package io.moorage.master.tokens;
 
 import io.moorage.api.Role;
+import io.moorage.api.TokenScope;
 import io.moorage.engine.change.IssuedToken;
+import io.moorage.engine.command.Command;
 import io.moorage.master.identity.Tokens;
+import io.moorage.master.server.MasterContext;
+import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Makes new tokens; they are valid once the registry has them. */
@@ -43,8 +49,32 @@ public final class TokenIssuer {
         return new IssuedToken(Tokens.newId(), principal, roles, readOnly, now, now.plus(life));
     }
 
+    /** Creates a renewing credential. */
+    IssuedToken credential(String principal, List<Role> roles, TokenScope scope) {
+        var token = make(principal, roles, true, LIFE_MAX);
+        return new IssuedToken(
+                token.id(), principal, roles, true, token.issuedAt(), IssuedToken.NEVER, Optional.of(scope));
+    }
+
+    /**
+     * Stores an ingress credential for all roles, and responds to the request once it is committed. The route must have authorized the
+     * request, and must run on the leader's event loop.
+     *
+     * @param response builds the response from the credential's text
+     */
+    public void issueIngressCredential(
+            MasterContext master, RoutingContext request, String name, Function<String, Record> response) {
+        var credential = credential(name, List.of(), TokenScope.INGRESS);
+        request.response().putHeader("cache-control", "no-store");
+        master.tickets()
+                .submitAuthorized(
+                        request,
+                        ticket -> new Command.IssueToken(ticket, credential),
+                        response.apply(text(credential)));
+    }
+
     /** What its bearer sends. Shown once, and kept nowhere. */
     public String text(IssuedToken token) {
-        return tokens.of(token.id());
+        return token.renews().isPresent() ? tokens.credential(token.id()) : tokens.of(token.id());
     }
 }

@@ -1,6 +1,7 @@
 package io.moorage.master.tokens;
 
 import io.moorage.api.Role;
+import io.moorage.api.TokenScope;
 import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.command.Command;
 import io.moorage.master.identity.Action;
@@ -19,6 +20,7 @@ public record TokenRoutes(TokenIssuer issuer) implements Feature {
     public void mount(Routes routes) {
         routes.handle(TokenApi.LIST_TOKENS, call -> call.respond(list(call)));
         routes.handle(TokenApi.CREATE_TOKEN, this::create);
+        routes.handle(TokenApi.CREATE_CREDENTIAL, this::createCredential);
         routes.command(
                 TokenApi.REVOKE_TOKEN, (call, ticket) -> new Command.RevokeToken(ticket, call.parameter("tokenId")));
     }
@@ -27,7 +29,7 @@ public record TokenRoutes(TokenIssuer issuer) implements Feature {
     private static TokenApi.TokenList list(Call<?, ?> call) {
         var authority = call.master().authority();
         return new TokenApi.TokenList(call.published().state().decided().tokens().values().stream()
-                .filter(token -> !token.marksLogin())
+                .filter(token -> !token.marksLogin() && token.sessionOf().isEmpty())
                 .filter(token -> authority.allows(call.caller(), Action.MANAGE_TOKEN, Optional.of(token.principal())))
                 .sorted(Comparator.comparing(IssuedToken::expiresAt).thenComparing(IssuedToken::id))
                 .map(TokenRoutes::describe)
@@ -40,6 +42,20 @@ public record TokenRoutes(TokenIssuer issuer) implements Feature {
         var lifetime = Duration.ofSeconds(Math.min(request.ttlSeconds().longValue(), Integer.MAX_VALUE));
         var token = issuer.make(
                 request.principal(), roles.toList(), request.readOnly().orElse(false), lifetime);
+        issue(call, token);
+    }
+
+    private void createCredential(Call<TokenApi.CredentialRequest, TokenApi.CreatedToken> call) {
+        var request = call.body();
+        var scope = TokenScope.parse(request.scope())
+                .filter(known -> known == TokenScope.INGRESS || known == TokenScope.MONITORING)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "The scope of a renewing credential must be 'ingress' or 'monitoring'."));
+        var roles = request.roles().orElse(List.of()).stream().map(Role::new).distinct();
+        issue(call, issuer.credential(request.principal(), roles.toList(), scope));
+    }
+
+    private void issue(Call<?, TokenApi.CreatedToken> call, IssuedToken token) {
         call.context().response().putHeader("cache-control", "no-store");
         call.submit(
                 ticket -> new Command.IssueToken(ticket, token),
@@ -49,6 +65,12 @@ public record TokenRoutes(TokenIssuer issuer) implements Feature {
     public static TokenApi.Token describe(IssuedToken token) {
         var roles = token.roles().stream().map(Role::value).toList();
         return new TokenApi.Token(
-                token.id(), token.principal(), roles, token.readOnly(), token.issuedAt(), token.expiresAt());
+                token.id(),
+                token.principal(),
+                roles,
+                token.readOnly(),
+                token.issuedAt(),
+                token.expiresAt(),
+                token.renews().map(TokenScope::word));
     }
 }

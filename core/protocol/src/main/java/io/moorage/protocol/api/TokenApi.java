@@ -5,6 +5,8 @@ import static io.moorage.protocol.Permission.WRITE;
 
 import io.moorage.protocol.Empty;
 import io.moorage.protocol.Operation;
+import io.moorage.protocol.Permission;
+import io.moorage.protocol.StandbyMode;
 import io.moorage.protocol.json.Field;
 import java.time.Instant;
 import java.util.List;
@@ -25,10 +27,44 @@ public final class TokenApi {
                     "/tokens/{tokenId}", WRITE, "Revoke an access token")
             .commits();
 
+    public static final Operation<CredentialRequest, CreatedToken> CREATE_CREDENTIAL = Operation.post(
+                    "/credentials", WRITE, "Create a renewing credential, which is listed and revoked like a token")
+            .accepts(CredentialRequest.class)
+            .returns(200, "The only response that contains the credential itself.", CreatedToken.class);
+
+    public static final Operation<Empty, RenewedToken> RENEW_TOKEN = Operation.put(
+                    "/credentials/sessions/{session}",
+                    Permission.OWN_CREDENTIAL,
+                    "Get a short-lived token with a renewing credential as the bearer token")
+            .onStandby(StandbyMode.FORWARD)
+            .returns(200, "A token of the session, whose random name the client chooses once.", RenewedToken.class);
+
+    public static final Operation<Empty, Empty> END_SESSION = Operation.delete(
+                    "/credentials/sessions/{session}",
+                    Permission.OWN_CREDENTIAL,
+                    "Revoke a session's tokens with its credential as the bearer token")
+            .onStandby(StandbyMode.FORWARD)
+            .commits();
+
+    public record CredentialRequest(
+            String principal,
+            @Field("Either ingress or monitoring.") String scope,
+            Optional<List<String>> roles) {}
+
+    public record RenewedToken(String token, long ttlSeconds) {}
+
     public record TokenList(List<Token> tokens) {}
 
     public record Token(
-            String id, String principal, List<String> roles, boolean readOnly, Instant issuedAt, Instant expiresAt) {}
+            String id,
+            String principal,
+            List<String> roles,
+            boolean readOnly,
+            Instant issuedAt,
+            Instant expiresAt,
+
+            @Field("The scope of a renewing credential, which does not expire.")
+            Optional<String> renewing) {}
 
     public record TokenRequest(
             String principal,

@@ -4,12 +4,15 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.LearnedMasters;
 import io.moorage.cli.client.RotatingMasters;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.TokenSession;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.server.options.HostVerb;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.Option;
 
@@ -37,6 +40,15 @@ abstract class BalancerVerb extends AskingVerb {
                     "how long open requests and connections delay the stop of an instance (default: ${DEFAULT-VALUE})")
     private int drainTimeout = 60;
 
+    @Option(
+            names = "--credential",
+            paramLabel = "FILE",
+            description = "renew the token with this credential from 'moor token create NAME --renewing ingress'")
+    private Optional<Path> credential = Optional.empty();
+
+    private Optional<TokenSession> session = Optional.empty();
+    private Optional<LearnedMasters> learned = Optional.empty();
+
     @FunctionalInterface
     interface Start<T> {
         T run() throws IOException;
@@ -50,8 +62,23 @@ abstract class BalancerVerb extends AskingVerb {
         return HostVerb.seconds("--drain-timeout", drainTimeout, DRAIN_SECONDS_MAX);
     }
 
-    RotatingMasters masters() {
-        return RotatingMasters.following(new LearnedMasters(allMasters(), surroundings()));
+    synchronized RotatingMasters masters() {
+        session = session.or(() -> credential.map(TokenSession::new));
+        var masters = new LearnedMasters(allMasters(), surroundings());
+        learned = Optional.of(masters);
+        return session.map(tokens -> RotatingMasters.following(masters, tokens))
+                .orElseGet(() -> RotatingMasters.following(masters));
+    }
+
+    /** Revokes the tokens that were obtained with the credential. */
+    synchronized void endSession() {
+        try {
+            if (session.isPresent() && learned.isPresent()) {
+                session.get().end(learned.get());
+            }
+        } catch (IOException e) {
+            warn("Cannot revoke the token, which will expire by itself. " + e.getMessage());
+        }
     }
 
     /** Waits for masters that are starting, slow or electing a leader. */
@@ -66,6 +93,7 @@ abstract class BalancerVerb extends AskingVerb {
                                 && (failed.getCause() instanceof SocketTimeoutException
                                         || failed.getCause() instanceof ConnectException));
                 if (!temporary || System.nanoTime() - began > START_TIMEOUT.toNanos()) {
+                    endSession();
                     throw e.getCause() instanceof FailedException unreachable
                             ? unreachable
                             : FailedException.refused(

@@ -73,6 +73,7 @@ public final class IngressVerb extends BalancerVerb {
                     exited.cancel(false);
                     announced.cancel(false);
                     ingress.close();
+                    endSession();
                 },
                 ended,
                 surroundings(),

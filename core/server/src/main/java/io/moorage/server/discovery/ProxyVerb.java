@@ -111,6 +111,7 @@ public final class ProxyVerb extends BalancerVerb {
         AutoCloseable both = () -> {
             try (log) {
                 proxy.close();
+                endSession();
             }
         };
         Stopping.onSignal(both, new CompletableFuture<>(), surroundings(), () -> "The proxy has stopped.");

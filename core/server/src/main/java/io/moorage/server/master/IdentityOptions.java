@@ -10,10 +10,12 @@ import io.moorage.master.identity.IdentityConfig;
 import io.moorage.master.identity.LaunchPolicyReader;
 import io.moorage.master.identity.RuleContent;
 import io.moorage.master.identity.RuleKind;
+import io.moorage.workload.format.Units;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.Set;
@@ -95,6 +97,13 @@ final class IdentityOptions {
                     "secret file from 'moor cluster init'; enables TLS and requires authentication for all requests")
     private Optional<Path> clusterSecret = Optional.empty();
 
+    @Option(
+            names = "--renewed-token-ttl",
+            paramLabel = "TIME",
+            description =
+                    "lifetime of the tokens of renewing credentials and tasks, from 10s to 24h; a task's lasts at least 20s (default: ${DEFAULT-VALUE})")
+    private String renewedTokenTtl = "1h";
+
     @Mixin
     private OidcOptions oidc = new OidcOptions();
 
@@ -123,7 +132,8 @@ final class IdentityOptions {
                     clusterSecret,
                     policy.map(RuleContent::text).map(LaunchPolicyReader::read).orElse(LaunchPolicy.NONE),
                     oidc.config(everybody || readwrite || clusterSecret.isPresent(), flags::add),
-                    flags);
+                    flags,
+                    renewedTokenTtl());
         } catch (NoSuchFileException missing) {
             throw FailedException.usage(
                     "Cannot load --credentials or --acls.",
@@ -135,6 +145,15 @@ final class IdentityOptions {
                     String.valueOf(unusable.getMessage()),
                     "Fix the error above and retry.");
         }
+    }
+
+    private Duration renewedTokenTtl() {
+        return Units.duration(renewedTokenTtl)
+                .filter(ttl -> ttl.toSeconds() >= 10 && ttl.compareTo(Duration.ofDays(1)) <= 0)
+                .orElseThrow(() -> FailedException.usage(
+                        "Invalid value for --renewed-token-ttl: '%s'.".formatted(renewedTokenTtl),
+                        "Expected a duration from 10s to 24h.",
+                        "Example: 15m"));
     }
 
     static RuleContent read(RuleKind kind, String file) {

@@ -5,13 +5,20 @@ import io.moorage.cli.client.Credential;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
+import io.moorage.cli.client.LearnedMasters;
 import io.moorage.cli.client.MasterSearch;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.TokenSession;
 import io.moorage.cli.command.Ttl;
 import io.moorage.cli.text.Table;
 import io.moorage.protocol.api.TokenApi;
+import io.moorage.server.process.Stopping;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -22,6 +29,8 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "create NAME [--ttl 12h] [--role ROLE] [--read-only]    create a token for NAME; it is printed only once",
+            "create NAME --renewing SCOPE [--role ROLE]             create a credential that only obtains short-lived tokens",
+            "keep --credential FILE --to FILE                       keep such a token in a file, and revoke it on exit",
             "list                                                   list valid tokens, without their secrets",
             "revoke ID|NAME                                         immediately revoke one token, or all tokens of NAME",
             "",
@@ -34,7 +43,8 @@ public final class TokenVerb extends OwnerVerb {
     enum Action {
         create,
         list,
-        revoke
+        revoke,
+        keep
     }
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "ACTION", description = "one of ${COMPLETION-CANDIDATES}")
@@ -46,8 +56,8 @@ public final class TokenVerb extends OwnerVerb {
     @Option(
             names = "--ttl",
             paramLabel = "TIME",
-            description = "token lifetime, such as 30m, 12h or 7d (default: ${DEFAULT-VALUE}; at most 90d)")
-    private String ttl = "12h";
+            description = "token lifetime, such as 30m, 12h or 7d (default: 12h; at most 90d)")
+    private Optional<String> ttl = Optional.empty();
 
     @Option(
             names = "--role",
@@ -62,14 +72,31 @@ public final class TokenVerb extends OwnerVerb {
     @Option(names = "--save", description = "save the token in ~/.moor/tokens for this cluster instead of printing it")
     private boolean save;
 
+    @Option(
+            names = "--renewing",
+            paramLabel = "SCOPE",
+            description =
+                    "create a credential for 'ingress' or 'monitoring' that does not expire; up to 16 processes can share it")
+    private Optional<String> renewing = Optional.empty();
+
+    @Option(names = "--credential", paramLabel = "FILE", description = "for keep: the output of 'create --renewing'")
+    private Optional<Path> credential = Optional.empty();
+
+    @Option(
+            names = "--to",
+            paramLabel = "FILE",
+            description = "for keep: the token file; an existing one keeps its owner and mode")
+    private Optional<Path> to = Optional.empty();
+
     public TokenVerb(Surroundings surroundings) {
         super(surroundings);
     }
 
     @Override
-    protected ExitCode run() {
+    protected ExitCode run() throws InterruptedException {
         return switch (action) {
-            case create -> create();
+            case create -> renewing.isPresent() ? createCredential(renewing.get()) : create();
+            case keep -> keep();
             case list -> list();
             case revoke -> revoke();
         };
@@ -79,7 +106,10 @@ public final class TokenVerb extends OwnerVerb {
         var principal = named("create", "moor token create ann --ttl 12h");
         var request = ApiRequest.of(TokenApi.CREATE_TOKEN)
                 .with(new TokenApi.TokenRequest(
-                        principal, Ttl.parse(ttl).toSeconds(), Optional.of(readOnly), Optional.of(roles)));
+                        principal,
+                        Ttl.parse(ttl.orElse("12h")).toSeconds(),
+                        Optional.of(readOnly),
+                        Optional.of(roles)));
         var answer = send(request).orFail("Cannot create the token.", "Run 'moor help token' for usage.");
         var created = request.read(answer);
         var token = created.token();
@@ -100,6 +130,54 @@ public final class TokenVerb extends OwnerVerb {
         return ExitCode.OK;
     }
 
+    private ExitCode createCredential(String scope) {
+        var example = "moor token create edge --renewing ingress > edge.credential";
+        if (save || readOnly || ttl.isPresent()) {
+            throw FailedException.usage(
+                    "Cannot combine --renewing with --ttl, --read-only or --save.",
+                    "The credential does not expire, and only obtains tokens of its scope.",
+                    example);
+        }
+        var request = ApiRequest.of(TokenApi.CREATE_CREDENTIAL)
+                .with(new TokenApi.CredentialRequest(named("create", example), scope, Optional.of(roles)));
+        var answer = send(request);
+        answer.orFail(
+                "Cannot create the credential.",
+                answer.notFound() ? "Upgrade the masters to 0.5." : "Run 'moor help token' for usage.");
+        answer(answer.json());
+        say(request.read(answer).token());
+        return ExitCode.OK;
+    }
+
+    private ExitCode keep() throws InterruptedException {
+        var example = "moor token keep --credential prometheus.credential --to token";
+        if (credential.isEmpty() || to.isEmpty()) {
+            throw FailedException.usage(
+                    "Invalid arguments for 'moor token keep'.", "--credential and --to are required.", example);
+        }
+        var session = new TokenSession(credential.get());
+        try {
+            if (Files.exists(to.get())
+                    && (!Files.isRegularFile(to.get()) || Files.isSameFile(credential.get(), to.get()))) {
+                throw FailedException.usage(
+                        "Invalid value for --to.", "It must be a regular file other than the credential.", example);
+            }
+            var writer = new TokenFileWriter(session, new LearnedMasters(allMasters(), surroundings()), to.get());
+            writer.start();
+            Stopping.onSignal(
+                    writer, new CompletableFuture<>(), surroundings(), () -> "Stopped renewing the token.", () -> {
+                        answerLine(Json.object().put("file", to.get().toString()));
+                        say("Keeping a token in '%s' until this command is stopped.".formatted(to.get()));
+                    });
+            return ExitCode.OK;
+        } catch (IOException e) {
+            throw FailedException.refused(
+                    "Cannot keep a token in '%s'.".formatted(to.get()),
+                    String.valueOf(e.getMessage()),
+                    "Fix the error above and retry.");
+        }
+    }
+
     private ExitCode list() {
         var answer = send(LIST).orFail("Cannot list the tokens.", "Run 'moor doctor' to diagnose the problem.");
         answer(answer.json());
@@ -114,8 +192,10 @@ public final class TokenVerb extends OwnerVerb {
                     token.id(),
                     token.principal(),
                     token.roles().isEmpty() ? "all" : String.join(",", token.roles()),
-                    token.readOnly() ? "read-only" : "read-write",
-                    token.expiresAt().toString());
+                    token.renewing().orElse(token.readOnly() ? "read-only" : "read-write"),
+                    token.renewing().isPresent()
+                            ? "never (renewing)"
+                            : token.expiresAt().toString());
         }
         say((Object) table);
         return ExitCode.OK;

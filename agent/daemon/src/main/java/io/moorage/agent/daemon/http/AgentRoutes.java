@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -164,6 +165,9 @@ public final class AgentRoutes {
             case "/state", "/health", "/version", "/system/stats" -> true; // the first shows each what is theirs
             default -> path.startsWith("/api/v1"); // calls are judged by their type
         };
+        if (access.rights().orElse(Set.of()).contains("only-metrics")) {
+            may = path.equals("/metrics") || path.equals("/metrics/snapshot");
+        }
         if (may || access.equals(Access.ALL)) {
             context.next();
         } else {

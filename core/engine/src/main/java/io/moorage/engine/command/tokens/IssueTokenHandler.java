@@ -20,8 +20,13 @@ public final class IssueTokenHandler implements Handler<IssueToken> {
         if (command.loginId().isPresent()) {
             return LoginHandler.handle(view, token, command.loginId().get(), now);
         }
+        if (token.sessionOf().isPresent()) {
+            return SessionHandler.open(view, token, token.sessionOf().get());
+        }
         long valid = view.decided().tokens().values().stream()
-                .filter(known -> !known.fromSingleSignOn() && known.expiresAt().isAfter(now))
+                .filter(known -> !known.fromSingleSignOn()
+                        && known.sessionOf().isEmpty()
+                        && known.expiresAt().isAfter(now))
                 .count();
         if (valid >= MAX) {
             return new Result.Refusal(
@@ -32,7 +37,10 @@ public final class IssueTokenHandler implements Handler<IssueToken> {
         return new Result.Draft()
                 .change(new TokenIssued(token))
                 .effect(new Note("An operator issued token '%s' for '%s', valid until %s."
-                        .formatted(token.id(), token.principal(), token.expiresAt())))
+                        .formatted(
+                                token.id(),
+                                token.principal(),
+                                token.renews().isPresent() ? "it is revoked" : token.expiresAt())))
                 .build();
     }
 }

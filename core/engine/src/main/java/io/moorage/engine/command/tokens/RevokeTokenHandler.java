@@ -20,8 +20,9 @@ public final class RevokeTokenHandler implements Handler<RevokeToken> {
                     "Cannot revoke token '%s': it does not exist, has expired or was already revoked. List the tokens to find a valid ID."
                             .formatted(command.id()));
         }
-        return new Result.Draft()
-                .change(new TokenRevoked(token.id()))
+        var result = new Result.Draft();
+        SessionHandler.newestFirst(view, token.id()).forEach(id -> result.change(new TokenRevoked(id)));
+        return result.change(new TokenRevoked(token.id()))
                 .effect(new Note("Revoked token '%s' of '%s'.".formatted(token.id(), token.principal())))
                 .build();
     }

@@ -1,0 +1,34 @@
+package io.moorage.api;
+
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The requests that a renewed token allows.
+ *
+ * @since 0.5
+ */
+public enum TokenScope {
+    /** Reading within a role. */
+    READ,
+    /** Reading and changing within a role. */
+    WRITE,
+    /** Reading routes and their certificates, and delaying the stop of instances. */
+    INGRESS,
+    /** Reading metrics and their targets. */
+    MONITORING;
+
+    /** The capability of masters and agents that renew tokens. */
+    public static final String CAPABILITY = "renewed-tokens";
+
+    /** Returns the name that definitions and commands use. */
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns the scope with this {@link #word}. */
+    public static Optional<TokenScope> parse(String word) {
+        return Stream.of(values()).filter(scope -> scope.word().equals(word)).findFirst();
+    }
+}
