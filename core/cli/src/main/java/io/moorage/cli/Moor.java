@@ -3,6 +3,7 @@ package io.moorage.cli;
 import io.moorage.cli.agents.AgentOrderVerb;
 import io.moorage.cli.agents.AgentsVerb;
 import io.moorage.cli.agents.DrainVerb;
+import io.moorage.cli.alerts.AlertsVerb;
 import io.moorage.cli.client.ClientArchive;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.ProcessLocale;
@@ -272,6 +273,7 @@ public final class Moor {
         verbs.put("plugin", new ExternalCommand("io.moorage.server.plugins.PluginVerb"));
         verbs.put("frameworks", FrameworksVerb::new);
         verbs.put("agents", AgentsVerb::new);
+        verbs.put("alerts", AlertsVerb::new);
         verbs.put("masters", MastersVerb::new);
         verbs.put("drain", DrainVerb::new);
         verbs.put("mark-gone", AgentOrderVerb.MarkGone::new);

@@ -14,6 +14,8 @@ import io.moorage.engine.turn.DecidedImage;
 import io.moorage.link.Capabilities;
 import io.moorage.master.agents.AgentFeature;
 import io.moorage.master.agents.AgentLossWatch;
+import io.moorage.master.alerts.AlertRoutes;
+import io.moorage.master.alerts.Alerts;
 import io.moorage.master.archive.Archive;
 import io.moorage.master.backup.BackupRoutes;
 import io.moorage.master.bundles.BundleRoutes;
@@ -35,6 +37,7 @@ import io.moorage.master.identity.Gate;
 import io.moorage.master.identity.Visible;
 import io.moorage.master.lists.ListRoutes;
 import io.moorage.master.lists.Lists;
+import io.moorage.master.lists.MasterProblems;
 import io.moorage.master.lists.WorkloadIndex;
 import io.moorage.master.login.LoginRoutes;
 import io.moorage.master.loop.CborChangeCodec;
@@ -43,6 +46,7 @@ import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.loop.StandbyWarmUp;
 import io.moorage.master.maintenance.MaintenanceRoutes;
 import io.moorage.master.membership.ListenAddress;
+import io.moorage.master.membership.MasterDisks;
 import io.moorage.master.membership.Membership;
 import io.moorage.master.membership.MembershipRoutes;
 import io.moorage.master.mesos.FrameworkStreams;
@@ -129,6 +133,7 @@ final class MasterFeatures {
     final TaskHistory history;
     final Optional<Archive> archive;
     final RuleUpdates rules;
+    final Alerts alerts;
     final Optional<LeaderPublication> publication;
 
     private final MasterConfig config;
@@ -214,6 +219,8 @@ final class MasterFeatures {
                         config.identity().readonly() || config.identity().readwrite()),
                 NodeProvider.TIMEOUT);
         rules = new RuleUpdates(context, resources.ruleFlags(), plugins.host(), plugins.responses()::ask);
+        alerts = new Alerts(
+                context, membership, config.dataDir(), config.http().shown().cluster());
         usage = new UsageHistory(data.usage(), clock);
         usageReports = new UsageReports(usage.store());
         agents.links().usage().observe((agentId, report) -> {
@@ -301,12 +308,14 @@ final class MasterFeatures {
         volumes.start();
         var certificates = new CertificateRoutes(
                 context, new NamedCertificates(plugins.host(), plugins.responses()::ask), secrets.resolver());
+        var disks = new MasterDisks(context, config.dataDir());
         var sources = new Lists.Sources(
                 loop,
                 chronicle,
                 replication.changes(),
                 workloads,
                 plugins.host(),
+                new MasterProblems(disks::latest, alerts::error),
                 membership::masters,
                 () -> publication.flatMap(LeaderPublication::problem),
                 () -> history.problem()
@@ -314,6 +323,8 @@ final class MasterFeatures {
                         .or(bundles::problem),
                 authority,
                 excluded);
+        var lists = new Lists(vertx, sources);
+        alerts.checkWith(lists::alerts);
         return List.of(
                 new MesosFeature(context, describe(log), chronicle, streams, operators, secrets, log),
                 agents,
@@ -354,7 +365,9 @@ final class MasterFeatures {
                         vertx, new TaskFileSource(context, links.files(), history, archive.map(Archive::reader))),
                 history.start(vertx, context.peers(), loop.firstReads()::goFirst, membership::handOver),
                 new HistoryRoutes(history),
-                new ListRoutes(new Lists(vertx, sources)),
+                new ListRoutes(lists),
+                new AlertRoutes(alerts),
+                disks,
                 new DiscoveryRoute(context.peers(), config.http().hostname()),
                 new MetricsRoutes(
                         context,
@@ -408,6 +421,7 @@ final class MasterFeatures {
 
     /** Stops everything but the resources. */
     void close() {
+        alerts.close();
         context.loop().close();
         usage.recorder().ended();
         membership.handOver();

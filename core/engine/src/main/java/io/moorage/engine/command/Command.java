@@ -245,6 +245,9 @@ public sealed interface Command {
     /** Sends a signal to the main process of a running task. */
     record SignalTask(Ticket ticket, TaskKey task, int signal) implements Command {}
 
+    /** Replaces the record of announced alerts. */
+    record StoreAlerts(Blob state) implements Command {}
+
     /** Makes a key, which a majority of the masters must have, the only one for new ciphertexts. */
     record RotateSecretKey(Ticket ticket, String keyId) implements Command {}
 

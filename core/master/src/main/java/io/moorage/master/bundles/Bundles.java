@@ -6,6 +6,7 @@ import io.moorage.api.Epoch;
 import io.moorage.api.Role;
 import io.moorage.api.bundle.BundleManifest;
 import io.moorage.api.store.ObjectStore;
+import io.moorage.engine.command.plugins.StoredAlerts;
 import io.moorage.engine.command.tasks.BundleAccess;
 import io.moorage.link.LinkProtocol;
 import io.moorage.link.ToAgent;
@@ -131,6 +132,7 @@ public final class Bundles implements StoreArea.Open, AutoCloseable {
         return !caller.readOnly()
                 && sees(caller, role)
                 && master.loop().published().state().decided().plugins().keySet().stream()
+                        .filter(plugin -> !plugin.equals(StoredAlerts.OWNER))
                         .anyMatch(plugin -> master.authority().mayUse(caller, plugin, false));
     }
 

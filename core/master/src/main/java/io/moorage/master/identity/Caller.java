@@ -35,7 +35,7 @@ public record Caller(
     public static final Caller VISITOR = new Caller(Optional.empty(), List.of(), true, false, Optional.empty());
 
     /** Whoever can read the key of a master on its own host. */
-    static final Caller OWNER = new Caller(Optional.of("owner"), List.of(), false, true, Optional.empty());
+    public static final Caller OWNER = new Caller(Optional.of("owner"), List.of(), false, true, Optional.empty());
 
     static final String READ_ONLY_ADVICE = "Your token is read-only. Request a token with write access.";
 

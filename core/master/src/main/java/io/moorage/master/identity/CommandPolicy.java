@@ -84,6 +84,7 @@ record CommandPolicy(Authority authority, ClusterState state) {
             case Command.AllowRestoreEdits c -> authority.managesBackups(caller);
             case Command.SetSecret c ->
                 authority.managesSecrets(caller, c.secret().id().role());
+            case Command.StoreAlerts c -> false;
             case Command.RotateSecretKey c -> authority.managesBackups(caller);
             case Command.RemoveSecret c -> authority.managesSecrets(caller, c.id().role());
             case Command.IssueToken c ->

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.TaskKey;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.Sight;
+import io.moorage.master.alerts.Findings;
 import io.moorage.master.changes.RecentChanges;
 import io.moorage.master.explain.Remedies;
 import io.moorage.master.history.Chronicle;
@@ -22,12 +23,15 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * Builds the documents of the list routes on worker threads. Each method throws {@link IllegalArgumentException} for an
  * invalid parameter before it reads anything.
  */
 public final class Lists {
+    private static final Set<String> ALERTED_KINDS = Set.of("service", "pod", "pool");
+
     private final Vertx vertx;
     private final Sources sources;
     private final SnapshotCache<TaskSnapshot> tasks;
@@ -39,6 +43,7 @@ public final class Lists {
             RecentChanges changes,
             WorkloadIndex workloads,
             PluginHost plugins,
+            MasterProblems masterProblems,
             Supplier<MembershipApi.MasterList> masters,
             Supplier<Optional<String>> zooKeeperProblem,
             Supplier<Optional<String>> storageProblem,
@@ -118,6 +123,21 @@ public final class Lists {
                 found -> query.page(findProblems(read, found, explainer(read)::explained), Problem::toJson));
     }
 
+    /** Returns the problems for the operator's webhook. */
+    public Future<Findings> alerts() {
+        var state = sources.loop.published().state();
+        var read = new Read(Caller.OWNER, new Viewer(state, Sight.ALL), Map.of());
+        var kinds = sources.plugins.listings().stream()
+                .flatMap(plugin -> plugin.description().kinds().stream())
+                .collect(Collectors.toSet());
+        return sources.workloads
+                .read(read.caller, ALERTED_KINDS::contains)
+                .compose(found -> vertx.executeBlocking(
+                        () -> AlertSelection.of(
+                                findProblems(read, found, explainer(read)::explained), state, found, kinds),
+                        false));
+    }
+
     public Future<ObjectNode> changes(Read read) {
         var query = ChangeRow.LIST.parse(read.parameters);
         var workloads = readWorkloads(read);
@@ -157,6 +177,7 @@ public final class Lists {
                 .filter(plugin -> sources.authority.seesPlugin(read.caller, plugin.id()))
                 .toList();
         return new ProblemFinder()
+                .masterHosts(sources.masterProblems, read.viewer.seesAll())
                 .masters(sources.masters.get().masters())
                 .zooKeeper(sources.zooKeeperProblem.get())
                 .storage(

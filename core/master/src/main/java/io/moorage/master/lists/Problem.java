@@ -9,8 +9,22 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** A condition that needs an operator's attention. */
-record Problem(boolean critical, String type, Subject subject, String title, String message, Optional<Instant> since) {
+/**
+ * A condition that needs an operator's attention.
+ *
+ * @param alertKey tells the problem's alert from others of its subject; empty if the problem is not sent to the webhook
+ */
+record Problem(
+        boolean critical,
+        String type,
+        Subject subject,
+        String title,
+        String message,
+        Optional<Instant> since,
+        String alertKey) {
+    /** The alert key of a master or agent that does not respond, whose other problems are unknown. */
+    static final String CONNECTION = "connection";
+
     /** Likely causes come before their effects. */
     private static final List<String> TYPES = List.of(
             "master",
@@ -40,6 +54,19 @@ record Problem(boolean critical, String type, Subject subject, String title, Str
 
     Problem(boolean critical, String type, Subject subject, String title, String message) {
         this(critical, type, subject, title, message, Optional.empty());
+    }
+
+    /** Identifies the alert by the title, ignoring numbers outside quotes. If its words can change, call {@link #alertedAs}. */
+    Problem(boolean critical, String type, Subject subject, String title, String message, Optional<Instant> since) {
+        this(critical, type, subject, title, message, since, title.replaceAll("('[^']*')|\\d+", "$1"));
+    }
+
+    Problem alertedAs(String key) {
+        return new Problem(critical, type, subject, title, message, since, key);
+    }
+
+    Problem notAlerted() {
+        return alertedAs("");
     }
 
     String status() {

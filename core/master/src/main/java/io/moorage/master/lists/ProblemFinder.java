@@ -23,6 +23,11 @@ final class ProblemFinder {
     /** How long a failed job that will not run again remains a problem. */
     private static final Duration FAILURE_RETENTION = Duration.ofDays(1);
 
+    /** How long a service that was created, updated or scaled may deploy without a ready instance. */
+    private static final Duration START_TIME = Duration.ofMinutes(5);
+
+    private static final String OUTAGE = "outage";
+
     private static final Map<String, String> WORKLOAD_TITLES = Map.of(
             "crashing",
             " is in a crash loop",
@@ -51,13 +56,19 @@ final class ProblemFinder {
         int quorum = masters.size() / 2 + 1;
         for (var address : silent) {
             problems.add(new Problem(
-                    responding <= quorum,
-                    "master",
-                    new Subject(Subject.Type.MASTER, address),
-                    "Master %s is not responding".formatted(address),
-                    "%d of %d masters respond, and the cluster needs %d."
-                            .formatted(responding, masters.size(), quorum)));
+                            responding <= quorum,
+                            "master",
+                            new Subject(Subject.Type.MASTER, address),
+                            "Master %s is not responding".formatted(address),
+                            "%d of %d masters respond, and the cluster needs %d."
+                                    .formatted(responding, masters.size(), quorum))
+                    .alertedAs(Problem.CONNECTION));
         }
+        return this;
+    }
+
+    ProblemFinder masterHosts(MasterProblems hosts, boolean operator) {
+        problems.addAll(hosts.find(operator));
         return this;
     }
 
@@ -92,12 +103,14 @@ final class ProblemFinder {
             };
             if (!condition.isEmpty()) {
                 problems.add(new Problem(
-                        plugin.state() == PluginState.FAILED || plugin.state() == PluginState.UNRESPONSIVE,
-                        "plugin",
-                        new Subject(Subject.Type.PLUGIN, plugin.id()),
-                        "Plugin '%s' %s".formatted(plugin.id().isEmpty() ? plugin.source() : plugin.id(), condition),
-                        plugin.reason(),
-                        plugin.stops().stream().findFirst().map(PluginStatus.Stop::at)));
+                                plugin.state() == PluginState.FAILED || plugin.state() == PluginState.UNRESPONSIVE,
+                                "plugin",
+                                new Subject(Subject.Type.PLUGIN, plugin.id()),
+                                "Plugin '%s' %s"
+                                        .formatted(plugin.id().isEmpty() ? plugin.source() : plugin.id(), condition),
+                                plugin.reason(),
+                                plugin.stops().stream().findFirst().map(PluginStatus.Stop::at))
+                        .alertedAs("plugin " + (plugin.id().isEmpty() ? plugin.source() : "")));
             }
         }
         return this;
@@ -126,16 +139,17 @@ final class ProblemFinder {
         boolean unreachable = status.equals("unreachable");
         if (unreachable || status.equals("disconnected")) {
             problems.add(new Problem(
-                    unreachable,
-                    "agent",
-                    new Subject(Subject.Type.AGENT, agent.id().value()),
-                    "Agent '%s' is %s".formatted(agent.hostname(), status),
-                    unreachable
-                            ? "Its tasks may still be running. If the host will not return, mark the agent gone."
-                            : "The master is waiting for the agent to reconnect.",
-                    unreachable
-                            ? Optional.of(agent.since())
-                            : state.live().agent(agent).flatMap(LiveAgent::disconnectedAt)));
+                            unreachable,
+                            "agent",
+                            new Subject(Subject.Type.AGENT, agent.id().value()),
+                            "Agent '%s' is %s".formatted(agent.hostname(), status),
+                            unreachable
+                                    ? "Its tasks may still be running. If the host will not return, mark the agent gone."
+                                    : "The master is waiting for the agent to reconnect.",
+                            unreachable
+                                    ? Optional.of(agent.since())
+                                    : state.live().agent(agent).flatMap(LiveAgent::disconnectedAt))
+                    .alertedAs(Problem.CONNECTION));
         }
     }
 
@@ -143,15 +157,16 @@ final class ProblemFinder {
         for (var plugin : agent.info().plugins()) {
             if (!plugin.loaded() || !plugin.reason().isEmpty()) {
                 problems.add(new Problem(
-                        !plugin.loaded(),
-                        "plugin",
-                        new Subject(Subject.Type.AGENT, agent.id().value()),
-                        "Plugin '%s' %s on agent '%s'"
-                                .formatted(
-                                        plugin.id(),
-                                        plugin.loaded() ? "is unhealthy" : "has failed",
-                                        agent.info().hostname()),
-                        plugin.reason()));
+                                !plugin.loaded(),
+                                "plugin",
+                                new Subject(Subject.Type.AGENT, agent.id().value()),
+                                "Plugin '%s' %s on agent '%s'"
+                                        .formatted(
+                                                plugin.id(),
+                                                plugin.loaded() ? "is unhealthy" : "has failed",
+                                                agent.info().hostname()),
+                                plugin.reason())
+                        .alertedAs("plugin " + plugin.id()));
             }
         }
     }
@@ -181,13 +196,26 @@ final class ProblemFinder {
         for (var row : workloads.rows()) {
             row.notifyError()
                     .ifPresent(error -> problems.add(new Problem(
-                            false,
-                            "notification",
-                            row.subject(),
-                            row.title() + " has an undelivered notification",
-                            error)));
+                                    false,
+                                    "notification",
+                                    row.subject(),
+                                    row.title() + " has an undelivered notification",
+                                    error)
+                            .notAlerted()));
             var title = WORKLOAD_TITLES.get(row.status());
+            boolean outage = row.isDownService() && !isStarting(row, now);
             if (title == null) {
+                if (outage) {
+                    problems.add(new Problem(
+                                    true,
+                                    "unhealthy",
+                                    row.subject(),
+                                    row.title() + " is down",
+                                    ("No instance is ready. "
+                                                    + explain.apply(row).message())
+                                            .strip())
+                            .alertedAs(OUTAGE));
+                }
                 continue;
             }
             var failedAt = row.changedAt().filter(at -> row.status().equals("failed"));
@@ -195,13 +223,15 @@ final class ProblemFinder {
             if (recurs || failedAt.filter(now.minus(FAILURE_RETENTION)::isAfter).isEmpty()) {
                 boolean critical =
                         row.status().equals("crashing") || row.status().equals("stuck") || isDown(row);
-                problems.add(new Problem(
+                var problem = new Problem(
                         critical,
                         row.status(),
                         row.subject(),
                         row.title() + title,
                         explain.apply(row).message(),
-                        failedAt));
+                        failedAt);
+                // Node pools belong to the operator. Other workloads have 'notify' for anything less than an outage.
+                problems.add(outage || row.kind().equals("pool") ? problem.alertedAs(OUTAGE) : problem.notAlerted());
             }
         }
         return this;
@@ -209,7 +239,14 @@ final class ProblemFinder {
 
     /** A job that waits for room is late, but a service without a ready instance is an outage. */
     private static boolean isDown(WorkloadRow row) {
-        boolean serves = row.kind().equals("service") || row.kind().equals("pod");
-        return row.ready() == 0 && row.desired() > 0 && (serves || row.status().equals("unhealthy"));
+        return row.isDownService()
+                || (row.ready() == 0 && row.desired() > 0 && row.status().equals("unhealthy"));
+    }
+
+    private static boolean isStarting(WorkloadRow row, Instant now) {
+        return row.details().has("deployment")
+                && row.changedAt()
+                        .filter(at -> Duration.between(at, now).abs().compareTo(START_TIME) < 0)
+                        .isPresent();
     }
 }

@@ -103,6 +103,10 @@ public record WorkloadRow(
         return Optional.ofNullable(details.path("notifyError").textValue());
     }
 
+    boolean isDownService() {
+        return (kind.equals("service") || kind.equals("pod")) && ready == 0 && desired > 0;
+    }
+
     Optional<String> dataLoss() {
         return Optional.ofNullable(details.path("dataLoss").textValue());
     }

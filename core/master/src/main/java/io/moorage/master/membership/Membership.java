@@ -11,6 +11,7 @@ import io.moorage.registry.RaftRegistry;
 import io.moorage.trust.MasterTrust;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -60,6 +61,11 @@ public final class Membership {
     /** Returns whether this standby can connect to the leader, as it must to forward requests. */
     public boolean reachesLeader() {
         return peers.otherLeader().map(capabilities::isReachable).orElse(true);
+    }
+
+    /** Returns the masters that respond to this one, including itself, sorted. */
+    public List<MasterAddress> reachable() {
+        return peers.members().stream().filter(capabilities::isReachable).toList();
     }
 
     public Peers peers() {

@@ -69,6 +69,12 @@ public final class PeerApi {
             .or(404, "This master lacks the zip.")
             .returns(200, "This master has the zip.");
 
+    public static final Operation<Empty, PeerDisk> GET_PEER_DISK = Operation.get(
+                    "/peer/disk", MASTER, "Get the free space of a master's data directory")
+            .returns(PeerDisk.class);
+
+    public record PeerDisk(long bytes, long freeBytes, long inodes, long freeInodes) {}
+
     public record Peer(String clusterId, String address, List<String> masters, List<String> capabilities) {}
 
     public record PeerPosition(long term, long turn, long taskTurn) {}

@@ -3,6 +3,7 @@ package io.moorage.protocol.openapi;
 import io.moorage.protocol.Operation;
 import io.moorage.protocol.api.AgentApi;
 import io.moorage.protocol.api.AgentLinkApi;
+import io.moorage.protocol.api.AlertApi;
 import io.moorage.protocol.api.BackupApi;
 import io.moorage.protocol.api.BundleApi;
 import io.moorage.protocol.api.CertificateApi;
@@ -45,7 +46,10 @@ public record ApiArea(String tag, String description, List<Class<?>> declaration
                     List.of(StatusApi.class, MembershipApi.class, DiscoveryApi.class, CertificateApi.class)),
             new ApiArea("state", "The whole state and its changes", List.of(StateApi.class)),
             new ApiArea("agents", "Agents and draining", List.of(AgentApi.class)),
-            new ApiArea("monitoring", "Prometheus targets and agent metrics", List.of(MetricsApi.class)),
+            new ApiArea(
+                    "monitoring",
+                    "Prometheus targets, agent metrics and alerts",
+                    List.of(MetricsApi.class, AlertApi.class)),
             new ApiArea("reservations", "Reservations and persistent volumes", List.of(VolumeApi.class)),
             new ApiArea("maintenance", "Maintenance windows", List.of(MaintenanceApi.class)),
             new ApiArea(

@@ -159,6 +159,9 @@ public final class MasterOptions {
     private Optional<String> prices = Optional.empty();
 
     @Mixin
+    private AlertOptions alerts = new AlertOptions();
+
+    @Mixin
     private IdentityOptions identity = new IdentityOptions();
 
     @Mixin
@@ -224,7 +227,7 @@ public final class MasterOptions {
                             .filter(name -> !name.equals("drf"))
                             .map(ChosenAllocator::parse))
                     .asking(asking);
-            return new MasterFlags(config, prices.map(Prices::parse));
+            return new MasterFlags(config, prices.map(Prices::parse), alerts.config());
         } catch (IllegalArgumentException malformed) {
             throw FailedException.usage(
                     "Invalid value for --http, --http-names, --trust, --allow-http, --allocator, --offers-max, "

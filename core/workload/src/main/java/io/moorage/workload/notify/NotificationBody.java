@@ -48,8 +48,9 @@ record NotificationBody(String kind, String workload, Role role) {
     }
 
     private ObjectNode slack(ObjectNode json, Alert alert, String details) {
-        var text = "The %s workload `%s` %s.".formatted(escape(kind), escape(workload), alert.headline())
-                + (details.isEmpty() ? "" : "\n```\n" + escape(details) + "\n```");
+        var text =
+                "The %s workload `%s` %s.".formatted(ChatText.escape(kind), ChatText.escape(workload), alert.headline())
+                        + (details.isEmpty() ? "" : "\n```\n" + ChatText.escape(details) + "\n```");
         return json.put("text", text).put("unfurl_links", false).put("unfurl_media", false);
     }
 
@@ -71,18 +72,5 @@ record NotificationBody(String kind, String workload, Role role) {
                         .put("type", "TextRun")
                         .put("text", line));
         return json;
-    }
-
-    /**
-     * Keeps text inside its code span. Slack reads mentions and links between angle brackets. Other chats read them after
-     * an at sign, so a zero-width space follows it.
-     */
-    private static String escape(String text) {
-        return text.replaceAll("[\\p{Cc}\\p{Cf}&&[^\\n]]", " ")
-                .replace('`', '\'')
-                .replace("&", "&amp;")
-                .replace("<", "&lt;")
-                .replace(">", "&gt;")
-                .replace("@", "@\u200B");
     }
 }

@@ -73,6 +73,7 @@ import io.moorage.engine.command.plugins.PlacePluginHandler;
 import io.moorage.engine.command.plugins.PluginStoppedHandler;
 import io.moorage.engine.command.plugins.Plugins;
 import io.moorage.engine.command.plugins.RemovePluginHandler;
+import io.moorage.engine.command.plugins.StoredAlerts;
 import io.moorage.engine.command.plugins.SubscribePluginHandler;
 import io.moorage.engine.command.roles.SetPrioritiesHandler;
 import io.moorage.engine.command.roles.SetQuotasHandler;
@@ -215,6 +216,7 @@ public final class Handlers {
             case InstallPlugin c -> accept(parts, installPlugin.handle(view, c, now));
             case RemovePlugin c -> accept(parts, removePlugin.handle(view, c, now));
             case ForgetPlugin c -> accept(parts, forgetPlugin.handle(view, c, now));
+            case Command.StoreAlerts c -> accept(parts, StoredAlerts.store(view, c.state()));
             case PlacePlugin c -> accept(parts, placePlugin.handle(view, c, now));
             case PluginBatch c -> pluginBatch(parts, c, now);
             case SubscribeFramework c -> accept(parts, subscribeFramework.handle(view, c, now));

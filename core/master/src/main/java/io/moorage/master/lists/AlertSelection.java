@@ -1,0 +1,50 @@
+package io.moorage.master.lists;
+
+import io.moorage.engine.notice.Subject;
+import io.moorage.engine.state.ClusterState;
+import io.moorage.master.alerts.Findings;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Selects the problems that are sent to the operator's webhook. */
+final class AlertSelection {
+    private AlertSelection() {}
+
+    /** Returns the problems, and which subjects cannot be checked now. {@code kinds} are those that a plugin serves. */
+    static Findings of(List<Problem> problems, ClusterState state, WorkloadIndex.Result workloads, Set<String> kinds) {
+        var unknown = new HashSet<List<String>>();
+        var found = new ArrayList<Findings.Finding>();
+        for (var problem : problems) {
+            var subject = problem.subject();
+            if (problem.alertKey().equals(Problem.CONNECTION)) {
+                unknown.add(List.of(subject.type().label(), subject.id()));
+            }
+            if (!problem.alertKey().isEmpty()) {
+                found.add(new Findings.Finding(
+                        problem.alertKey(),
+                        problem.critical(),
+                        problem.type(),
+                        subject,
+                        problem.title(),
+                        problem.message()));
+            }
+        }
+        var workload = Subject.Type.WORKLOAD.label();
+        // A new deployment does not end an outage, and neither does an instance whose agent has not reported to this
+        // leader.
+        workloads.rows().stream()
+                .filter(row -> row.isDownService()
+                        || (row.obstacles().has("unreachable")
+                                && !state.live().awaited().isEmpty()))
+                .forEach(row -> unknown.add(List.of(workload, row.id())));
+        var listed = workloads.rows().stream().map(WorkloadRow::id).collect(Collectors.toSet());
+        boolean incomplete = !workloads.unavailable().isEmpty() || !kinds.contains("service");
+        return new Findings(
+                found,
+                alert -> unknown.contains(List.of(alert.subjectType(), alert.subject()))
+                        || (incomplete && alert.subjectType().equals(workload) && !listed.contains(alert.subject())));
+    }
+}

@@ -1,0 +1,65 @@
+package io.moorage.master.membership;
+
+import io.moorage.endpoints.Inodes;
+import io.moorage.master.peers.MasterAddress;
+import io.moorage.master.peers.PeerClient;
+import io.moorage.master.server.Feature;
+import io.moorage.master.server.MasterContext;
+import io.moorage.master.server.Routes;
+import io.moorage.protocol.api.PeerApi;
+import io.moorage.protocol.json.RecordReader;
+import io.moorage.workload.json.JsonText;
+import io.moorage.workload.json.Parsed;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The free space of every master's data directory, which the leader polls. Thread-safe. */
+public final class MasterDisks implements Feature {
+    private static final Duration INTERVAL = Duration.ofSeconds(10);
+
+    private final MasterContext master;
+    private final Path dataDir;
+    private final Map<MasterAddress, PeerApi.PeerDisk> latest = new ConcurrentHashMap<>();
+
+    public MasterDisks(MasterContext master, Path dataDir) {
+        this.master = master;
+        this.dataDir = dataDir;
+    }
+
+    /** Returns the last report of each master. Masters before 0.5 send none. */
+    public Map<MasterAddress, PeerApi.PeerDisk> latest() {
+        return Map.copyOf(latest);
+    }
+
+    @Override
+    public void mount(Routes routes) {
+        routes.read(PeerApi.GET_PEER_DISK, call -> measure());
+        var client = new PeerClient(master.vertx(), master.peers().clientOptions());
+        master.vertx().setPeriodic(INTERVAL.toMillis(), timer -> poll(client));
+    }
+
+    private void poll(PeerClient client) {
+        if (!master.loop().published().leads()) {
+            latest.clear();
+            return;
+        }
+        var peers = master.peers();
+        latest.keySet().retainAll(peers.members());
+        master.vertx().executeBlocking(this::measure, false).onSuccess(disk -> latest.put(peers.self(), disk));
+        for (var other : peers.others()) {
+            client.get(other, PeerApi.GET_PEER_DISK.path(), INTERVAL).onSuccess(body -> {
+                if (JsonText.parseBytes(body.getBytes()) instanceof Parsed.Document(var json)) {
+                    latest.put(other, RecordReader.RESPONSE.read(json, PeerApi.PeerDisk.class));
+                }
+            });
+        }
+    }
+
+    private PeerApi.PeerDisk measure() {
+        var disk = dataDir.toFile();
+        var inodes = Inodes.read(dataDir);
+        return new PeerApi.PeerDisk(disk.getTotalSpace(), disk.getUsableSpace(), inodes.total(), inodes.free());
+    }
+}

@@ -1,0 +1,108 @@
+package io.moorage.master.lists;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.engine.notice.Subject;
+import io.moorage.engine.state.ClusterState;
+import io.moorage.master.alerts.Findings;
+import io.moorage.master.peers.MasterAddress;
+import io.moorage.protocol.api.AlertApi;
+import io.moorage.protocol.api.PeerApi;
+import io.moorage.workload.json.JsonText;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class AlertSelectionTest {
+    private static final Instant NOW = Instant.parse("2027-01-10T00:00:00Z");
+    private static final AlertApi.ClusterAlert OPEN =
+            new AlertApi.ClusterAlert("id", "critical", "unhealthy", "workload", "/web", "", "");
+
+    @ParameterizedTest
+    @CsvSource({
+        "service, waiting, 0, 2, '', 1, true",
+        "pod, starting, 0, 2, '', 1, true",
+        "service, crashing, 0, 2, '', 1, true",
+        "service, deploying, 0, 2, d, 6, true",
+        "service, deploying, 0, 2, d, 1, false",
+        "service, unschedulable, 0, 2, d, 1, false",
+        "service, suspended, 0, 0, '', 9, false",
+        "service, crashing, 1, 2, '', 9, false",
+        "batch, failed, 0, 2, '', 9, false"
+    })
+    void shouldSendOnlyAServiceThatIsCompletelyDown(
+            String kind, String status, int ready, int desired, String deployment, int ageMinutes, boolean sent) {
+        var json = JsonText.object()
+                .put("id", "/web")
+                .put("status", status)
+                .put("ready", ready)
+                .put("desired", desired);
+        json.putArray("events")
+                .addObject()
+                .put("atMillis", NOW.minus(Duration.ofMinutes(ageMinutes)).toEpochMilli());
+        if (!deployment.isEmpty()) {
+            json.putObject("details").put("deployment", deployment);
+        }
+        var findings = select(new WorkloadIndex.Result(List.of(WorkloadRow.read(kind, json)), List.of()), "service");
+        assertThat(findings.problems())
+                .hasSize(sent ? 1 : 0)
+                .allMatch(problem -> problem.critical() && problem.key().equals("outage"));
+        assertThat(findings.unknown().test(OPEN)).isEqualTo(sent || !deployment.isEmpty());
+    }
+
+    @Test
+    void shouldNotEndAnOutageWhileThePluginIsMissing() {
+        assertThat(select(new WorkloadIndex.Result(List.of(), List.of("service")), "service")
+                        .unknown())
+                .accepts(OPEN);
+        assertThat(select(new WorkloadIndex.Result(List.of(), List.of()), "batch")
+                        .unknown())
+                .accepts(OPEN);
+        assertThat(select(new WorkloadIndex.Result(List.of(), List.of()), "service")
+                        .unknown())
+                .rejects(OPEN);
+    }
+
+    @Test
+    void shouldIgnoreChangingNumbersButNotNames() {
+        assertThat(key("'web1' expires in 10 days"))
+                .isEqualTo(key("'web1' expires in 9 days"))
+                .isNotEqualTo(key("'web2' expires in 10 days"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "100000, 4000, 9000, warning",
+        "100000, 500, 9000, critical",
+        "100000, 50000, 10, critical",
+        "1000000, 20000, 9000, ''",
+        "500, 300, 9000, ''"
+    })
+    void shouldReportAMastersFullDisk(long mebibytes, long free, long freeInodes, String status) {
+        var disk = new PeerApi.PeerDisk(mebibytes << 20, free << 20, 10_000, freeInodes);
+        var problems = new MasterProblems(
+                        () -> Map.of(new MasterAddress("m", 5050), disk), () -> Optional.of("for operators"))
+                .find(false);
+        assertThat(problems.stream().map(Problem::status).collect(Collectors.joining()))
+                .isEqualTo(status);
+    }
+
+    private static String key(String title) {
+        return new Problem(false, "storage", Subject.CLUSTER, title, "").alertKey();
+    }
+
+    private static Findings select(WorkloadIndex.Result rows, String servedKind) {
+        return AlertSelection.of(
+                new ProblemFinder().workloads(rows, row -> row, NOW).problems(),
+                ClusterState.EMPTY,
+                rows,
+                Set.of(servedKind));
+    }
+}

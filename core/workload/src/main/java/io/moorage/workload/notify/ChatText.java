@@ -1,0 +1,26 @@
+package io.moorage.workload.notify;
+
+import io.moorage.api.Experimental;
+
+/**
+ * Escaping for the messages of Slack and similar chats.
+ *
+ * @since 0.5
+ */
+@Experimental(since = "0.5")
+public final class ChatText {
+    private ChatText() {}
+
+    /**
+     * Keeps text inside its code span. Slack reads mentions and links between angle brackets. Other chats read them after
+     * an at sign, so a zero-width space follows it.
+     */
+    public static String escape(String text) {
+        return text.replaceAll("[\\p{Cc}\\p{Cf}&&[^\\n]]", " ")
+                .replace('`', '\'')
+                .replace("&", "&amp;")
+                .replace("<", "&lt;")
+                .replace(">", "&gt;")
+                .replace("@", "@\u200B");
+    }
+}
