@@ -53,6 +53,7 @@ class EveryRouteTest {
             // These need a certificate if the cluster has a secret.
             "/moorage/v1/agent/leader",
             "/moorage/v1/peer/cluster",
+            "/moorage/v1/peer/disk",
             "/moorage/v1/peer/grid",
             "/moorage/v1/peer/history",
             "/moorage/v1/peer/history/unwritten",
