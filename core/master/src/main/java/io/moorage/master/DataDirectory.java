@@ -188,6 +188,10 @@ final class DataDirectory implements AutoCloseable {
         return dir.resolve("bundle-store-unpacked");
     }
 
+    Path unpackedBackupStore() {
+        return dir.resolve("backup-store-unpacked");
+    }
+
     Path unpackedStores() {
         return dir.resolve("stores-unpacked");
     }

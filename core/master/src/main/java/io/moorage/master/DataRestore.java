@@ -120,7 +120,7 @@ public final class DataRestore {
         return new RegistryImport(RegistryConfig.among(registry, self.name(), List.of(self), id), image);
     }
 
-    private static void requireEmpty(Path directory) throws IOException {
+    static void requireEmpty(Path directory) throws IOException {
         try (var children = Files.list(Files.createDirectories(directory))) {
             if (children.anyMatch(child -> !child.endsWith("lost+found"))) {
                 throw new IOException(

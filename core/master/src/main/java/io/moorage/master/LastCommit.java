@@ -42,6 +42,10 @@ final class LastCommit implements AutoCloseable {
         }
     }
 
+    synchronized long index() {
+        return index;
+    }
+
     synchronized boolean isKnown() {
         return !cluster.isEmpty();
     }

@@ -449,6 +449,13 @@ public record MasterConfig(
                 : Optional.of(openStore(data, retention.archive().get().location(), data.unpackedStores()));
     }
 
+    /** Loads the store of backups, unless there is none or it is the archive's. */
+    Optional<StoreZips> openBackupStore(DataDirectory data) throws IOException {
+        return retention.backups().isEmpty() || retention.backsUpToArchive()
+                ? Optional.empty()
+                : Optional.of(openStore(data, retention.backups().get().location(), data.unpackedBackupStore()));
+    }
+
     BundleStore bundleStore(DataDirectory data, Optional<StoreZips> archive) throws IOException {
         return new BundleStore(
                 retention.bundles(),

@@ -17,7 +17,12 @@ import io.moorage.master.agents.AgentLossWatch;
 import io.moorage.master.alerts.AlertRoutes;
 import io.moorage.master.alerts.Alerts;
 import io.moorage.master.archive.Archive;
+import io.moorage.master.backup.AutomaticBackups;
+import io.moorage.master.backup.BackupConfig;
+import io.moorage.master.backup.BackupRepository;
 import io.moorage.master.backup.BackupRoutes;
+import io.moorage.master.backup.BackupSources;
+import io.moorage.master.backup.StoreBackupRoutes;
 import io.moorage.master.bundles.BundleRoutes;
 import io.moorage.master.bundles.Bundles;
 import io.moorage.master.certificates.CertificateRoutes;
@@ -101,6 +106,7 @@ import io.moorage.master.volumes.VolumeIndex;
 import io.moorage.master.volumes.VolumeRoutes;
 import io.moorage.master.zookeeper.LeaderPublication;
 import io.moorage.protocol.Operation;
+import io.moorage.trust.MasterTrust;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Clock;
@@ -144,6 +150,7 @@ final class MasterFeatures {
     private final Chronicle chronicle;
     private final Secrets secrets;
     private final Bundles bundles;
+    private final Optional<AutomaticBackups> backups;
     private final StoreThreads storeThreads;
     private final StoreGate storeGate;
     private final ProviderZips providerZips;
@@ -239,11 +246,15 @@ final class MasterFeatures {
         var grants = new Grants(resources.tokens(), clock);
         storeThreads = new StoreThreads(vertx);
         bundles = new Bundles(context, retention.bundles(), resources.bundleStore(), grants, storeThreads);
+        backups = retention.backups().map(this::startBackups);
+        history.keepAllWhile(() -> image.decided().held());
         storeGate = new StoreGate(
                 context,
                 grants,
                 storeThreads,
-                Stream.<StoreArea>concat(Stream.of(bundles), archive.stream()).toList());
+                Stream.of(Optional.of(bundles), archive, backups)
+                        .<StoreArea>flatMap(Optional::stream)
+                        .toList());
         agents.links().readBundlesWith(bundles::read);
         publication = config.zooKeeper()
                 .map(zooKeeper -> new LeaderPublication(
@@ -258,6 +269,25 @@ final class MasterFeatures {
                 config.needsAgent(),
                 this::otherLeader,
                 membership::reachesLeader);
+    }
+
+    private AutomaticBackups startBackups(BackupConfig settings) {
+        var store = resources
+                .backupStore()
+                .or(resources::archiveStore)
+                .orElseThrow()
+                .store();
+        var sources = new BackupSources(
+                config.dataDir(),
+                resources.trust().map(MasterTrust::secret),
+                history,
+                bundles,
+                config.retention().backsUpToBundleStore(),
+                resources.lastCommit()::index);
+        var started =
+                new AutomaticBackups(context, settings, new BackupRepository(store, resources.recoveryKey()), sources);
+        bundles.keepForBackups(started::neededBundles);
+        return started;
     }
 
     /** Replays the registry. Blocks, and may run beside {@link #listen}. */
@@ -306,6 +336,7 @@ final class MasterFeatures {
         var workloads = new WorkloadIndex(vertx, plugins.host(), authority, plugins.responses()::ask);
         var volumes = new VolumeIndex(vertx, loop, plugins.host(), plugins.responses()::ask);
         volumes.start();
+        var storeBackups = new StoreBackupRoutes(backups, storeThreads);
         var certificates = new CertificateRoutes(
                 context, new NamedCertificates(plugins.host(), plugins.responses()::ask), secrets.resolver());
         var disks = new MasterDisks(context, config.dataDir());
@@ -356,6 +387,7 @@ final class MasterFeatures {
                 new RightsRoute(plugins.host()),
                 new MembershipRoutes(membership, loop, secrets.exchange()),
                 new BackupRoutes(context, resources.data().plugins(), workloads, volumes),
+                storeBackups,
                 new UsageReportRoutes(context, links.usage(), chronicle.evictions(), usage.store(), usageReports),
                 new ExplainRoutes(context),
                 new BundleRoutes(context, bundles, storeGate),
@@ -379,6 +411,7 @@ final class MasterFeatures {
                         chronicle,
                         links.usage(),
                         () -> archive.map(Archive::waiting).orElse(0L),
+                        storeBackups::status,
                         config.dataDir()));
     }
 
@@ -426,6 +459,7 @@ final class MasterFeatures {
         usage.recorder().ended();
         membership.handOver();
         publication.ifPresent(LeaderPublication::close);
+        backups.ifPresent(AutomaticBackups::close);
         usage.close();
         archive.ifPresent(Archive::close);
         bundles.close();

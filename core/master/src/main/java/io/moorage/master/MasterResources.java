@@ -11,6 +11,7 @@ import io.moorage.master.stores.StoreZips;
 import io.moorage.trust.Keyring;
 import io.moorage.trust.MasterTrust;
 import io.moorage.trust.NativeCrypto;
+import io.moorage.trust.RecoveryKey;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
@@ -35,6 +36,8 @@ record MasterResources(
         ExternalStores secretStores,
         Optional<StoreZips> archiveStore,
         BundleStore bundleStore,
+        Optional<StoreZips> backupStore,
+        RecoveryKey recoveryKey,
         Registry registry,
         LastCommit lastCommit,
         int registryPort,
@@ -59,6 +62,8 @@ record MasterResources(
             stores.load(data.secretStores(), config.plugins().settings());
             var archiveStore = config.openStore(data);
             var bundleStore = config.bundleStore(data, archiveStore);
+            var backupStore = config.openBackupStore(data);
+            var recoveryKey = RecoveryKey.of(data.secret(config.identity().secret()));
             int registryPort = config.group().isPresent()
                     ? config.group().get().own().member().port() // the others know it
                     : data.holdPort(config.registryPort(), "registry").number();
@@ -79,6 +84,8 @@ record MasterResources(
                     stores,
                     archiveStore,
                     bundleStore,
+                    backupStore,
+                    recoveryKey,
                     registry,
                     lastCommit,
                     registryPort,
@@ -110,6 +117,7 @@ record MasterResources(
     void close() {
         secretStores.close();
         bundleStore.close();
+        backupStore.ifPresent(StoreZips::close);
         archiveStore.ifPresent(StoreZips::close);
         registry.close();
         lastCommit.close();

@@ -3,6 +3,7 @@ package io.moorage.master;
 import io.moorage.master.archive.ArchiveConfig;
 import io.moorage.master.backup.BackupConfig;
 import io.moorage.master.bundles.BundleConfig;
+import io.moorage.master.stores.StoreLocations;
 import io.moorage.master.taskhistory.HistoryConfig;
 import java.util.Optional;
 
@@ -11,4 +12,18 @@ public record RetentionConfig(
         HistoryConfig history, Optional<ArchiveConfig> archive, BundleConfig bundles, Optional<BackupConfig> backups) {
     public static final RetentionConfig DEFAULT =
             new RetentionConfig(HistoryConfig.DEFAULT, Optional.empty(), BundleConfig.DEFAULT, Optional.empty());
+
+    boolean backsUpToArchive() {
+        return backsUpTo(archive.map(ArchiveConfig::location));
+    }
+
+    boolean backsUpToBundleStore() {
+        return backsUpTo(bundles.location().or(() -> archive.map(ArchiveConfig::location)));
+    }
+
+    private boolean backsUpTo(Optional<String> location) {
+        return location.isPresent()
+                && location.map(StoreLocations::normalized)
+                        .equals(backups.map(config -> StoreLocations.normalized(config.location())));
+    }
 }

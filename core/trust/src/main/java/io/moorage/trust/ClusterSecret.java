@@ -72,7 +72,13 @@ public final class ClusterSecret {
         return authorityFormat;
     }
 
-    private String encoded() {
+    /** Writes this secret to a new file, which is on disk when this returns. */
+    public void writeTo(Path file) throws IOException {
+        OwnedFile.create(file, encoded());
+    }
+
+    /** Returns the content of its file. */
+    public String encoded() {
         return "%s %s%s%n"
                 .formatted(
                         VERSION_1,

@@ -243,7 +243,7 @@ public final class LocalBundle {
                 failure, "Cannot read it: %s.".formatted(why), "Retry, or leave files out with .moorignore.");
     }
 
-    static String size(long bytes) {
+    public static String size(long bytes) {
         return bytes < 1 << 20 ? Math.ceilDiv(bytes, 1024) + " KiB" : Words.mebibytes(bytes / (double) (1 << 20));
     }
 }

@@ -1,5 +1,6 @@
 package io.moorage.master.bundles;
 
+import io.moorage.api.ClusterId;
 import io.moorage.api.Role;
 import io.moorage.api.bundle.BundleManifest;
 import io.moorage.api.store.ObjectStore;
@@ -13,6 +14,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -43,6 +45,9 @@ final class BundleCatalog {
     private final ObjectStore store;
     private final InUse inUse;
     private final InstantSource clock;
+    private final InUse inBackups;
+    private final Optional<ClusterId> heir;
+    private Optional<InheritedBundles> inherited = Optional.empty();
     private boolean loaded;
 
     private record Upload(Role role, long bytes) {}
@@ -61,6 +66,19 @@ final class BundleCatalog {
     record Account(Role role, Predicate<Role> tenant) {}
 
     BundleCatalog(BundleConfig config, ObjectStore store, InUse inUse, InstantSource clock) {
+        this(config, store, inUse, Set::of, Optional.empty(), clock);
+    }
+
+    /** {@code heir} is the ID of the cluster if it must spare {@link InheritedBundles}. */
+    BundleCatalog(
+            BundleConfig config,
+            ObjectStore store,
+            InUse inUse,
+            InUse inBackups,
+            Optional<ClusterId> heir,
+            InstantSource clock) {
+        this.inBackups = inBackups;
+        this.heir = heir;
         this.config = config;
         this.store = store;
         this.inUse = inUse;
@@ -152,6 +170,9 @@ final class BundleCatalog {
             if (!force && inUse.digests().contains(digest)) {
                 throw new HttpException(409, "A definition, an earlier version of one or a task refers to the bundle.");
             }
+            if (!force && inBackups.digests().contains(digest)) {
+                throw new HttpException(409, "A backup refers to the bundle.");
+            }
             owner.remove(digest);
             return id;
         });
@@ -195,9 +216,15 @@ final class BundleCatalog {
                 .filter(one -> one.usedBytes() > 0 && chosen.test(one.role()))
                 .toList();
         var used = swept.isEmpty() ? Set.<String>of() : inUse.digests();
+        var spared = new HashSet<>(inheritedExcept(used));
+        spared.addAll(swept.isEmpty() ? Set.of() : inBackups.digests());
         for (var one : swept) {
-            one.sweep(used, now.minus(kept), now);
+            one.sweep(used, spared, now.minus(kept), now);
         }
+    }
+
+    private Set<String> inheritedExcept(Set<String> used) throws IOException {
+        return inherited.isEmpty() ? Set.of() : inherited.get().update(used);
     }
 
     private void makeRoom(Account account, long bytes) throws IOException {
@@ -234,6 +261,7 @@ final class BundleCatalog {
     }
 
     private RoleBundles prepared(RoleBundles own) throws IOException {
+        inheritedExcept(Set.of()); // Stores the list before this cluster's first object.
         own.prepare();
         roles.put(own.role(), own);
         return own;
@@ -243,6 +271,9 @@ final class BundleCatalog {
         for (var marker : store.list(BundleKeys.MARKERS)) {
             var role = new Role(new String(store.read(marker.key(), 0, (int) marker.size()), StandardCharsets.UTF_8));
             roles.computeIfAbsent(role, this::of).refresh(clock.instant());
+        }
+        if (heir.isPresent() && inherited.isEmpty()) {
+            inherited = Optional.of(new InheritedBundles(store, heir.get(), roles.values()));
         }
         loaded = true;
     }

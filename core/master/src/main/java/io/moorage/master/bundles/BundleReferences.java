@@ -11,13 +11,13 @@ import java.util.regex.Pattern;
  * Finds the bundles that are in use. Any mention of an ID in a plugin's stored state counts, so every kind of workload keeps its
  * bundles, with all their versions, without reporting them.
  */
-final class BundleReferences {
+public final class BundleReferences {
     private static final Pattern ID = Pattern.compile("sha256:([0-9a-f]{64})");
 
     private BundleReferences() {}
 
     /** Returns the digests of their manifests. */
-    static Set<String> in(ClusterState state) {
+    public static Set<String> in(ClusterState state) {
         var found = new HashSet<String>();
         for (var plugin : state.decided().plugins().values()) {
             plugin.entries()

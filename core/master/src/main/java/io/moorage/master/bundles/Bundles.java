@@ -2,6 +2,7 @@ package io.moorage.master.bundles;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.Blob;
+import io.moorage.api.ClusterLineage;
 import io.moorage.api.Epoch;
 import io.moorage.api.Role;
 import io.moorage.api.bundle.BundleManifest;
@@ -33,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,6 +55,7 @@ public final class Bundles implements StoreArea.Open, AutoCloseable {
     private final BundleStore store;
     private final PeriodicWork upkeep;
     private Optional<Map.Entry<Epoch, BundleCatalog>> current = Optional.empty();
+    private volatile Optional<BundleCatalog.InUse> inBackups = Optional.empty();
     private Instant nextSweep = Instant.now().plus(SWEEP_INTERVAL);
 
     public Bundles(MasterContext master, BundleConfig config, BundleStore store, Grants grants, StoreThreads threads) {
@@ -62,6 +65,11 @@ public final class Bundles implements StoreArea.Open, AutoCloseable {
         this.config = config;
         this.store = store;
         upkeep = new PeriodicWork("maintain the bundles", CHECK_INTERVAL, this::maintain);
+    }
+
+    /** Keeps the bundles that backups need, and those that were in the store before this cluster. */
+    public void keepForBackups(Supplier<Set<String>> digests) {
+        inBackups = Optional.of(digests::get);
     }
 
     BundleConfig config() {
@@ -76,7 +84,7 @@ public final class Bundles implements StoreArea.Open, AutoCloseable {
     }
 
     /** Returns true if it is certain, without loading the store's plugin, that no bundle exists. */
-    boolean hasNone() {
+    public boolean hasNone() {
         return !store.isShared() && !store.hasOwnBundles();
     }
 
@@ -235,8 +243,18 @@ public final class Bundles implements StoreArea.Open, AutoCloseable {
                 .orElseThrow(() -> new HttpException(503, "This master is not the leader."));
         synchronized (this) {
             if (current.filter(known -> known.getKey().equals(epoch)).isEmpty()) {
-                current = Optional.of(
-                        Map.entry(epoch, new BundleCatalog(config, objects, this::inUse, InstantSource.system())));
+                var heir = Optional.of(epoch.clusterId())
+                        .filter(id -> inBackups.isPresent()
+                                || ClusterLineage.restoredAt(id).isPresent());
+                current = Optional.of(Map.entry(
+                        epoch,
+                        new BundleCatalog(
+                                config,
+                                objects,
+                                this::inUse,
+                                inBackups.orElse(Set::of),
+                                heir,
+                                InstantSource.system())));
             }
             return current.orElseThrow().getValue();
         }

@@ -145,18 +145,28 @@ final class RoleBundles {
         usedBytes += charged(stored.bytes()) - (replaced == null ? 0 : charged(replaced.bytes()));
     }
 
-    /** Deletes the bundles that are not in use and were last used before the cutoff, and then such parts. */
-    void sweep(Set<String> inUse, Instant cutoff, Instant now) throws IOException {
+    /** Deletes the bundles that are not in use and were last used before the cutoff, and then such parts, except the spared digests. */
+    void sweep(Set<String> inUse, Set<String> spared, Instant cutoff, Instant now) throws IOException {
         for (var entry : List.copyOf(manifests.entrySet())) {
             if (inUse.contains(entry.getKey())) {
                 manifests.put(entry.getKey(), new Stored(entry.getValue().bytes(), now));
-            } else if (entry.getValue().lastUse().isBefore(cutoff)) {
+            } else if (entry.getValue().lastUse().isBefore(cutoff) && !spared.contains(entry.getKey())) {
                 deleteManifest(entry.getKey());
             }
         }
         deleteParts(parts.keySet().stream()
+                .filter(digest -> !spared.contains(digest))
                 .filter(digest ->
                         Objects.requireNonNull(parts.get(digest)).lastUse().isBefore(cutoff)));
+    }
+
+    /** Returns the digests of the parts that no readable bundle has. */
+    Set<String> looseParts() throws IOException {
+        var loose = new HashSet<>(parts.keySet());
+        for (var digest : manifests.keySet()) {
+            read(digest).ifPresent(manifest -> manifest.parts().forEach(part -> loose.remove(part.sha256())));
+        }
+        return loose;
     }
 
     /** Deletes a bundle and the parts that no other one has. */

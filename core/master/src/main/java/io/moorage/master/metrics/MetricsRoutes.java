@@ -18,10 +18,12 @@ import io.moorage.master.usage.UsageTable;
 import io.moorage.protocol.Operation;
 import io.moorage.protocol.Permission;
 import io.moorage.protocol.StandbyMode;
+import io.moorage.protocol.api.BackupApi;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.RoutingContext;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** Serves the Prometheus metrics of this master and of its agents. */
 public record MetricsRoutes(
@@ -34,6 +36,7 @@ public record MetricsRoutes(
         Chronicle chronicle,
         UsageTable usage,
         LongSupplier waitingUploads,
+        Supplier<BackupApi.BackupStatus> backups,
         Path dataDirectory)
         implements Feature {
     @Override
@@ -89,6 +92,7 @@ public record MetricsRoutes(
         ReclaimMetrics.collectRoles(scrape, visible, usage);
         ReclaimMetrics.collectEvictions(scrape, chronicle.evictions(), sight);
         PluginMetrics.collect(scrape, plugins.host());
+        BackupMetrics.collect(scrape, backups.get());
         ServerMetrics.collect(scrape, master.version(), dataDirectory);
         scrape.gauge(
                 "moorage_archive_waiting_tasks",

@@ -39,6 +39,20 @@ public final class StoreZips implements AutoCloseable {
             Path unpacked,
             Map<PluginId, Map<String, String>> settings)
             throws IOException {
+        var advice = "Run 'moor plugin install %s' on each master's host."
+                .formatted(location.startsWith("s3://") ? "s3" : "ZIP");
+        return open(location, installed, shipped, unpacked, settings, advice);
+    }
+
+    /** The same, with the advice to give if no zip has the scheme. */
+    public static StoreZips open(
+            String location,
+            Path installed,
+            List<Path> shipped,
+            Path unpacked,
+            Map<PluginId, Map<String, String>> settings,
+            String ifMissing)
+            throws IOException {
         // The messages omit the location, because an operator may have put credentials into it.
         var parts = LOCATION.matcher(location.startsWith("/") ? "file://" + location : location);
         if (!parts.matches()) {
@@ -52,7 +66,8 @@ public final class StoreZips implements AutoCloseable {
             var search = zips.find(
                     scheme, scheme.equals("file") ? "directory" : scheme, plugin -> new Hosted(plugin).scheme());
             var store = new Hosted(search.found()
-                    .orElseThrow(() -> new IllegalArgumentException(notFound(scheme, installed, search.problems()))));
+                    .orElseThrow(() ->
+                            new IllegalArgumentException(notFound(scheme, installed, search.problems(), ifMissing))));
             store.open(parts.group(2));
             return new StoreZips(zips, new WatchedStore(store, System::nanoTime));
         } catch (RuntimeException | LinkageError e) {
@@ -62,10 +77,8 @@ public final class StoreZips implements AutoCloseable {
         }
     }
 
-    private static String notFound(String scheme, Path installed, List<String> problems) {
-        var advice = problems.isEmpty()
-                ? "Run 'moor plugin install %s' on each master's host.".formatted(scheme.equals("s3") ? "s3" : "ZIP")
-                : String.join(" ", problems);
+    private static String notFound(String scheme, Path installed, List<String> problems, String ifMissing) {
+        var advice = problems.isEmpty() ? ifMissing : String.join(" ", problems);
         return "'%s' has no usable store for the scheme '%s'. %s".formatted(installed, scheme, advice);
     }
 

@@ -43,6 +43,7 @@ public final class TaskHistory implements AutoCloseable {
     private long revision;
     private boolean handedOver;
     private volatile BooleanSupplier hasPeers = () -> false;
+    private volatile BooleanSupplier keepAll = () -> false;
 
     /** The tasks of one agent that wait for their upload, and when the first and the last of them ended. */
     public record Backlog(AgentId agentId, long tasks, Instant oldest, Instant newest) {}
@@ -141,6 +142,17 @@ public final class TaskHistory implements AutoCloseable {
                 limit));
     }
 
+    /** Passes all records to the sink. Returns an error message if some cannot be read. */
+    public Optional<String> export(HistoryExport.Sink sink) throws IOException {
+        flushIfPossible();
+        return HistoryExport.write(database, sink);
+    }
+
+    /** Suspends deletion from the history and the archive while the condition holds. */
+    public void keepAllWhile(BooleanSupplier condition) {
+        keepAll = condition;
+    }
+
     /** Stores records that were made elsewhere. */
     public void add(List<? extends HistoryEntry> entries) throws IOException {
         database.write(db -> {
@@ -173,6 +185,9 @@ public final class TaskHistory implements AutoCloseable {
 
     /** Returns the tasks that left the history first and may still have files in the archive, by their places in that queue. */
     public List<Map.Entry<Long, HistoryEntry.Task>> expired(int limit) throws IOException {
+        if (keepAll.getAsBoolean()) {
+            return List.of();
+        }
         return database.read(db -> db.query(
                 "SELECT seq, body FROM expired ORDER BY seq LIMIT ?",
                 row -> Map.entry(row.getLong(1), HistoryDatabase.task(row)),
@@ -291,7 +306,7 @@ public final class TaskHistory implements AutoCloseable {
     }
 
     void prune() throws IOException {
-        boolean more = database.exists();
+        boolean more = database.exists() && !keepAll.getAsBoolean();
         while (more) {
             more = database.write(db ->
                     new HistoryPruner(db, database.id(), recorder.leads(), archived).prune(config, clock.instant()));

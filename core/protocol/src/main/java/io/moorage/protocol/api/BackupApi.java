@@ -25,6 +25,19 @@ public final class BackupApi {
             .or(503, "Another backup is being written, or some tasks are still unknown.", schema("Message"))
             .returns(media("application/octet-stream"));
 
+    public static final Operation<Empty, BackupStatus> LIST_BACKUPS = Operation.get(
+                    "/backups", READ, "Show the state of automatic backups")
+            .needs(LEADER)
+            .returns(BackupStatus.class);
+
+    public static final Operation<Empty, BackupStatus> STORE_BACKUP = Operation.post(
+                    "/backups", MANAGE_BACKUPS, "Write a backup to the store")
+            .needs(TASKS)
+            .or(409, "The masters have no store for backups.", schema("Message"))
+            .or(423, "The cluster is on hold.", schema("Message"))
+            .or(502, "The backup has failed.", schema("Message"))
+            .returns(BackupStatus.class);
+
     public static final Operation<Empty, RestoreStatus> GET_RESTORE_STATUS = Operation.get(
                     "/restore", READ, "Check whether a restore is waiting for confirmation")
             .needs(DECISIONS)
@@ -46,6 +59,42 @@ public final class BackupApi {
             .or(409, "The code is wrong or outdated.", schema("Message"))
             .or(503, "A plugin with volumes does not respond.", schema("Message"))
             .commits();
+
+    public record BackupStatus(
+            boolean enabled,
+
+            @Field("Only for callers who see the whole cluster.")
+            Optional<String> store,
+
+            @Field("Whether the store is a directory outside the known network file systems.")
+            boolean local,
+
+            Optional<Long> intervalSeconds,
+            Optional<Integer> keep,
+
+            @Field("When this cluster's newest backup was taken.")
+            Optional<Instant> newestAt,
+
+            @Field("Why backups are late, failing or incomplete.")
+            Optional<String> problem,
+
+            @Field("The failed attempts since this master started.")
+            long failures,
+
+            @Field("The newest 1,000, newest first. Only for callers who see the whole cluster.")
+            List<StoredBackup> backups) {}
+
+    public record StoredBackup(
+            String name,
+
+            @Field("Absent if the backup's index is damaged.")
+            Optional<Instant> takenAt,
+
+            @Field("The size before compression.") Optional<Long> bytes,
+
+            @Field(
+                    "False for a backup from before a restore, or of another cluster with the same secret. Those are never deleted.")
+            boolean own) {}
 
     public record RestoreStatus(
             boolean held,

@@ -55,7 +55,7 @@ public final class StoreApi {
     public record StoreAreaList(List<StoreAreaUse> areas) {}
 
     public record StoreAreaUse(
-            @Field("`bundles` or `archive`.") String area,
+            @Field("`bundles`, `archive` or `backups`.") String area,
             String role,
             long bytes,
 

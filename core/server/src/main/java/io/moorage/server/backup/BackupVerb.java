@@ -1,12 +1,15 @@
 package io.moorage.server.backup;
 
+import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Outage;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
+import io.moorage.cli.text.Table;
 import io.moorage.cli.text.Words;
+import io.moorage.cli.workdir.LocalBundle;
 import io.moorage.codec.DiskFiles;
 import io.moorage.master.backup.BackupFile;
 import io.moorage.master.backup.BackupManifest;
@@ -19,24 +22,33 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
         name = "backup",
-        description = "Save the cluster's state and plugins to a file, without stopping it.",
+        description =
+                "Back up the running cluster to the masters' store (--backups), or its state and plugins to a file.",
         footer = {"", BackupVerb.KEYS})
 public final class BackupVerb extends AskingVerb {
     static final String KEYS =
-            "A backup omits the keys for stored secrets, tokens and TLS. Keep a separate copy of the cluster secret, and of 'secret' and 'secret-keys' if the master's data directory has them.";
+            "A backup file omits the keys for stored secrets, tokens and TLS. Keep a separate copy of the cluster secret, and of 'secret' and 'secret-keys' if the master's data directory has them.";
 
     private static final int ATTEMPTS_MAX = 3;
     private static final int BUFFER_BYTES = 64 << 10;
     private static final Duration OUTAGE_MAX = Duration.ofMinutes(1);
 
-    @Parameters(paramLabel = "FILE", description = "the file to write; replaced only by a complete backup")
-    private Path file = Path.of("");
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "FILE",
+            description = "the file to write; replaced only by a complete backup (default: the store)")
+    private Optional<Path> destination = Optional.empty();
+
+    @Option(names = "--list", description = "list the backups in the store")
+    private boolean list;
 
     public BackupVerb(Surroundings surroundings) {
         super(surroundings);
@@ -44,6 +56,55 @@ public final class BackupVerb extends AskingVerb {
 
     @Override
     protected ExitCode run() {
+        if (list && destination.isPresent()) {
+            throw FailedException.usage(
+                    "Invalid arguments for 'moor backup'.", "--list takes no file.", "Omit one of them.");
+        }
+        return list ? list() : destination.map(this::toFile).orElseGet(this::toStore);
+    }
+
+    private ExitCode toStore() {
+        var status = call(
+                ApiRequest.of(BackupApi.STORE_BACKUP).takingMinutes(),
+                "Cannot back up to the store.",
+                "Fix the error above, or write a file with 'moor backup FILE'.");
+        status.backups().stream()
+                .filter(BackupApi.StoredBackup::own)
+                .findFirst()
+                .ifPresent(backup -> say("Saved backup '%s' to '%s'."
+                        .formatted(backup.name(), status.store().orElse(""))));
+        status.problem().ifPresent(this::warn);
+        return ExitCode.OK;
+    }
+
+    private ExitCode list() {
+        var status = call(
+                ApiRequest.of(BackupApi.LIST_BACKUPS),
+                "Cannot list the backups.",
+                "It needs masters of release 0.5 or later.");
+        if (!status.enabled()) {
+            say("Automatic backups are off. Start the masters with --backups STORE.");
+        } else if (status.backups().isEmpty()) {
+            say(status.newestAt()
+                    .map(at -> "The newest backup was taken %s.".formatted(Words.relative(at, now())))
+                    .orElse("There is no backup yet."));
+        } else {
+            var table = new Table("NAME", "TAKEN", "SIZE", "CLUSTER");
+            status.backups()
+                    .forEach(backup -> table.row(
+                            backup.name(),
+                            backup.takenAt()
+                                    .map(at -> Words.relative(at, now()))
+                                    .orElse("damaged"),
+                            backup.bytes().map(LocalBundle::size).orElse("-"),
+                            backup.own() ? "this" : "earlier"));
+            say(table);
+        }
+        status.problem().ifPresent(this::warn);
+        return ExitCode.OK;
+    }
+
+    private ExitCode toFile(Path file) {
         var failure = "Cannot back up to '%s'.".formatted(file);
         var target = file.toAbsolutePath();
         if (Files.exists(target) && !Files.isRegularFile(target)) {

@@ -12,6 +12,7 @@ import io.moorage.cli.text.Words;
 import io.moorage.engine.state.RestoreHold;
 import io.moorage.master.DataRestore;
 import io.moorage.protocol.api.BackupApi;
+import io.moorage.server.options.PluginSettingsOption;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -28,7 +30,7 @@ import picocli.CommandLine.Parameters;
         description = "Restore a master from a backup, then review and confirm the result.",
         footer = {
             "",
-            "1. moor restore FILE --data DIR",
+            "1. moor restore --from STORE --recovery-key FILE, or moor restore FILE --data DIR",
             "2. moor master --data DIR ...     start one master at an address that the agents know",
             "3. moor restore --status          see what is newer than the backup",
             "4. moor restore --confirm CODE    resume scheduling"
@@ -37,7 +39,11 @@ public final class RestoreVerb extends AskingVerb {
     @Parameters(arity = "0..1", paramLabel = "FILE", description = "a file written by 'moor backup'")
     private Optional<Path> file = Optional.empty();
 
-    @Option(names = "--data", paramLabel = "DIR", description = "the master's data directory; must be empty or missing")
+    @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            description =
+                    "the master's data directory; must be empty or missing (default with --from, as root: /var/lib/moorage/master)")
     private Optional<Path> data = Optional.empty();
 
     @Option(names = "--status", description = "show what is newer than the backup, and what a confirmation would kill")
@@ -51,18 +57,29 @@ public final class RestoreVerb extends AskingVerb {
     @Option(names = "--confirm", paramLabel = "CODE", description = "end the hold, with the code that --status prints")
     private Optional<String> code = Optional.empty();
 
+    @Mixin
+    private StoreRestoreOptions store = new StoreRestoreOptions();
+
+    @Mixin
+    private PluginSettingsOption settings = new PluginSettingsOption();
+
     public RestoreVerb(Surroundings surroundings) {
         super(surroundings);
     }
 
     @Override
     protected ExitCode run() throws InterruptedException {
-        if (Collections.frequency(List.of(file.isPresent(), status, allowEdits, code.isPresent()), true) != 1
-                || file.isPresent() != data.isPresent()) {
+        if (Collections.frequency(List.of(store.isUsed(), file.isPresent(), status, allowEdits, code.isPresent()), true)
+                        != 1
+                || (!store.isUsed() && file.isPresent() != data.isPresent())) {
             throw FailedException.usage(
                     "Invalid arguments for 'moor restore'.",
-                    "Specify one of FILE --data DIR, --status, --allow-edits and --confirm CODE.",
+                    "Specify one of --from STORE, FILE --data DIR, --status, --allow-edits and --confirm CODE.",
                     "Run 'moor restore --help' for usage.");
+        }
+        if (store.isUsed()) {
+            new RestoreFromStore(this, store, settings.byPlugin()).run(data);
+            return ExitCode.OK;
         }
         if (file.isPresent()) {
             restore(file.get(), data.orElseThrow());

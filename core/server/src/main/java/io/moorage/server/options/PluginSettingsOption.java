@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** The plugin settings of a master or an agent, from its flags and its config file. */
-final class PluginSettingsOption {
+public final class PluginSettingsOption {
     @Option(
             names = "--set",
             paramLabel = "PLUGIN.KEY=VALUE",
@@ -23,7 +23,7 @@ final class PluginSettingsOption {
     @Spec(Spec.Target.MIXEE)
     private @Nullable CommandSpec command;
 
-    Map<PluginId, Map<String, String>> byPlugin() {
+    public Map<PluginId, Map<String, String>> byPlugin() {
         var byPlugin = new HashMap<PluginId, Map<String, String>>();
         for (var source : List.of(ConfigFile.pluginSettings(Objects.requireNonNull(command)), flags)) {
             source.forEach((name, value) -> {
