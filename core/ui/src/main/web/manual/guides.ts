@@ -13,6 +13,7 @@ const BY_TYPE: Record<Problem['type'], string> = {
   notification: '#/manual/guides/notifications',
   master: '#/manual/operate/recovery',
   restore: '#/manual/operate/recovery?section=the-hold',
+  backup: '#/manual/operate/recovery?section=back-up',
   storage: '#/manual/operate/history?section=archive',
   plugin: '#/manual/operate/monitoring?section=mooragepluginfailed',
   framework: '#/manual/operate/monitoring?section=moorageframeworkdisconnected',

@@ -1,8 +1,8 @@
-import { Badge, Card, Facts } from '../components';
+import { Badge, Card, Facts, Time } from '../components';
 import { apiPath } from '../data/http';
 import { useData } from '../data/use-data';
 import { formatBytes, plural } from '../format';
-import type { Grid, Master, MasterList, Version } from '../schema';
+import type { BackupStatus, Grid, Master, MasterList, Version } from '../schema';
 
 const STATES = { LEADS: ['leader', 'good'], STANDS_BY: ['standby', 'neutral'], SILENT: ['no response', 'bad'] } as const;
 
@@ -31,7 +31,18 @@ function MasterLine({ address, state, lag }: Master) {
   );
 }
 
+function NewestBackup({ enabled, newestAt, problem, local }: BackupStatus) {
+  if (!enabled) return <span>Automatic backups are off.</span>;
+  return (
+    <span>
+      {newestAt ? <Time iso={newestAt} /> : 'None yet'} {problem && <Badge tone="bad">needs attention</Badge>}{' '}
+      {local && <Badge tone="neutral">only on the master's host</Badge>}
+    </span>
+  );
+}
+
 export function ControlPlane() {
+  const backups = useData<BackupStatus>(apiPath('backups'), { intervalMillis: 10_000 }).data;
   const group = useData<MasterList>(apiPath('masters')).data;
   const grid = useData<Grid>(apiPath('grid')).data;
   const version = useData<Version>(apiPath('version'), { intervalMillis: 60_000 }).data?.version;
@@ -40,6 +51,7 @@ export function ControlPlane() {
       <Facts
         items={[
           ['Masters', group?.masters.map((master) => <MasterLine key={master.address} {...master} />)],
+          ['Newest backup', backups && <NewestBackup {...backups} />],
           ['Term', group?.term],
           ['Cluster ID', group?.clusterId],
           ['Change feed', grid && <section aria-label="Change feed">{describeGrid(grid)}</section>],

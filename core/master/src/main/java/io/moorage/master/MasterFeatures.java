@@ -352,6 +352,7 @@ final class MasterFeatures {
                 () -> history.problem()
                         .or(() -> archive.flatMap(Archive::problem))
                         .or(bundles::problem),
+                () -> storeBackups.status().problem(),
                 authority,
                 excluded);
         var lists = new Lists(vertx, sources);

@@ -47,6 +47,7 @@ public final class Lists {
             Supplier<MembershipApi.MasterList> masters,
             Supplier<Optional<String>> zooKeeperProblem,
             Supplier<Optional<String>> storageProblem,
+            Supplier<Optional<String>> backupProblem,
             Authority authority,
             Set<String> excluded) {}
 
@@ -183,6 +184,7 @@ public final class Lists {
                 .storage(
                         sources.storageProblem.get(),
                         sources.authority.sight(read.caller).equals(Sight.ALL))
+                .backups(sources.backupProblem.get(), read.viewer.seesAll())
                 .plugins(plugins)
                 .cluster(read.viewer)
                 .workloads(workloads, explain, Instant.now())

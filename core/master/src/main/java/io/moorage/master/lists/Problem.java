@@ -30,6 +30,7 @@ record Problem(
             "master",
             "restore",
             "storage",
+            "backup",
             "plugin",
             "agent",
             "crashing",

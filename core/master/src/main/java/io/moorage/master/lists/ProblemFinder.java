@@ -92,6 +92,11 @@ final class ProblemFinder {
         return this;
     }
 
+    ProblemFinder backups(Optional<String> cause, boolean operator) {
+        BackupProblem.of(cause, operator).ifPresent(problems::add);
+        return this;
+    }
+
     ProblemFinder plugins(List<PluginStatus> plugins) {
         for (var plugin : plugins) {
             var condition = switch (plugin.state()) {

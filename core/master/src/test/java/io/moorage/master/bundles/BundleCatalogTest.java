@@ -3,6 +3,7 @@ package io.moorage.master.bundles;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.moorage.api.ClusterId;
 import io.moorage.api.Role;
 import io.moorage.api.bundle.BundleEntry;
 import io.moorage.api.bundle.BundleManifest;
@@ -181,6 +182,53 @@ class BundleCatalogTest {
         assertThat(changes.files()).hasSize(BundleDiff.LISTED_MAX);
         assertThat(changes.total()).isEqualTo(BundleDiff.LISTED_MAX + 1);
         assertRejected(409, "Too many files", () -> catalog.compare(none, tooMany, TEAM::equals));
+    }
+
+    @Test
+    void shouldNeverSweepWhatWasInTheStoreBeforeARestoreUnlessItWasUsedSince() throws IOException {
+        inUse.add(BundleManifest.digestOf(upload(TEAM, 1).id()));
+        var newer = upload(TEAM, 2).id();
+        put(TEAM, content(3));
+        catalog = restoredLeader(Set.of());
+        upload(new Role("other"), 4);
+        catalog = restoredLeader(Set.of());
+        sweepAfter(Duration.ZERO);
+        inUse.clear();
+        catalog = restoredLeader(Set.of());
+        sweepAfter(Duration.ZERO);
+
+        sweepAfter(Duration.ofDays(400));
+
+        assertRejected(413, "quota", () -> upload(TEAM, 5, 6));
+        assertThat(storedParts()).containsExactlyInAnyOrder(2, 3);
+        catalog.remove(newer, false, TEAM::equals);
+        assertThat(listed()).isEmpty();
+    }
+
+    @Test
+    void shouldKeepABundleAsLongAsABackupNeedsIt() throws IOException {
+        var inBackups = new HashSet<String>();
+        catalog = restoredLeader(inBackups);
+        var id = upload(TEAM, 1).id();
+        inBackups.add(BundleManifest.digestOf(id));
+
+        sweepAfter(Duration.ofDays(400));
+
+        assertRejected(409, "A backup", () -> catalog.remove(id, false, TEAM::equals));
+        assertThat(storedParts()).containsExactly(1);
+        inBackups.clear();
+        sweepAfter(Duration.ZERO);
+        assertThat(storedParts()).isEmpty();
+    }
+
+    private BundleCatalog restoredLeader(Set<String> inBackups) {
+        return new BundleCatalog(
+                CONFIG,
+                new FakeStore(),
+                () -> inUse,
+                () -> inBackups,
+                Optional.of(new ClusterId("restored")),
+                () -> now);
     }
 
     private static byte[] files(String... pathsAndTexts) {

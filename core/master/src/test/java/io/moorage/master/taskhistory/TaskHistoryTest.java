@@ -547,6 +547,46 @@ class TaskHistoryTest {
                 "terminal":true,"revision":1767225600000}""".getBytes(StandardCharsets.UTF_8))).isEqualTo(entry);
     }
 
+    @Test
+    void shouldExportEveryRecordDespiteChangesAndRepeatUnchangedBatches() throws IOException {
+        var model = openSmall();
+        int count = 3 * HistoryExport.BATCH_RECORDS;
+        addTasks(model, 0, count, number -> "shop", 1);
+        var first = new ArrayList<byte[]>();
+        var second = new ArrayList<byte[]>();
+
+        history.export((number, batch) -> first.add(batch));
+        history.export((number, batch) -> {
+            second.add(batch);
+            addTasks(model, count - 100, count + 1, any -> "shop", 1 + second.size());
+        });
+
+        assertThat(second.get(1)).isEqualTo(first.get(1));
+        try (var restored = new TaskHistory(directory.resolve("restored"), HistoryConfig.DEFAULT, false, scene::now)) {
+            for (var batch : second) {
+                restored.add(HistoryExport.decode(batch));
+            }
+            long tasks = restored.read(db -> db.number("SELECT sum(tasks) FROM tenants"));
+            assertThat(tasks).isEqualTo(count + 2);
+        }
+    }
+
+    @Test
+    void shouldDeleteNothingDuringAHold() throws IOException {
+        openSmall();
+        scene.advance(Duration.ofHours(1));
+
+        history.keepAllWhile(() -> true);
+        history.prune();
+        assertThat(list(ALL)).hasSize(1);
+
+        history.keepAllWhile(() -> false);
+        history.prune();
+        assertThat(history.expired(1)).hasSize(1);
+        history.keepAllWhile(() -> true);
+        assertThat(history.expired(1)).isEmpty();
+    }
+
     /** Opens a history for a few hundred tasks, and returns the record of its first one. */
     private TaskRun openSmall() throws IOException {
         history.close();

@@ -32,7 +32,12 @@ import picocli.CommandLine.Parameters;
         name = "backup",
         description =
                 "Back up the running cluster to the masters' store (--backups), or its state and plugins to a file.",
-        footer = {"", BackupVerb.KEYS})
+        footer = {
+            "",
+            "Backups from before a restore are never deleted. To free one series, delete backups/*/*SERIES in the store, where SERIES is the end of their names, such as 9f3a61c0-1.",
+            "",
+            BackupVerb.KEYS
+        })
 public final class BackupVerb extends AskingVerb {
     static final String KEYS =
             "A backup file omits the keys for stored secrets, tokens and TLS. Keep a separate copy of the cluster secret, and of 'secret' and 'secret-keys' if the master's data directory has them.";

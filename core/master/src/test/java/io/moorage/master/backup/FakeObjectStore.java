@@ -1,0 +1,61 @@
+package io.moorage.master.backup;
+
+import io.moorage.api.store.ObjectKeys;
+import io.moorage.api.store.ObjectStore;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.NoSuchFileException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** A store in memory whose writes and deletions can fail. */
+final class FakeObjectStore implements ObjectStore {
+    final Map<String, byte[]> objects = new TreeMap<>();
+    int changesLeft = Integer.MAX_VALUE;
+    int puts;
+
+    @Override
+    public String scheme() {
+        return "memory";
+    }
+
+    @Override
+    public void open(String location) {}
+
+    @Override
+    public void put(String key, InputStream content, long length) throws IOException {
+        change();
+        puts++;
+        objects.put(ObjectKeys.checked(key), content.readAllBytes());
+    }
+
+    @Override
+    public byte[] read(String key, long offset, int length) throws IOException {
+        var content = Optional.ofNullable(objects.get(key)).orElseThrow(() -> new NoSuchFileException(key));
+        return Arrays.copyOfRange(content, (int) offset, (int) Math.min(content.length, offset + length));
+    }
+
+    @Override
+    public List<Entry> list(String directory) {
+        return objects.entrySet().stream()
+                .filter(object ->
+                        object.getKey().startsWith(directory) && object.getKey().lastIndexOf('/') == directory.length())
+                .map(object -> new Entry(object.getKey(), object.getValue().length))
+                .toList();
+    }
+
+    @Override
+    public void delete(String key) throws IOException {
+        change();
+        objects.remove(key);
+    }
+
+    private void change() throws IOException {
+        if (changesLeft-- <= 0) {
+            throw new IOException("The store is down.");
+        }
+    }
+}
