@@ -2,6 +2,8 @@ package io.moorage.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.cli.client.MasterSearch;
+import io.moorage.cli.client.Surroundings;
 import io.moorage.master.backup.BackupChoice;
 import io.moorage.master.backup.BackupIndex;
 import io.moorage.master.backup.BackupRepository;
@@ -11,8 +13,10 @@ import io.moorage.testing.MoorProcess;
 import io.moorage.trust.RecoveryKey;
 import java.io.IOException;
 import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,12 +71,13 @@ class AutomaticBackupTest {
     private void backUpThroughFaults() throws IOException {
         Await.until(
                 "the failure is reported",
-                () -> moor.outputAndWarnings("backup --list").contains("mount the parent"));
+                () -> get("/moorage/v1/problems?type=backup").contains("mount the parent"));
+        assertThat(get("/metrics")).contains("moorage_backup_problem 1").doesNotContain("moorage_backup_newest");
         assertThat(moor.run("backup").text()).contains("Cannot back up", "mount the parent");
-        moor.output("weight set a 2");
+        moor.outputOnceReady("weight set a 2");
         Files.createDirectory(home.resolve("mount"));
         assertThat(moor.output("backup")).contains("'1-");
-        assertThat(moor.output("backup --list -o json")).doesNotContain("problem");
+        assertThat(get("/metrics")).contains("moorage_backup_problem 0", "moorage_backup_newest_timestamp_seconds");
         Files.delete(home.resolve("acls"));
         assertThat(moor.outputAndWarnings("backup")).contains("'2-", "of --acls");
     }
@@ -144,6 +149,14 @@ class AutomaticBackupTest {
                             .chunks()
                             .getFirst();
             Files.write(files.filter(file -> file.endsWith(chunk)).findFirst().orElseThrow(), new byte[0]);
+        }
+    }
+
+    private String get(String path) throws IOException {
+        var surroundings =
+                new Surroundings(System.out, System.err, moor.environment(), home, InstantSource.system(), List.of());
+        try (var in = MasterSearch.find(Optional.empty(), surroundings).bytes(path, "Cannot read " + path, "")) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 
