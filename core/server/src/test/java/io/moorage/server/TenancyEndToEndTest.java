@@ -328,6 +328,7 @@ class TenancyEndToEndTest {
         404 GET ~explain/work/batch/blue-batch
         403 GET ~everywhere
         403 POST ~backup {}
+        403 POST ~backups {}
         403 POST ~plugins/service/restart {}
         403 PUT ~secrets/x?role=blue {'value':'x'}
         403 GET SANDBOX/files

@@ -71,7 +71,7 @@ class AutomaticBackupTest {
     private void backUpThroughFaults() throws IOException {
         Await.until(
                 "the failure is reported",
-                () -> get("/moorage/v1/problems?type=backup").contains("mount the parent"));
+                () -> get("/moorage/v1/lists/problems?type=backup").contains("mount the parent"));
         assertThat(get("/metrics")).contains("moorage_backup_problem 1").doesNotContain("moorage_backup_newest");
         assertThat(moor.run("backup").text()).contains("Cannot back up", "mount the parent");
         moor.outputOnceReady("weight set a 2");
