@@ -33,7 +33,7 @@ mkdir usr/share/moorage
 cp -R "$app/examples/monitoring" usr/share/moorage
 mv "$app"/{README.md,CHANGELOG.md,LICENSE,SECURITY.md,docs,examples} usr/share/doc/moorage
 cat usr/share/doc/moorage/LICENSE "$app/THIRD-PARTY-NOTICES.txt" >usr/share/doc/moorage/copyright
-cp "$here"/systemd/* usr/lib/systemd/system
+cp "$here"/../../core/server/src/main/resources/io/moorage/server/setup/host/*.service usr/lib/systemd/system
 cp -R "$here/etc" .
 ln -s ../lib/moorage/current/moor usr/bin/moor
 

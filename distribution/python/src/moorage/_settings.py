@@ -38,8 +38,8 @@ def parse_address(text: str) -> Address:
 
 
 def masters(given: str | None) -> list[Address]:
-    """Returns the given masters, else those of MOOR_MASTER, else those of the last `moor up`."""
-    text = given or os.environ.get("MOOR_MASTER", "").strip()
+    """Returns the given masters, else those of MOOR_MASTER, else those of the last `moor connect` or `up`."""
+    text = given or os.environ.get("MOOR_MASTER", "").strip() or _saved_masters()
     if "zk://" in text:
         raise MoorageError("The Python client cannot use a zk:// address. List the masters as HOST:PORT,HOST:PORT.")
     if text:
@@ -49,6 +49,14 @@ def masters(given: str | None) -> list[Address]:
         raise MoorageError("No master is configured. Set MOOR_MASTER to HOST:PORT, or start one with 'moor up'.")
     others = _lines(Path(current.get("data", ""), "up.masters"))[1:]
     return [parse_address(one) for one in dict.fromkeys([current.get("master", ""), *others])]
+
+
+def _saved_masters() -> str:
+    saved, current = _home() / "connection", _home() / "current"
+    title, *lines = _lines(saved) or [""]
+    if title != "moorage-connection 1" or not lines:
+        return ""
+    return "" if current.exists() and current.stat().st_mtime > saved.stat().st_mtime else lines[0]
 
 
 def known_clusters() -> dict[str, list[Address]]:

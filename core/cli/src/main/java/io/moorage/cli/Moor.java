@@ -16,6 +16,7 @@ import io.moorage.cli.events.EventsVerb;
 import io.moorage.cli.explain.ExplainVerb;
 import io.moorage.cli.frameworks.FrameworksVerb;
 import io.moorage.cli.help.CommandOverview;
+import io.moorage.cli.login.ConnectVerb;
 import io.moorage.cli.login.LoginVerb;
 import io.moorage.cli.login.LogoutVerb;
 import io.moorage.cli.maintenance.MaintenanceVerb;
@@ -287,6 +288,8 @@ public final class Moor {
         verbs.put("weight", WeightVerb::new);
         verbs.put("shares", SharesVerb::new);
         verbs.put("priority", PriorityVerb::new);
+        verbs.put("connect", ConnectVerb::new);
+        verbs.put("team", new ExternalCommand("io.moorage.server.teams.TeamVerb"));
         verbs.put("login", LoginVerb::new);
         verbs.put("logout", LogoutVerb::new);
         verbs.put("token", new ExternalCommand("io.moorage.server.tokens.TokenVerb"));
@@ -297,6 +300,7 @@ public final class Moor {
         verbs.put("restore", new ExternalCommand("io.moorage.server.backup.RestoreVerb"));
         verbs.put("import", ImportVerb::new);
         verbs.put("doctor", new ExternalCommand("io.moorage.server.doctor.DoctorVerb"));
+        verbs.put("setup", new ExternalCommand("io.moorage.server.setup.SetupVerb"));
         verbs.put("up", new ExternalCommand("io.moorage.server.up.UpVerb"));
         verbs.put("down", new ExternalCommand("io.moorage.server.up.DownVerb"));
         verbs.put("master", new ExternalCommand("io.moorage.server.master.MasterVerb"));

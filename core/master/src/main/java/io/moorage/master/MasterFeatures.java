@@ -84,6 +84,7 @@ import io.moorage.master.server.MasterContext;
 import io.moorage.master.server.PendingTickets;
 import io.moorage.master.server.RouterBuilder;
 import io.moorage.master.server.Standby;
+import io.moorage.master.setup.SetupRoutes;
 import io.moorage.master.state.StateRoute;
 import io.moorage.master.status.Readiness;
 import io.moorage.master.status.StatusRoutes;
@@ -332,6 +333,8 @@ final class MasterFeatures {
         var loop = context.loop();
         var authority = context.authority();
         var links = agents.links();
+        var issuer = new TokenIssuer(resources.tokens(), Clock.systemUTC());
+        var ruleRoutes = new RuleRoutes(context, resources.ruleFlags());
         var excluded = config.limits().engine().allocation().fairShareExcluded();
         var workloads = new WorkloadIndex(vertx, plugins.host(), authority, plugins.responses()::ask);
         var volumes = new VolumeIndex(vertx, loop, plugins.host(), plugins.responses()::ask);
@@ -376,14 +379,20 @@ final class MasterFeatures {
                 new SecretRoutes(context, secrets, certificates),
                 certificates,
                 new KeyRotation(context, secrets, membership::commonCapabilities),
-                new TokenRoutes(new TokenIssuer(resources.tokens(), Clock.systemUTC())),
+                new TokenRoutes(issuer),
                 new RenewalRoutes(resources.tokens(), config.identity().renewedTokenTtl(), Clock.systemUTC()),
                 new LoginRoutes(
                         context,
                         resources.tokens(),
                         config.identity().oidc().map(authority.rules()::withStoredGroups),
                         Clock.systemUTC()),
-                new RuleRoutes(context, resources.ruleFlags()),
+                ruleRoutes,
+                new SetupRoutes(
+                        resources.trust().map(MasterTrust::secret),
+                        config.retention().backups(),
+                        ruleRoutes,
+                        issuer,
+                        Clock.systemUTC()),
                 new AccessRoute(loop, authority, context.gate()),
                 new RightsRoute(plugins.host()),
                 new MembershipRoutes(membership, loop, secrets.exchange()),

@@ -38,11 +38,16 @@ public final class ClusterSecret {
         return create(file, AuthorityFormat.UNIQUE);
     }
 
-    /** Creates a secret with the given CA format. The first release reads only {@link AuthorityFormat#LEGACY}. */
-    public static ClusterSecret create(Path file, AuthorityFormat format) throws IOException {
+    /** Returns a new secret that is in no file yet. */
+    public static ClusterSecret random() {
         var secret = new byte[SECRET_BYTES];
         new SecureRandom().nextBytes(secret);
-        var created = new ClusterSecret(secret, format);
+        return new ClusterSecret(secret, AuthorityFormat.UNIQUE);
+    }
+
+    /** Creates a secret with the given CA format. The first release reads only {@link AuthorityFormat#LEGACY}. */
+    public static ClusterSecret create(Path file, AuthorityFormat format) throws IOException {
+        var created = new ClusterSecret(random().secret, format);
         try {
             OwnedFile.create(file, created.encoded());
         } catch (FileAlreadyExistsException e) {
@@ -112,7 +117,8 @@ public final class ClusterSecret {
         }
     }
 
-    private static ClusterSecret parse(Path file, String text) throws IOException {
+    /** Reads the result of {@link #encoded} without its line break. The file is named only in errors. */
+    public static ClusterSecret parse(Path file, String text) throws IOException {
         var parts = text.split(" ", 3);
         var suffix = parts.length == 3 ? " " + parts[2] : "";
         var format = Arrays.stream(AuthorityFormat.values())

@@ -77,7 +77,7 @@ public final class ZooKeeperAddress {
         return credentials;
     }
 
-    String servers() {
+    public String servers() {
         return servers;
     }
 

@@ -23,6 +23,7 @@ public final class Authorities {
     private final Optional<String> pinned;
     private Optional<SSLSocketFactory> sockets = Optional.empty();
     private Set<String> trusted = Set.of();
+    private boolean unsaved;
 
     public Authorities(Surroundings surroundings) {
         this(surroundings, Optional.empty());
@@ -31,6 +32,13 @@ public final class Authorities {
     private Authorities(Surroundings surroundings, Optional<String> pinned) {
         this.surroundings = surroundings;
         this.pinned = pinned;
+    }
+
+    /** Returns trust in one CA that need not be saved. */
+    static Authorities exactly(String fingerprint, Surroundings surroundings) {
+        var authorities = new Authorities(surroundings, Optional.of(fingerprint));
+        authorities.unsaved = true;
+        return authorities;
     }
 
     /** Returns trust in the one CA with this fingerprint. */
@@ -92,6 +100,9 @@ public final class Authorities {
     }
 
     private Set<String> fingerprints() {
+        if (unsaved) {
+            return Set.of(pinned.orElseThrow());
+        }
         var known = new HashSet<String>();
         if (!Files.isDirectory(folder())) {
             return known;

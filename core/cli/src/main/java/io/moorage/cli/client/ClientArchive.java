@@ -22,6 +22,8 @@ public final class ClientArchive {
             "rehearse",
             "restore",
             "rules",
+            "setup",
+            "team",
             "token",
             "up");
 

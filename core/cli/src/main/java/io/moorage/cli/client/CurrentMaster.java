@@ -14,7 +14,7 @@ import java.util.Properties;
 public record CurrentMaster(MasterAddress address, Path data) {
     private static final String VERSION = "1";
 
-    private static Path file(Surroundings surroundings) {
+    static Path file(Surroundings surroundings) {
         return surroundings.moorHome().resolve("current");
     }
 

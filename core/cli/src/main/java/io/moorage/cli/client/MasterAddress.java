@@ -93,7 +93,7 @@ public record MasterAddress(String host, int port, boolean secure) {
     }
 
     /** Whether connections to the address stay on this host. */
-    boolean isLocal() {
+    public boolean isLocal() {
         try {
             return Stream.of(InetAddress.getAllByName(host))
                     .allMatch(address -> address.isLoopbackAddress() || address.isAnyLocalAddress());

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the master that a verb speaks to: {@code --master}, {@code MOOR_MASTER}, else the last {@code up}. */
+/** Finds the master that a verb speaks to: {@code --master}, {@code MOOR_MASTER}, else the last {@code connect}, {@code setup} or {@code up}. */
 public final class MasterSearch {
     private static final String VARIABLE = "MOOR_MASTER";
     /** Short, because a standby forwards the request and the leader may be gone. */
@@ -42,6 +42,10 @@ public final class MasterSearch {
         var variable = surroundings.variable(VARIABLE);
         if (variable.isPresent()) {
             return listed(variable.get(), VARIABLE, surroundings);
+        }
+        var saved = SavedConnection.read(surroundings);
+        if (saved.isPresent()) {
+            return listed(saved.get().masters(), "~/.moor/connection", surroundings);
         }
         return CurrentMaster.read(surroundings)
                 .map(current -> ofUp(current, surroundings))

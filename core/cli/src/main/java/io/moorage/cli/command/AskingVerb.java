@@ -14,7 +14,8 @@ public abstract class AskingVerb extends Verb {
     @Option(
             names = {"-m", "--master"},
             paramLabel = "HOST:PORT",
-            description = "master address or zk:// address (default: MOOR_MASTER, or the most recent 'moor up')")
+            description =
+                    "master address or zk:// address (default: MOOR_MASTER, or the last 'moor connect', 'setup' or 'up')")
     private Optional<String> master = Optional.empty();
 
     private Optional<MasterClient> found = Optional.empty();

@@ -5,6 +5,7 @@ import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterAddress;
+import io.moorage.cli.client.SavedConnection;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.client.ZooKeeperLookup;
 import io.moorage.cli.command.Ttl;
@@ -59,7 +60,7 @@ public final class ClusterVerb extends Verb {
     @Option(
             names = "--cluster-secret",
             paramLabel = "FILE",
-            description = "path of the cluster secret (default: ~/.moor/cluster.secret)")
+            description = "path of the cluster secret (default: ~/.moor/cluster.secret, or that of 'moor setup')")
     private Optional<Path> file = Optional.empty();
 
     @Option(
@@ -103,7 +104,9 @@ public final class ClusterVerb extends Verb {
     }
 
     private Path secretFile() {
-        return file.orElseGet(() -> surroundings().moorHome().resolve("cluster.secret"))
+        return file.orElseGet(() -> action == Action.init
+                        ? surroundings().moorHome().resolve("cluster.secret")
+                        : SavedConnection.defaultSecret(surroundings()))
                 .toAbsolutePath()
                 .normalize();
     }

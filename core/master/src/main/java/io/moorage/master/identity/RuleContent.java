@@ -12,6 +12,9 @@ import java.util.Optional;
  * @param file absent if the text did not come from a master's file
  */
 public record RuleContent(RuleKind kind, String text, Credentials credentials, Optional<Path> file) {
+    /** The launch policy of {@code --protect-services}. Unlike a flag's file, it never replaces a stored policy. */
+    public static final RuleContent PROTECT_SERVICES =
+            new RuleContent(RuleKind.LAUNCH_POLICY, "{\"protect_services\": {}}", Credentials.NONE, Optional.empty());
 
     /** Throws {@link IllegalArgumentException} with the line and cause if the text is not valid. */
     public static RuleContent parse(RuleKind kind, String text, Optional<Path> file) {
@@ -32,6 +35,10 @@ public record RuleContent(RuleKind kind, String text, Credentials credentials, O
             throw new InvalidTextException(1, "the file is empty; to remove all passwords, write {}");
         }
         return parse(kind, text, file);
+    }
+
+    public boolean isDefault() {
+        return equals(PROTECT_SERVICES);
     }
 
     /** Returns a text that is as long as {@link ActiveRules#encode} would return, for a dry run. */

@@ -39,6 +39,7 @@ public final class FlagFiles {
         boolean replaces(ClusterRules stored) {
             var file = stored.files().get(content.kind().key());
             return file != null
+                    && !content.isDefault()
                     && editedAt.isAfter(file.writtenAt())
                     && !content.matches(file.content().toUtf8());
         }

@@ -55,7 +55,12 @@ final class RuleChanges {
     static String source(RuleContent flag, MasterContext master) {
         return "%s on %s"
                 .formatted(
-                        flag.file().map(Path::toString).orElse(flag.kind().flag()),
+                        flag.file()
+                                .map(Path::toString)
+                                .orElse(
+                                        flag.isDefault()
+                                                ? "--protect-services"
+                                                : flag.kind().flag()),
                         master.peers().self());
     }
 }

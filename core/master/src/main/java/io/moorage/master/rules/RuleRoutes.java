@@ -3,6 +3,8 @@ package io.moorage.master.rules;
 import io.moorage.api.Blob;
 import io.moorage.codec.text.UserText;
 import io.moorage.engine.change.RuleFile;
+import io.moorage.engine.command.Command;
+import io.moorage.engine.effect.Ticket;
 import io.moorage.master.identity.ActiveRules;
 import io.moorage.master.identity.RuleContent;
 import io.moorage.master.identity.RuleKind;
@@ -72,6 +74,16 @@ public final class RuleRoutes implements Feature {
                     kinds,
                     kind -> FlagFiles.reread(flag(kind).orElseThrow()));
         });
+    }
+
+    /** Returns the command that lets an ingress reach protected services, if it needs one. Blocks. */
+    public Optional<Function<Ticket, Command>> admitIngress(String address) {
+        var rules = master.authority().rules().current();
+        return LaunchPolicyEdits.admitIngress(
+                        describe(RuleKind.LAUNCH_POLICY, rules).text().orElse("{}"), address)
+                .map(text -> collect(List.of(parse(RuleKind.LAUNCH_POLICY, text)), "setup", false))
+                .map(changes -> ticket ->
+                        changes.command(ticket, Optional.of(rules.stored().version())));
     }
 
     private static RuleContent parse(RuleKind kind, String text) {
@@ -161,7 +173,7 @@ public final class RuleRoutes implements Feature {
                                 .sorted()
                                 .toList())
                         : Optional.empty(),
-                flag.flatMap(content -> warning(content, inForce)));
+                flag.filter(content -> !content.isDefault()).flatMap(content -> warning(content, inForce)));
     }
 
     private Optional<String> warning(RuleContent flag, Optional<String> stored) {

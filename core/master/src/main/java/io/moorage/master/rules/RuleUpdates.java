@@ -133,6 +133,7 @@ public final class RuleUpdates {
         for (var flag : flags.atStart()) {
             var file = stored.files().get(flag.content().kind().key());
             if (file != null
+                    && !flag.content().isDefault()
                     && !flag.replaces(stored)
                     && !flag.content().matches(file.content().toUtf8())) {
                 LOG.warn(

@@ -111,6 +111,20 @@ public final class PendingTickets {
         submit(context, command, new NativeReply(response), any -> Optional.empty());
     }
 
+    /** The same, but runs {@code next}, which must respond, once it is committed. */
+    public void submitAuthorized(RoutingContext context, Function<Ticket, Command> command, Runnable next) {
+        submit(
+                context,
+                command,
+                new NativeReply(new Empty()) {
+                    @Override
+                    public void confirmed(RoutingContext request, String sequence) {
+                        next.run();
+                    }
+                },
+                any -> Optional.empty());
+    }
+
     /** Submits a question and answers it. On the event loop of the request. */
     public void ask(RoutingContext context, Function<Ticket, Command> command) {
         submit(context, command, new QuestionReply());

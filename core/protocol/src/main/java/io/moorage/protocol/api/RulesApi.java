@@ -35,7 +35,16 @@ public final class RulesApi {
     public record Rules(
             @Field("0 until the first change.") long version,
             List<RuleStatus> files,
-            @Field("From the launch policy.") List<ReservedPrefix> idPrefixes) {}
+            @Field("From the launch policy.") List<ReservedPrefix> idPrefixes) {
+        /** Returns the launch policy in force, which is an empty object if the cluster has none. */
+        public String launchPolicyText() {
+            return files.stream()
+                    .filter(file -> file.kind().equals("launchPolicy"))
+                    .flatMap(file -> file.text().stream())
+                    .findFirst()
+                    .orElse("{}");
+        }
+    }
 
     public record ReservedPrefix(String path, String role) {}
 

@@ -21,6 +21,7 @@ import io.moorage.protocol.api.RightsApi;
 import io.moorage.protocol.api.RoleApi;
 import io.moorage.protocol.api.RulesApi;
 import io.moorage.protocol.api.SecretApi;
+import io.moorage.protocol.api.SetupApi;
 import io.moorage.protocol.api.SharingApi;
 import io.moorage.protocol.api.StateApi;
 import io.moorage.protocol.api.StatusApi;
@@ -70,7 +71,10 @@ public record ApiArea(String tag, String description, List<Class<?>> declaration
             new ApiArea("batch", "Batch jobs and workflows", List.of()),
             new ApiArea("lists", "Paged lists for the console", List.of(ListApi.class)),
             new ApiArea("usage", "Usage history and cost", List.of(UsageApi.class)),
-            new ApiArea("internal", "Traffic between masters and agents", List.of(AgentLinkApi.class, PeerApi.class)));
+            new ApiArea(
+                    "internal",
+                    "Traffic between masters and agents",
+                    List.of(AgentLinkApi.class, PeerApi.class, SetupApi.class)));
 
     private static final Pattern WORD_START = Pattern.compile("_(\\w)");
 

@@ -119,7 +119,7 @@ public final class AgentCertificate {
     }
 
     /** On a master's own host, where the secret is: the agent needs no token. */
-    Optional<Path> madeFrom(Path secret, Surroundings surroundings) {
+    public Optional<Path> madeFrom(Path secret, Surroundings surroundings) {
         try {
             var authority = Authority.of(ClusterSecret.read(secret));
             Instant now = surroundings.clock().instant();

@@ -28,6 +28,12 @@ public record AgentMasters(List<MasterAddress> listed, Optional<AgentSettings.Lo
                 : new AgentMasters(MasterAddress.parseAll(text, "--master"));
     }
 
+    /** Returns the servers to which the agent connects first: the masters or ZooKeeper. */
+    List<MasterAddress> servers() {
+        return lookup.map(found -> MasterAddress.parseAll(found.address().servers(), "--master"))
+                .orElse(listed);
+    }
+
     boolean isEmpty() {
         return listed.isEmpty() && lookup.isEmpty();
     }

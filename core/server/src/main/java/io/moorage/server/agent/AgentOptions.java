@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -42,7 +43,8 @@ public final class AgentOptions {
     @Option(
             names = "--ip",
             paramLabel = "IP",
-            description = "IP address at which task ports are reachable (default: 127.0.0.1)")
+            description =
+                    "IP address at which task ports are reachable (default: the one that reaches a remote master, else 127.0.0.1)")
     private Optional<String> ip = Optional.empty();
 
     @Option(
@@ -163,6 +165,10 @@ public final class AgentOptions {
 
     @Mixin
     private ExecutorOptions executors = new ExecutorOptions();
+
+    void defaultIpTo(Supplier<Optional<String>> detected) {
+        ip = ip.or(detected);
+    }
 
     Optional<String> ip() {
         return ip;

@@ -6,6 +6,7 @@ import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.server.mesos.MesosArguments;
 import io.moorage.server.options.DomainOption;
+import io.moorage.server.options.HostAddress;
 import io.moorage.server.options.HostVerb;
 import io.moorage.server.options.LogOption;
 import io.moorage.server.options.MesosVersionOption;
@@ -132,6 +133,7 @@ public final class AgentVerb extends HostVerb {
             say("Joined the cluster; the agent's certificate is in '%s'.".formatted(data()));
             return ExitCode.OK;
         }
+        options.defaultIpTo(() -> DefaultIp.choose(data(), dialled.servers(), HostAddress::towards));
         var agent = RunningAgent.start(
                 surroundings(),
                 options.flags(

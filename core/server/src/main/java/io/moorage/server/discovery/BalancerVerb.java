@@ -6,6 +6,8 @@ import io.moorage.cli.client.RotatingMasters;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.client.TokenSession;
 import io.moorage.cli.command.AskingVerb;
+import io.moorage.cli.command.FlagSources;
+import io.moorage.server.options.ConfigFile;
 import io.moorage.server.options.HostVerb;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -14,10 +16,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
 /** A command that runs a load balancer, which follows the masters. */
-abstract class BalancerVerb extends AskingVerb {
+abstract class BalancerVerb extends AskingVerb implements FlagSources {
     static final int PORT_MAX = 65_535;
 
     /** The service framework waits no longer than this. */
@@ -41,6 +44,12 @@ abstract class BalancerVerb extends AskingVerb {
     private int drainTimeout = 60;
 
     @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "read flags from a properties file, with lines such as http=0.0.0.0:80")
+    private Optional<Path> config = Optional.empty();
+
+    @Option(
             names = "--credential",
             paramLabel = "FILE",
             description = "renew the token with this credential from 'moor token create NAME --renewing ingress'")
@@ -56,6 +65,17 @@ abstract class BalancerVerb extends AskingVerb {
 
     BalancerVerb(Surroundings surroundings) {
         super(surroundings);
+    }
+
+    @Override
+    public String[] prepare(CommandLine command, String... args) {
+        ConfigFile.apply(command, this::warn, args);
+        return args;
+    }
+
+    @Override
+    public String origin(CommandLine.ParameterException invalid) {
+        return ConfigFile.origin(invalid);
     }
 
     Duration drainTimeout() {

@@ -76,11 +76,8 @@ final class FirewallCheck {
                                 && plugin.path("version").asText().startsWith("0.4."));
     }
 
-    private static JsonNode setting(RulesApi.Rules rules) {
-        return rules.files().stream()
-                .filter(file -> file.kind().equals("launchPolicy"))
-                .flatMap(file -> file.text().stream())
-                .flatMap(text -> UserJson.parseAll(text, new SourceMap()).stream())
+    static JsonNode setting(RulesApi.Rules rules) {
+        return UserJson.parseAll(rules.launchPolicyText(), new SourceMap()).stream()
                 .findFirst()
                 .orElseGet(Json::object)
                 .path("protect_services");

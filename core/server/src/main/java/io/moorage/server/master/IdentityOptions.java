@@ -91,6 +91,12 @@ final class IdentityOptions {
     private Optional<String> launchPolicy = Optional.empty();
 
     @Option(
+            names = "--protect-services",
+            description =
+                    "keep teams from each other's services until the cluster has a launch policy; agents need the firewall plugin")
+    private boolean protectServices;
+
+    @Option(
             names = "--cluster-secret",
             paramLabel = "FILE",
             description =
@@ -116,7 +122,9 @@ final class IdentityOptions {
             var lists = acls.map(given -> given.stripLeading().startsWith("{")
                     ? RuleContent.parse(RuleKind.ACLS, given, Optional.empty())
                     : read(RuleKind.ACLS, given));
-            var policy = launchPolicy.map(file -> read(RuleKind.LAUNCH_POLICY, file));
+            var policy = launchPolicy
+                    .map(file -> read(RuleKind.LAUNCH_POLICY, file))
+                    .or(() -> Optional.of(RuleContent.PROTECT_SERVICES).filter(any -> protectServices));
             lists.ifPresent(flags::add);
             policy.ifPresent(flags::add);
             return new IdentityConfig(

@@ -96,6 +96,11 @@ public final class MasterVerb extends HostVerb {
     private Optional<String> join = Optional.empty();
 
     @Option(
+            names = "--add-self",
+            description = "with --join and --cluster-secret: become a member without 'moor masters add'")
+    private boolean addSelf;
+
+    @Option(
             names = "--zk",
             paramLabel = "zk://HOST:PORT,.../PATH",
             description =
@@ -203,7 +208,18 @@ public final class MasterVerb extends HostVerb {
         int count = peers.members().size();
         say("Master listening on %s%s; data in '%s'."
                 .formatted(address.url(), count == 1 ? "" : " as one of %d".formatted(count), data()));
-        if (!peers.isMember()) {
+        var secret = flags.identity().secret();
+        boolean adding = addSelf
+                && join.isPresent()
+                && secret.isPresent()
+                && new SelfAddition(
+                                peers,
+                                places.stream().map(MasterAddress::toString).toList(),
+                                secret.get(),
+                                data(),
+                                surroundings())
+                        .start();
+        if (!peers.isMember() && !adding) {
             say("Waiting to be added to the cluster. Run: moor masters add %s".formatted(peers.self()));
         }
         StartCache.makeUnlessUsed(surroundings());

@@ -87,6 +87,23 @@ public final class ConfigFile implements IDefaultValueProvider {
         return keys;
     }
 
+    /** Fails as the command would if its config file had this text. */
+    public static void check(CommandLine verb, Path file, String text) {
+        var values = new LinkedHashMap<String, ConfigSetting>();
+        ConfigSetting.parseAll(text).forEach(setting -> values.put(key(setting.key()), setting));
+        refuseUnknown(verb.getCommandSpec(), values, file);
+        try {
+            verb.setCaseInsensitiveEnumValuesAllowed(true)
+                    .setDefaultValueProvider(new ConfigFile(file, values))
+                    .parseArgs();
+        } catch (CommandLine.ParameterException e) {
+            throw FailedException.usage(
+                    "Invalid setting for 'moor %s'.".formatted(verb.getCommandName()),
+                    String.valueOf(e.getMessage()),
+                    "Fix the value and retry. Nothing was changed.");
+        }
+    }
+
     private static String escaped(String text) {
         return text.chars()
                 .mapToObj(c -> c < 128 && Character.isLetterOrDigit(c) ? Character.toString(c) : "\\u%04x".formatted(c))
@@ -150,7 +167,7 @@ public final class ConfigFile implements IDefaultValueProvider {
                                 .orElse(""));
     }
 
-    private static String key(String name) {
+    static String key(String name) {
         return name.replaceFirst("^--?", "");
     }
 

@@ -19,13 +19,17 @@ record ConfigSetting(String key, String value, int line) {
             var line = lines.next();
             int number = lines.nextIndex();
             if (UserText.isContent(line) && !line.startsWith("!")) {
-                while (line.replace("\\\\", "").endsWith("\\") && lines.hasNext()) {
+                while (continues(line) && lines.hasNext()) {
                     line = line.substring(0, line.length() - 1) + lines.next();
                 }
                 settings.addAll(parse(line, number));
             }
         }
         return settings;
+    }
+
+    static boolean continues(String line) {
+        return line.replace("\\\\", "").endsWith("\\");
     }
 
     private static List<ConfigSetting> parse(String line, int number) {

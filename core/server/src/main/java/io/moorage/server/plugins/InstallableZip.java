@@ -30,7 +30,7 @@ public record InstallableZip(PluginZip zip, Set<ExtensionKind> kinds) {
         }
     }
 
-    private static PluginZip shipped(String name, Surroundings surroundings) {
+    public static PluginZip shipped(String name, Surroundings surroundings) {
         var byId = new TreeMap<String, PluginZip>();
         for (var directory : BundledPlugins.directories(surroundings)) {
             for (var kind : List.of("agent", "optional")) {

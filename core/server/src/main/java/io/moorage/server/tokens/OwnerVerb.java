@@ -4,6 +4,7 @@ import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.client.SavedConnection;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.trust.Authority;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** A command that sends its requests with the user's token, and if that is not enough, as the owner of the master's secret. */
@@ -48,11 +50,14 @@ public abstract class OwnerVerb extends AskingVerb {
         }
     }
 
-    /** Where 'moor cluster init' puts the secret of masters that speak https. */
+    /** Where 'moor cluster init' or 'moor setup' puts the secret of masters that speak https. */
     private Optional<Path> ofCluster(MasterClient master) {
-        return Optional.of(surroundings().moorHome().resolve("cluster.secret"))
+        return Stream.concat(
+                        Stream.of(surroundings().moorHome().resolve("cluster.secret")),
+                        SavedConnection.secretOfThisHost(surroundings()).stream())
                 .filter(file -> master.address().secure() && Files.isReadable(file))
-                .filter(file -> master.cluster().stream().allMatch(cluster -> isSecretOf(cluster, file)));
+                .filter(file -> master.cluster().stream().allMatch(cluster -> isSecretOf(cluster, file)))
+                .findFirst();
     }
 
     private static boolean isSecretOf(String cluster, Path file) {

@@ -1,0 +1,64 @@
+package io.moorage.master.rules;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.Role;
+import io.moorage.codec.text.SourceMap;
+import io.moorage.codec.text.UserJson;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Additions to the text of a launch policy. Each keeps all other rules, and returns empty if nothing needs to change. */
+public final class LaunchPolicyEdits {
+    private LaunchPolicyEdits() {}
+
+    /** Lets an ingress connect to protected services. A policy that protects none stays as it is. */
+    public static Optional<String> admitIngress(String text, String address) {
+        return edit(text, policy -> {
+            if (policy.path("protect_services") instanceof ObjectNode protection) {
+                addAll(protection, "ingress_addresses", List.of(address));
+            }
+        });
+    }
+
+    /** Grants host names at the proxy, and URLs for notifications, to a role. */
+    public static Optional<String> grant(String text, Role role, List<String> hosts, List<String> webhooks) {
+        return edit(text, policy -> {
+            var rules = effectiveRules(policy, role.value());
+            if (!hosts.isEmpty() && !rules.path("unrestricted").asBoolean()) {
+                addAll(rules, "proxy_hosts", hosts);
+                policy.withObjectProperty("roles").set(role.value(), rules);
+            }
+            if (!webhooks.isEmpty()) {
+                addAll(policy.withObjectProperty("notify"), role.value(), webhooks);
+            }
+        });
+    }
+
+    /** Entries are not merged, so a new one must start as a copy of the entry that applied before. */
+    private static ObjectNode effectiveRules(ObjectNode policy, String role) {
+        if (policy.path("roles").path(role) instanceof ObjectNode own) {
+            return own.deepCopy();
+        }
+        if (role.contains("/")) {
+            return effectiveRules(policy, role.substring(0, role.lastIndexOf('/')));
+        }
+        return policy.path("default") instanceof ObjectNode rules ? rules.deepCopy() : policy.objectNode();
+    }
+
+    private static void addAll(ObjectNode parent, String key, List<String> values) {
+        var list = parent.withArrayProperty(key);
+        for (var value : values) {
+            if (list.valueStream().noneMatch(present -> present.asText().equals(value))) {
+                list.add(value);
+            }
+        }
+    }
+
+    private static Optional<String> edit(String text, Consumer<ObjectNode> change) {
+        var before = (ObjectNode) UserJson.parseOne(text, new SourceMap());
+        var after = before.deepCopy();
+        change.accept(after);
+        return after.equals(before) ? Optional.empty() : Optional.of(after.toPrettyString() + "\n");
+    }
+}

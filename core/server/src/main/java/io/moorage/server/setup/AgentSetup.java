@@ -1,0 +1,125 @@
+package io.moorage.server.setup;
+
+import io.moorage.agent.daemon.plugins.PluginDirectory;
+import io.moorage.cli.client.MasterAddress;
+import io.moorage.cli.client.PinnedCluster;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.server.agent.AgentCertificate;
+import io.moorage.server.agent.AgentVerb;
+import io.moorage.server.setup.host.HostCommands;
+import io.moorage.server.setup.host.HostService;
+import io.moorage.trust.Certificates;
+import io.moorage.trust.Identity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+
+/** Plans an agent. On a master's host, it gets its certificate from the cluster secret, so the master need not run yet. */
+final class AgentSetup extends ServiceSetup {
+    private static final String FIREWALL = "firewall";
+
+    private final Optional<Invitation> invitation;
+    private final Optional<MasterSetup> master;
+
+    AgentSetup(
+            SetupOptions options,
+            Surroundings surroundings,
+            Optional<Invitation> invitation,
+            Optional<MasterSetup> master)
+            throws IOException {
+        super(HostService.agent, options, surroundings);
+        this.invitation = invitation;
+        this.master = master;
+        config.setIfAbsent("data", layout.data(service).toString());
+        config.setIfAbsent("http", "127.0.0.1:5051");
+        config.setIfAbsent("task-log-max", "100MB");
+        config.setIfAbsent("manage-disk", "true");
+        options.ip.ifPresent(ip -> config.set("ip", ip));
+        var cluster = invitation.map(Invitation::cluster).or(() -> master.map(MasterSetup::cluster));
+        checkCluster(cluster);
+        if (config.get("master").isPresent() || (invitation.isEmpty() && !Files.exists(identity()))) {
+            cluster.ifPresent(known -> config.set("master", known.urls()));
+        }
+        var masters = cluster.map(PinnedCluster::masters).orElseGet(() -> new AgentCertificate(data()).masters());
+        if (config.get("ip").orElse("").startsWith("127.") && !masters.stream().allMatch(MasterAddress::isLocal)) {
+            throw rejection(
+                    "Other hosts could not reach its tasks at a loopback address.",
+                    "Pass --ip with this host's address.");
+        }
+        if (!wasSetUp() && !Files.exists(data().resolve("journal"))) {
+            requireFreePort("http");
+        }
+        planFirewall();
+    }
+
+    private void checkCluster(Optional<PinnedCluster> cluster) throws IOException {
+        if (!Files.exists(identity())) {
+            if (cluster.isEmpty() && config.get("master").isEmpty()) {
+                throw missingToken();
+            }
+        } else if (cluster.isPresent()
+                && !Certificates.fingerprint(Identity.read(identity()).authority())
+                        .equals(cluster.get().fingerprint())) {
+            throw otherCluster(data());
+        }
+    }
+
+    /** A repeated setup upgrades the plugin, but does not add one that the operator has left out or removed. */
+    private void planFirewall() throws IOException {
+        boolean unprotected = master.filter(local ->
+                        local.wasSetUp() && local.config.get("protect-services").isEmpty())
+                .isPresent();
+        if (!PluginDirectory.has(data(), FIREWALL)) {
+            if (options.noFirewall || wasSetUp() || unprotected) {
+                if (options.noFirewall && master.isEmpty()) {
+                    warnings.add(
+                            "Without the firewall, this agent gets no work of teams if the cluster protects services.");
+                }
+                return;
+            }
+            if (HostCommands.find("nft", surroundings.environment()).isEmpty()) {
+                throw rejection(
+                        "Its firewall needs nftables, which is not installed.",
+                        "Install the package 'nftables'. If all teams trust each other, pass --no-firewall on every host instead.");
+            }
+        }
+        addPlugin(FIREWALL, PluginDirectory.of(data()));
+    }
+
+    private Path identity() {
+        return data().resolve("identity.pem");
+    }
+
+    @Override
+    CommandLine command() {
+        return new CommandLine(new AgentVerb(surroundings));
+    }
+
+    @Override
+    void join() throws InterruptedException {
+        var certificate = new AgentCertificate(data());
+        if (invitation.isPresent()) {
+            certificate.join(
+                    surroundings,
+                    invitation.get().token(),
+                    Stream.concat(Stream.of(address("http").host()), config.get("ip").stream())
+                            .toList());
+        } else if (!Files.exists(identity())) {
+            master.ifPresent(local -> certificate.madeFrom(local.secretFile, surroundings));
+        }
+    }
+
+    @Override
+    List<Path> filesOfJoining() {
+        return invitation.isPresent() ? List.of(identity(), data().resolve("masters")) : List.of(identity());
+    }
+
+    @Override
+    boolean isReady() {
+        return address("http").port() == 0 || isListening(address("http"));
+    }
+}

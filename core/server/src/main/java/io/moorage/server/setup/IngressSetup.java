@@ -1,0 +1,100 @@
+package io.moorage.server.setup;
+
+import io.moorage.cli.client.ApiRequest;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.protocol.api.SetupApi;
+import io.moorage.server.discovery.IngressVerb;
+import io.moorage.server.discovery.ProxyVerb;
+import io.moorage.server.options.HostAddress;
+import io.moorage.server.setup.host.HostFile;
+import io.moorage.server.setup.host.HostService;
+import io.moorage.trust.Certificates;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine;
+
+/** Plans an ingress: the built-in proxy, or Traefik if the setting {@code traefik} names that program. */
+final class IngressSetup extends ServiceSetup {
+    private final Optional<Invitation> invitation;
+    private final boolean rejoins;
+    private final Path credential;
+    private final Path authority;
+
+    IngressSetup(
+            SetupOptions options, Surroundings surroundings, Optional<Invitation> given, Optional<MasterSetup> master)
+            throws IOException {
+        super(HostService.ingress, options, surroundings);
+        invitation = given.or(() -> master.map(local -> local.invite(service)));
+        config.setIfAbsent("credential", layout.etc("ingress.credential").toString());
+        credential = Path.of(config.get("credential").orElseThrow());
+        authority = layout.home(service).resolve(".moor/authorities/cluster.pem");
+        if (invitation.isEmpty() && !hasJoined()) {
+            throw missingToken();
+        }
+        if (invitation.isPresent()
+                && Files.exists(authority)
+                && !Certificates.fingerprint(Certificates.parse(Files.readString(authority)))
+                        .equals(invitation.get().cluster().fingerprint())) {
+            throw otherCluster(data(), credential);
+        }
+        rejoins = given.filter(
+                        token -> token.expires().isAfter(surroundings.clock().instant()))
+                .isPresent();
+        invitation.ifPresent(known -> config.set("master", known.cluster().urls()));
+        config.setIfAbsent("http", "0.0.0.0:80");
+        config.setIfAbsent("https", "0.0.0.0:443");
+        // The proxy would otherwise publish every port of the services in the older syntax. Traefik opens none by
+        // default.
+        if (config.get("service-ports").orElse("none").equals("none")) {
+            config.set("service-ports", usesTraefik() ? "" : "none");
+        }
+        if (!wasSetUp()) {
+            requireFreePort("http");
+            requireFreePort("https");
+        }
+    }
+
+    private boolean usesTraefik() {
+        return config.get("traefik").isPresent();
+    }
+
+    boolean hasJoined() {
+        return Files.exists(credential) && Files.exists(authority);
+    }
+
+    @Override
+    CommandLine command() {
+        return new CommandLine(usesTraefik() ? new IngressVerb(surroundings) : new ProxyVerb(surroundings));
+    }
+
+    /** The masters return the same credential for the same address, unless it was revoked or lost in a restore. */
+    @Override
+    void join() throws IOException, InterruptedException {
+        if (hasJoined() && !rejoins) {
+            return;
+        }
+        var cluster = invitation.orElseThrow().cluster();
+        var address =
+                options.ip.or(() -> HostAddress.towards(cluster.masters())).orElse("127.0.0.1");
+        var request = ApiRequest.of(SetupApi.SET_UP_INGRESS)
+                .with(new SetupApi.IngressJoin(invitation.get().token(), address));
+        var issued = JoinRequests.send(cluster, request, surroundings);
+        HostFile.text(authority, Certificates.pem(cluster.authority(surroundings)), HostFile.Access.PUBLIC)
+                .write(user());
+        HostFile.text(credential, issued.credential() + "\n", HostFile.Access.SECRET)
+                .write(user());
+    }
+
+    @Override
+    List<Path> filesOfJoining() {
+        return List.of(credential, authority);
+    }
+
+    @Override
+    boolean isReady() {
+        return isListening(address("http"));
+    }
+}

@@ -1,0 +1,136 @@
+package io.moorage.server.setup;
+
+import io.moorage.cli.client.Authorities;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.SavedConnection;
+import io.moorage.cli.command.Verb;
+import io.moorage.codec.Sha256;
+import io.moorage.server.setup.host.HostFile;
+import io.moorage.server.setup.host.HostLayout;
+import io.moorage.server.setup.host.ServiceUsers;
+import io.moorage.server.setup.host.SystemdUnit;
+import io.moorage.trust.Authority;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Carries out a plan. Every step can be repeated, so the same command completes a setup that was interrupted. */
+record PlanApplier(HostPlan plan, HostLayout layout, Verb console) {
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+    void apply() throws IOException, InterruptedException {
+        if (layout.isSystem()) {
+            plan.installation().install();
+        }
+        // All files come first, so that a repeated command knows the services even if one of them failed.
+        for (var setup : plan.services()) {
+            write(setup);
+        }
+        plan.master().ifPresent(this::saveConnection);
+        for (var setup : plan.services()) {
+            if (!waitsForMaster(setup)) {
+                setup.join();
+                giveDirectoriesToUser(setup);
+            }
+            if (plan.systemd()) {
+                start(setup);
+            }
+        }
+        if (plan.systemd()) {
+            plan.installation().deleteUnusedCopies();
+        }
+    }
+
+    /** Without systemd, the operator has yet to start the master from which an ingress gets its credential. */
+    private boolean waitsForMaster(ServiceSetup setup) {
+        return setup instanceof IngressSetup
+                && !plan.systemd()
+                && plan.services().getFirst() instanceof MasterSetup master
+                && !master.isReady();
+    }
+
+    private void write(ServiceSetup setup) throws IOException, InterruptedException {
+        if (layout.isSystem()) {
+            ServiceUsers.create(
+                    setup.service.user(),
+                    setup.data(),
+                    setup instanceof MasterSetup master ? master.store.ownerId() : Optional.empty());
+        }
+        HostFile.createDirectories(setup.data());
+        HostFile.createDirectories(layout.home(setup.service));
+        for (var file : setup.files()) {
+            boolean current = file.isCurrent();
+            file.write(setup.user());
+            if (!current) {
+                console.say("Wrote " + file.path());
+            }
+        }
+    }
+
+    private void giveDirectoriesToUser(ServiceSetup setup) throws IOException, InterruptedException {
+        if (layout.isSystem()) {
+            ServiceUsers.giveTo(setup.service.user(), setup.data());
+            ServiceUsers.giveTo(setup.service.user(), layout.home(setup.service));
+        }
+    }
+
+    private void saveConnection(MasterSetup master) {
+        new Authorities(console.surroundings())
+                .remember(Authority.of(master.secret).certificate());
+        new SavedConnection(master.cluster().urls(), Optional.of(master.secretFile)).write(console.surroundings());
+    }
+
+    private void start(ServiceSetup setup) throws IOException, InterruptedException {
+        var unit = new SystemdUnit(setup.service);
+        boolean wasRunning = unit.isRunning();
+        console.say("Waiting for %s.".formatted(setup.service.unit()));
+        unit.activate(version(setup));
+        long start = System.nanoTime();
+        while (!setup.isReady()) {
+            if (!unit.isRunning()) {
+                throw exited(setup, unit, wasRunning);
+            }
+            if (System.nanoTime() - start > START_TIMEOUT.toNanos()) {
+                throw setup.rejection(
+                        "It is not ready after %d minutes. Its log ends with:%n%s"
+                                .formatted(START_TIMEOUT.toMinutes(), unit.lastLogLines()),
+                        "It keeps trying. Check the network between the hosts, and repeat this command.");
+            }
+            Thread.sleep(POLL_INTERVAL);
+        }
+        console.say("The %s is running.".formatted(setup.service));
+    }
+
+    /** A mistyped setting must not leave a service down that ran before. */
+    private FailedException exited(ServiceSetup setup, SystemdUnit unit, boolean wasRunning)
+            throws IOException, InterruptedException {
+        var cause = "It exited. Its log ends with:\n" + unit.lastLogLines();
+        if (!wasRunning || setup.previousConfig.equals(setup.config.text())) {
+            return setup.rejection(cause, "Fix the error above and repeat this command.");
+        }
+        setup.configFile(setup.previousConfig).write(setup.user());
+        unit.activate(version(setup));
+        return setup.rejection(cause, "It is restarting with its previous settings. Fix the error above and retry.");
+    }
+
+    /** An agent's certificate does not count, because the agent renews it while it runs. */
+    private String version(ServiceSetup setup) throws IOException {
+        var files = new ArrayList<>(List.of(
+                layout.config(setup.service),
+                Path.of("/etc/systemd/system", setup.service.unit()),
+                Path.of("/etc/default/moorage-" + setup.service)));
+        setup.filesOfJoining().stream()
+                .filter(file -> !(setup instanceof MasterSetup) && !file.endsWith("identity.pem"))
+                .forEach(files::add);
+        var version = new StringBuilder(plan.installation().target() + "\n");
+        for (var file : files) {
+            version.append(Files.exists(file) ? Sha256.of(file) : "-").append('\n');
+        }
+        return version.toString();
+    }
+}

@@ -1,0 +1,156 @@
+package io.moorage.server.teams;
+
+import io.moorage.api.Role;
+import io.moorage.api.tenancy.ServiceProtection;
+import io.moorage.cli.client.ApiRequest;
+import io.moorage.cli.client.ExitCode;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.client.MasterAddress;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.command.Ttl;
+import io.moorage.master.rules.LaunchPolicyEdits;
+import io.moorage.protocol.api.MembershipApi;
+import io.moorage.protocol.api.RulesApi;
+import io.moorage.protocol.api.TokenApi;
+import io.moorage.server.tokens.OwnerVerb;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "team",
+        description = "Give a team access: print the line with which its computers connect.",
+        footer = {
+            "",
+            "The team's token is confined to the role NAME. Repeat the command for another person, a new token or more grants.",
+            "'moor token revoke NAME' withdraws the access."
+        })
+public final class TeamVerb extends OwnerVerb {
+    enum Action {
+        add
+    }
+
+    @Parameters(index = "0", paramLabel = "ACTION", description = "one of ${COMPLETION-CANDIDATES}")
+    private Action action = Action.add;
+
+    @Parameters(index = "1", paramLabel = "NAME", description = "the team's role")
+    private String name = "";
+
+    @Option(names = "--user", paramLabel = "NAME", description = "the token's principal (default: the team's name)")
+    private Optional<String> user = Optional.empty();
+
+    @Option(
+            names = "--host",
+            split = ",",
+            paramLabel = "HOST",
+            description = "let the team's routes use this host name, or *.DOMAIN")
+    private List<String> hosts = List.of();
+
+    @Option(
+            names = "--notify",
+            paramLabel = "URL",
+            description = "let the team send notifications to URLs at or below this one")
+    private List<String> webhooks = List.of();
+
+    @Option(names = "--ttl", paramLabel = "TIME", description = "token lifetime (default and limit: ${DEFAULT-VALUE})")
+    private String ttl = "90d";
+
+    public TeamVerb(Surroundings surroundings) {
+        super(surroundings);
+    }
+
+    @Override
+    protected ExitCode run() {
+        var role = role();
+        var request = ApiRequest.of(TokenApi.CREATE_TOKEN)
+                .with(new TokenApi.TokenRequest(
+                        user.orElse(name), Ttl.parse(ttl).toSeconds(), Optional.empty(), Optional.of(List.of(name))));
+        var masters = masters();
+        var fingerprint = fingerprint();
+        grant(role);
+        var created = require(request);
+        var line = "moor connect %s --ca %s --token %s".formatted(masters, fingerprint, created.token());
+        var expiry = created.details().expiresAt().truncatedTo(ChronoUnit.SECONDS);
+        answer(Json.object().put("command", line).put("token", created.token()).put("expiresAt", expiry.toString()));
+        if (!json()) {
+            note("Send this line to the team privately. Its token is valid until %s.".formatted(expiry));
+        }
+        say(line);
+        return ExitCode.OK;
+    }
+
+    private Role role() {
+        try {
+            var role = new Role(name);
+            if (!ServiceProtection.covers(role)) {
+                throw new IllegalArgumentException("The roles '*' and 'stateful' hold the work that has no team.");
+            }
+            for (var host : hosts) {
+                if (!host.matches("(\\*\\.)?[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?")) {
+                    throw new IllegalArgumentException(
+                            "'%s' must be a lower-case host name, without a scheme, port or path.".formatted(host));
+                }
+            }
+            return role;
+        } catch (IllegalArgumentException e) {
+            throw FailedException.usage(
+                    failure(), String.valueOf(e.getMessage()), "Example: moor team add shop --host shop.example.org");
+        }
+    }
+
+    /** The operator's own address comes first, because it may be a name or a public address that the masters do not know. */
+    private String masters() {
+        var members = require(ApiRequest.of(MembershipApi.LIST_MASTERS)).masters().stream()
+                .map(MembershipApi.Master::address);
+        var all = Stream.concat(Stream.of(master().address().authority()), members)
+                .distinct()
+                .toList();
+        var remote = all.stream()
+                .filter(address -> !MasterAddress.parse(address, "the masters").isLocal())
+                .toList();
+        if (remote.isEmpty()) {
+            warn(
+                    "The master's address works only on this host. For other computers, pass --master with an address that they reach.");
+        }
+        return String.join(",", remote.isEmpty() ? all : remote);
+    }
+
+    private String fingerprint() {
+        return master().cluster()
+                .orElseThrow(() -> FailedException.refused(
+                        failure(),
+                        "The cluster has no cluster secret, or this computer does not know its CA.",
+                        "Run this on a master's host, in a cluster from 'moor setup' or with --cluster-secret."));
+    }
+
+    private void grant(Role role) {
+        if (hosts.isEmpty() && webhooks.isEmpty()) {
+            return;
+        }
+        var rules = require(ApiRequest.of(RulesApi.GET_RULES));
+        var edited = LaunchPolicyEdits.grant(rules.launchPolicyText(), role, hosts, webhooks);
+        if (edited.isPresent()) {
+            require(ApiRequest.of(RulesApi.APPLY_RULES)
+                    .with(new RulesApi.RuleTexts(
+                            edited,
+                            Optional.empty(),
+                            Optional.empty(),
+                            Optional.empty(),
+                            Optional.of(rules.version()),
+                            Optional.empty())));
+        }
+    }
+
+    private <R> R require(ApiRequest<?, R> request) {
+        return request.read(send(request).orFail(failure(), "Fix the error above and retry."));
+    }
+
+    private String failure() {
+        return "Cannot %s team '%s'.".formatted(action, name);
+    }
+}

@@ -1,0 +1,156 @@
+package io.moorage.server.setup;
+
+import static io.moorage.server.setup.TrialHost.ok;
+import static io.moorage.server.setup.TrialHost.token;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.cli.client.ApiRequest;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.protocol.api.SetupApi;
+import io.moorage.server.setup.host.HostService;
+import io.moorage.testing.Await;
+import io.moorage.testing.MoorProcess;
+import io.moorage.trust.ClusterSecret;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Joins hosts to a master that {@code moor setup} has configured. */
+@Tag("system")
+class SetupEndToEndTest {
+    @TempDir
+    private static Path directory;
+
+    private static final List<MoorProcess> PROCESSES = new ArrayList<>();
+    private static TrialHost first;
+    private static JsonNode printed;
+
+    @BeforeAll
+    static void startFirstMaster() throws IOException {
+        first = host("first");
+        var acls = Files.writeString(directory.resolve("acls.json"), "{\"permissive\": true}");
+        printed = ok(first.setup("master", "--set=master.history-days=7", "--set=master.acls=" + acls, "-ojson"))
+                .json();
+        PROCESSES.add(first.start(printed.at("/services/0")));
+        Await.until(
+                "the master accepts the operator",
+                () -> first.run("token", "list").exitCode() == 0
+                        || !PROCESSES.getFirst().alive());
+        assertThat(PROCESSES.getFirst().alive())
+                .as(PROCESSES.getFirst().output())
+                .isTrue();
+        Await.until(
+                "a repeated setup signs in", () -> !ok(first.setup()).output().contains("sign in, once"));
+    }
+
+    @AfterAll
+    static void stop() {
+        PROCESSES.forEach(MoorProcess::killHard);
+    }
+
+    private static TrialHost host(String name) throws IOException {
+        return new TrialHost(directory.resolve(name));
+    }
+
+    @Test
+    void shouldAddMastersThatStartTogetherWithTheSettingsOfTheFirst() throws IOException {
+        for (var host : List.of(host("second"), host("third"))) {
+            var result = ok(host.setup("master", "--join", token(printed, "master") + "\r\n", "-ojson"))
+                    .json();
+            PROCESSES.add(host.start(result.at("/services/0")));
+            assertThat(host.config("master"))
+                    .containsEntry("history-days", "7")
+                    .containsEntry("backups", first.config("master").get("backups"));
+            assertThat(Path.of(host.config("master").get("acls")))
+                    .startsWith(host.root)
+                    .hasContent("{\"permissive\": true}");
+        }
+
+        Await.atMost(Duration.ofMinutes(3))
+                .until(
+                        "both are standbys",
+                        () -> first.run("masters")
+                                        .output()
+                                        .lines()
+                                        .filter(line -> line.contains("standby"))
+                                        .count()
+                                == 2);
+    }
+
+    @Test
+    void shouldRejectAMasterWithoutTheSharedStore() throws IOException {
+        var host = host("unmounted");
+
+        var result = host.setup("master", "--store=" + host.root.resolve("empty"), "--join", token(printed, "master"));
+
+        assertThat(result.errors()).contains("all masters must share it");
+        assertThat(host.root).doesNotExist();
+    }
+
+    @Test
+    void shouldGiveTheSecretOnlyForAValidTokenOfAMaster() throws IOException {
+        var secret = ClusterSecret.read(first.root.resolve("etc/moor/cluster.secret"));
+        var cluster = Invitation.parse(token(printed, "master")).cluster();
+        var host = host("uninvited");
+        var expired = Invitation.create(HostService.master, secret, cluster, Instant.EPOCH)
+                .token();
+        var relabeled = token(printed, "ingress").replace("moor-ingress", "moor-master");
+        var request = ApiRequest.of(SetupApi.SET_UP_MASTER).with(new SetupApi.MasterJoin(token(printed, "ingress")));
+
+        assertThat(host.setup("master", "--join", expired).errors()).contains("The token expired at 1970");
+        assertThat(host.setup("master", "--join", relabeled).errors()).contains("not this cluster's setup token");
+        assertThat(cluster.client(Surroundings.ofThisProcess()).send(request).status())
+                .isEqualTo(403);
+        assertThat(host.root).doesNotExist();
+    }
+
+    @Test
+    void shouldAdmitAnIngressOnceAndAgainAfterARevocation() throws IOException {
+        var host = host("ingress");
+        ok(host.setup("ingress", "--join", token(printed, "ingress")));
+        var before = host.checksums();
+
+        ok(host.setup("--join", token(printed, "ingress")));
+        assertThat(host.checksums()).isEqualTo(before);
+        assertThat(first.run("rules", "show", "launch-policy").output()).containsOnlyOnce("127.0.0.1");
+        assertThat(first.run("rules").output()).doesNotContain("Warning");
+
+        ok(first.run("token", "revoke", "ingress-127.0.0.1"));
+        var proxy = host.start(ok(host.setup("--join", token(printed, "ingress"), "-ojson"))
+                .json()
+                .at("/services/0"));
+        PROCESSES.add(proxy);
+        Await.until("the proxy has its routes", proxy::output, output -> output.contains("Proxy listening"));
+    }
+
+    @Test
+    void shouldConnectALaptopWithOneLine() throws IOException {
+        var line = ok(first.run("team", "add", "shop", "--host", "shop.example.org"))
+                .output()
+                .strip();
+        var words = line.substring("moor ".length());
+        var laptop = host("laptop");
+
+        assertThat(laptop.run(words.replaceFirst("[0-9a-f]{64}", "0".repeat(64)).split(" ", -1))
+                        .errors())
+                .contains("not trusted");
+        assertThat(laptop.run((words + "x").split(" ", -1)).errors()).contains("Cannot connect with this token");
+        assertThat(laptop.root.resolveSibling("home")).doesNotExist();
+        ok(laptop.run(words.split(" ", -1)));
+
+        ok(laptop.run("masters"));
+        assertThat(laptop.run("team", "add", "other").exitCode()).isEqualTo(1);
+        assertThat(first.run("rules", "show", "launch-policy").output())
+                .contains("shop.example.org", "protect_services");
+    }
+}
