@@ -4,7 +4,6 @@ import com.sun.jna.NativeLibrary;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.endpoints.logging.LogFiles;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +19,7 @@ public final class Detaching {
     /** The line at which the launcher exits with 0. */
     private static final String RELEASE = "moor: detached";
 
+    private static final long LOG_BYTES_MAX = 16L << 20;
     private static final int O_WRONLY_APPEND = 01 | 02000;
 
     private final PrintStream callerOut = System.out;
@@ -38,7 +38,7 @@ public final class Detaching {
         try {
             Files.createDirectories(log.getParent());
             LogFiles.createPrivate(log);
-            var stream = new PrintStream(new FileOutputStream(log.toFile(), true), true, StandardCharsets.UTF_8);
+            var stream = new PrintStream(new RotatingOutput(log, LOG_BYTES_MAX), true, StandardCharsets.UTF_8);
             System.setOut(stream);
             System.setErr(stream);
             logging = new Surroundings(
