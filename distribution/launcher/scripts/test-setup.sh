@@ -26,6 +26,7 @@ moto       | moto_tools_there | python3-venv iproute2 | -          | Python with
 pytorch    | find_pytorch     | -                  | -             | micromamba (to install PyTorch and Jupyter)
 traefik    | find_traefik     | -                  | -             | micromamba (to install Traefik, grpcurl and gRPC for Python)
 traefik    | pebble_there     | pebble openssl     | -             | Pebble (a test server for ACME)
+pebble     | pebble_there     | pebble openssl     | -             | Pebble (a test server for ACME)
 prometheus | find_prometheus  | -                  | -             | prometheus with promtool (for the monitoring examples)
 TABLE
   [ "${suite:-faults}" != faults ] || cat <<'TABLE'

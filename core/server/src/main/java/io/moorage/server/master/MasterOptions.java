@@ -173,6 +173,9 @@ public final class MasterOptions {
     @Mixin
     private TlsOptions tls = new TlsOptions();
 
+    @Mixin
+    private AcmeOptions acme = new AcmeOptions();
+
     @Option(
             names = "--grid-port",
             paramLabel = "PORT",
@@ -209,7 +212,7 @@ public final class MasterOptions {
                     verb.insecureListen(),
                     names,
                     Shown.NOTHING,
-                    tls.config(asking.secret().isPresent()));
+                    tls.config(asking.secret().isPresent()).withAcme(acme.config()));
             var plugins = new MasterConfig.Plugins(
                     BundledPlugins.directories(verb.surroundings()),
                     Map.of(),
