@@ -1,6 +1,7 @@
 /** The console's links into the manual. TenantConsoleTest follows every route in this file. */
 import type { Problem } from '../schema';
 
+export const ALERTS_GUIDE = '#/manual/operate/monitoring?section=alerts';
 export const RECLAIM_GUIDE = '#/manual/operate/reclaim';
 
 const BY_TYPE: Record<Problem['type'], string> = {
@@ -23,6 +24,7 @@ export function guideFor({ type, subject }: Problem): string {
   if (type === 'master' && subject.type === 'cluster') return '#/manual/operate/setup?section=zookeeper';
   if (type === 'agent' && subject.type === 'cluster') return '#/manual/operate/setup?section=4-add-agents';
   if (type === 'plugin' && subject.type === 'agent') return '#/manual/operate/monitoring?section=moorageagentpluginfailed';
+  if (type === 'notification' && subject.type === 'cluster') return ALERTS_GUIDE;
   if (subject.kind === 'pool') return '#/manual/operate/node-pools?section=failures-and-restores';
   if (subject.kind === 'engine' && type !== 'unschedulable' && type !== 'notification') return '#/manual/workloads/engines?section=failures';
   return BY_TYPE[type];

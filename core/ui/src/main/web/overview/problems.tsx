@@ -6,6 +6,7 @@ import { formatNumber, shortenIds } from '../format';
 import { guideFor } from '../manual/guides';
 import type { Problem, ProblemPage } from '../schema';
 import { subjectHref } from '../shell/links';
+import { AlertDelivery } from './alerts';
 
 const TOP_PROBLEMS = 5;
 
@@ -60,6 +61,7 @@ export function ProblemsPage() {
     <>
       <PageHeader title="Problems" description="A problem leaves this list when its cause is fixed." />
       <ServerTable title="Problems" path="/moorage/v1/lists/problems" defaultSort="rank" columns={COLUMNS} rowKey={problemKey} empty="No problems." />
+      <AlertDelivery />
     </>
   );
 }

@@ -1,6 +1,7 @@
 import { type Column, PageHeader, ServerTable, resourceColumns, roleColumn, statusColumn, timeColumn } from '../components';
 import type { WorkloadRow } from '../schema';
 import { CreateLink, nameColumn, readyColumn, workloadList } from '../workloads/columns';
+import { RebalanceButton, RebalanceProgress } from './rebalance';
 
 const COLUMNS: Column<WorkloadRow>[] = [
   nameColumn,
@@ -15,8 +16,10 @@ export function ServicesPage() {
   return (
     <>
       <PageHeader title="Services" description="Long-running apps and pods. Resources are per instance.">
+        <RebalanceButton />
         <CreateLink kind="service" noun="service" />
       </PageHeader>
+      <RebalanceProgress />
       <ServerTable {...workloadList} title="Services" filter={{ kind: 'service,pod' }} columns={COLUMNS} empty="No services yet." />
     </>
   );

@@ -23,6 +23,7 @@ import io.moorage.cli.maintenance.MaintenanceVerb;
 import io.moorage.cli.membership.ClusterVerb;
 import io.moorage.cli.membership.MastersVerb;
 import io.moorage.cli.migration.ImportVerb;
+import io.moorage.cli.rebalance.RebalanceVerb;
 import io.moorage.cli.roles.PriorityVerb;
 import io.moorage.cli.roles.QuotaVerb;
 import io.moorage.cli.roles.ReserveVerb;
@@ -255,6 +256,7 @@ public final class Moor {
         verbs.put("bundles", BundlesVerb::new);
         verbs.put("store", StoreVerb::new);
         verbs.put("scale", ScaleVerb::new);
+        verbs.put("rebalance", RebalanceVerb::new);
         verbs.put("restart", RestartVerb::new);
         verbs.put("deployments", DeploymentsVerb::new);
         verbs.put("history", HistoryVerb::new);

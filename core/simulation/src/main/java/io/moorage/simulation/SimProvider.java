@@ -1,5 +1,6 @@
 package io.moorage.simulation;
 
+import io.moorage.api.PluginId;
 import io.moorage.api.machine.Machine;
 import io.moorage.api.machine.NodeProvider;
 import io.moorage.api.machine.ProviderCall;
@@ -22,6 +23,7 @@ final class SimProvider implements SchedulerFactory, SimIo {
 
     private static final Duration LAG_MAX = Duration.ofSeconds(45);
 
+    private final SimCluster cluster;
     private final SimWorld world;
     private final SchedulerFactory factory;
     private final SimCloud cloud;
@@ -31,6 +33,7 @@ final class SimProvider implements SchedulerFactory, SimIo {
     private boolean tagsLate;
 
     SimProvider(SimCluster cluster, SchedulerFactory factory) {
+        this.cluster = cluster;
         this.factory = factory;
         world = cluster.world();
         cloud = new SimCloud(cluster);
@@ -73,6 +76,14 @@ final class SimProvider implements SchedulerFactory, SimIo {
 
     @Override
     public void perform(IoCall call, Instant now, Consumer<IoEvent> results) {
+        if (call instanceof IoCall.CallKind kind) {
+            world.after(
+                    Duration.ofMillis(1),
+                    () -> cluster.request(
+                            new PluginId("service"),
+                            kind.request(),
+                            response -> results.accept(new IoEvent.HttpResponded(kind.id(), response))));
+        }
         if (!(call instanceof IoCall.CallProvider request)) {
             return;
         }

@@ -25,6 +25,7 @@ import io.moorage.service.http.Api;
 import io.moorage.service.http.AppObservation;
 import io.moorage.service.http.DefaultNetwork;
 import io.moorage.service.http.PodKind;
+import io.moorage.service.http.RebalanceRoutes;
 import io.moorage.service.http.ReducingRequests;
 import io.moorage.service.http.ServiceKind;
 import io.moorage.service.model.AppId;
@@ -143,6 +144,10 @@ final class ServiceScheduler extends BundledScheduler {
         }
         if (path.startsWith("/v2/autoscale/")) {
             return autoscaler.handle(turn, Call.of(request).from(2));
+        }
+        if (request.path().equals(RebalanceRoutes.VACATE_PATH)
+                && request.method().equals("POST")) {
+            return new RebalanceRoutes(engine).vacate(turn, Call.of(request));
         }
         return kind(request)
                 .handle(

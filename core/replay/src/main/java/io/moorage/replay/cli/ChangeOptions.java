@@ -137,6 +137,7 @@ final class ChangeOptions {
                 "runtimes",
                 "joinTimeoutSeconds",
                 "noticeSeconds",
+                "rebalance",
                 "notify"));
         json.path("types")
                 .valueStream()

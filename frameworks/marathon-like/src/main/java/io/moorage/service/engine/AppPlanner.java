@@ -291,11 +291,8 @@ final class AppPlanner {
                 : Math.max(budget(count).capacity(), budget(count).kept());
     }
 
-    /** If the strategy allows neither more nor fewer instances, one more is allowed, or nothing could be replaced. */
     private int ceiling(int count) {
-        double share = 1 + app.definition().lifecycle().upgrade().maximumOverCapacity();
-        int most = (int) Math.floor(count * share + DisruptionBudget.ROUNDING);
-        return budget(count).capacity() == most ? most + 1 : most;
+        return budget(count).ceiling();
     }
 
     private static List<Instance> select(List<Instance> instances, Predicate<Instance> test) {

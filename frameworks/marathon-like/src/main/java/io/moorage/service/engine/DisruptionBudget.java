@@ -31,6 +31,12 @@ record DisruptionBudget(AppDefinition app, int count) {
         return app.resident() || app.everyAgent() ? Math.min(least, count - 1) : least;
     }
 
+    /** If the strategy allows neither more nor fewer instances, one more is allowed, or nothing could be replaced. */
+    int ceiling() {
+        int most = (int) Math.floor(count * (1 + app.lifecycle().upgrade().maximumOverCapacity()) + ROUNDING);
+        return capacity() == most ? most + 1 : most;
+    }
+
     /** Returns how many instances stay during a restart, which can start a replacement first. */
     int keptInRestart() {
         return Math.max(capacity(), count - step());

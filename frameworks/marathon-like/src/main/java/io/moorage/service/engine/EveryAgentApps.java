@@ -41,6 +41,10 @@ final class EveryAgentApps {
         agents = new MatchingAgents(region);
     }
 
+    MatchingAgents agents() {
+        return agents;
+    }
+
     void update(AgentsChanged event) {
         agents.update(event);
         planned.keySet().forEach(state::touch);

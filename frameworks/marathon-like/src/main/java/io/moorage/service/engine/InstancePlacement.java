@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 
 /** Launches instances on the offers of one event. */
 final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
-    private static final List<Decider<Candidate>> DECIDERS = Stream.<Decider<Candidate>>concat(
+    static final List<Decider<Candidate>> DECIDERS = Stream.<Decider<Candidate>>concat(
                     TaskCandidate.deciders("constraints", Candidate::task).stream(), Stream.of(new PortsDecider()))
             .toList();
 
@@ -45,6 +45,7 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
 
     private final ServiceState state;
     private final AppDemand demands;
+    private final Moves moves;
     private final Turn turn;
 
     private final RegionDecider region;
@@ -54,13 +55,20 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
     private int launched;
 
     InstancePlacement(
-            ServiceState state, OfferLedgers<AppId> ledgers, AppDemand demands, Turn turn, List<Offer> given) {
+            ServiceState state,
+            OfferLedgers<AppId> ledgers,
+            AppDemand demands,
+            Moves moves,
+            Turn turn,
+            List<Offer> given) {
+        this.moves = moves;
         this.demands = demands;
         region = demands.region();
         this.state = state;
         this.turn = turn;
         residents = new ResidentPlacement(state, turn);
-        var deciders = Stream.<Decider<Candidate>>concat(Stream.of(region), DECIDERS.stream())
+        var deciders = Stream.<Decider<Candidate>>concat(
+                        Stream.<Decider<Candidate>>of(moves::decide, region), DECIDERS.stream())
                 .toList();
         round = new OfferRound<>(
                 residents.matcher(EveryAgentPlacement.deciders(demands.everyAgent(), deciders)),
@@ -72,7 +80,10 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
     }
 
     void run(List<Launchable<AppId>> wanted) {
-        round.run(wanted);
+        wanted.forEach(waiting -> moves.unplan(waiting.key()));
+        round.place(wanted);
+        round.place(moves.launchable());
+        round.answer();
     }
 
     @Override
@@ -119,7 +130,11 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
     }
 
     private Stream<Instance.Place> places(App app, boolean current) {
+        var replaced = moves.planned(app.id()).stream()
+                .map(move -> move.instance().taskId())
+                .toList();
         return state.instances(app.id()).stream()
+                .filter(instance -> !replaced.contains(instance.taskId()))
                 .filter(instance -> app.matches(instance) == current)
                 // Such an instance is kept only until its replacement runs, so it must not be in the way.
                 .filter(instance -> !instance.unreachable() || !app.definition().replacesUnreachableAtOnce())
@@ -207,6 +222,7 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
                 Serving.of(app.definition()));
         state.put(instance);
         demands.launched(turn, instance);
+        moves.launched(instance);
         launched++;
         var history = state.history(id);
         history.delay().ifPresent(delay -> state.put(id, history.with(Optional.of(delay.afterLaunch(turn.now())))));

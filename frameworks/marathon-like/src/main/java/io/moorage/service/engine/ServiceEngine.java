@@ -97,6 +97,10 @@ public final class ServiceEngine {
         return new VolumeRoutes(state.volumes(), new KeptVolumes(state));
     }
 
+    public Rebalancer rebalancer() {
+        return planner.rebalancer();
+    }
+
     public Commands commands() {
         return commands;
     }

@@ -55,6 +55,8 @@ final class ServicePlanner implements EventDispatcher.Planner {
     private final DeploymentRunner deployments;
     private final VersionHistory history;
     private final Resizes resizes;
+    private final Rebalancer rebalancer;
+    private final Moves moves;
     /** When the master knew the state of all agents. Until then, a lack of offers means nothing. */
     private Optional<Instant> recoveredAt = Optional.empty();
     /** When the app that is being planned must be planned again. */
@@ -76,6 +78,8 @@ final class ServicePlanner implements EventDispatcher.Planner {
         agents = new Evacuations(state);
         history = new VersionHistory(state);
         resizes = new Resizes(state);
+        rebalancer = new Rebalancer(state, demands);
+        moves = rebalancer.moves();
         this.state = state;
         this.reconciliation = reconciliation;
         queue = new LaunchQueue<>(Comparator.naturalOrder(), state::role);
@@ -92,6 +96,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
 
     void recovered(Instant now) {
         recoveredAt = Optional.of(now);
+        rebalancer.recovered();
         state.touchAll();
     }
 
@@ -118,12 +123,15 @@ final class ServicePlanner implements EventDispatcher.Planner {
     @Override
     public void offered(Turn turn, List<Offer> offers) {
         agents.offered(offers, turn.now());
+        rebalancer.offered(offers, turn.now());
         offers.forEach(offer -> lost.reachable(offer.agentId()));
         queue.ripen(turn.now());
         var wanted = queue.ready().stream()
                 .map(ready -> delay(ready.key(), turn.now()).isPresent() ? new Launchable<>(ready.key(), 1) : ready)
                 .toList();
-        new InstancePlacement(state, ledgers, demands, turn, state.volumes().cleanUp(turn, offers)).run(wanted);
+        new InstancePlacement(
+                        state, ledgers, demands, moves, turn, state.volumes().cleanUp(turn, offers))
+                .run(wanted);
         resizes.offered();
     }
 
@@ -139,6 +147,10 @@ final class ServicePlanner implements EventDispatcher.Planner {
 
     LostAgents lostAgents() {
         return lost;
+    }
+
+    Rebalancer rebalancer() {
+        return rebalancer;
     }
 
     Resizes resizes() {
@@ -167,6 +179,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
         shutdowns.beginTurn();
         healthRecords = 0;
         reconciliation.settle(turn);
+        rebalancer.advance(turn.now());
         for (var ids = state.takeTouched(); !ids.isEmpty(); ids = state.takeTouched()) {
             ids.forEach(id -> plan(turn, id));
             deployments.advance(ids);
@@ -174,7 +187,12 @@ final class ServicePlanner implements EventDispatcher.Planner {
         handlingStatus = false;
         queue.ripen(turn.now());
         if (reconciliation.subscribed()) {
-            state.volumes().settle(turn, demand, queue.readyRoles(), queue.takeGrown());
+            state.volumes()
+                    .settle(
+                            turn,
+                            demand,
+                            rebalancer.withWanted(queue.readyRoles(), turn.now()),
+                            rebalancer.takeRevived(queue.takeGrown()));
         }
         demands.settle(turn);
         setTimer(turn);
@@ -205,10 +223,13 @@ final class ServicePlanner implements EventDispatcher.Planner {
         state.instances(id).forEach(instance -> expire(turn, app, instance));
         app.ifPresent(known -> killUnhealthy(turn, known));
         app.ifPresent(known -> wakeAt(new WarmUp(state).review(known, now)));
+        moves.review(id, instance -> agents.leaving(instance.agentId(), now), now)
+                .forEach(abandoned -> shutdowns.stop(turn, abandoned));
+        // A move is optional, so its replacement must prove itself as after a failure.
         var plan = deployments.plan(
                 id,
                 app.map(known ->
-                        planner(known, now).afterFailure(delay(known, now).isPresent())),
+                        planner(known, now).afterFailure(delay(known, now).isPresent() || moves.underway(id))),
                 recoveredAt.isPresent(),
                 now);
         var stopFrom = agents.knownFrom(id, recoveredAt, now);
@@ -258,7 +279,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
                 instance -> inactive(app, instance, now),
                 instance -> !app.definition().resident()
                         && !instance.unreachable()
-                        && agents.leaving(instance.agentId(), now),
+                        && (agents.leaving(instance.agentId(), now) || moves.leaving(instance)),
                 state.quarantinedInstances(app.id()),
                 recoveredAt.orElse(now),
                 now);
@@ -439,6 +460,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
                 turn,
                 List.of(
                         reviews.first(),
+                        rebalancer.wakeAt(turn.now()),
                         deployments.nextDeadline(),
                         queue.nextReady(),
                         demand.nextRevival(),

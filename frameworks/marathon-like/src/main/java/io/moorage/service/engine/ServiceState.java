@@ -68,6 +68,7 @@ public final class ServiceState {
     private final Map<Integer, AppId> deletedPorts = new HashMap<>();
 
     private final StateStore volumeStore;
+    private final StateStore moveStore;
     private final PersistentVolumes volumes;
     private final VolumeLosses losses;
 
@@ -75,7 +76,8 @@ public final class ServiceState {
 
     private record Lock(Deployment deployment, Deployment.Step step) {}
 
-    ServiceState(StateStore volumeStore) {
+    ServiceState(StateStore volumeStore, StateStore moveStore) {
+        this.moveStore = moveStore;
         this.volumeStore = volumeStore;
         volumes = new PersistentVolumes("marathon", volumeStore, roles);
         losses = new VolumeLosses(volumeStore, volumes);
@@ -88,6 +90,10 @@ public final class ServiceState {
 
     public ServiceDefaults defaults() {
         return defaults;
+    }
+
+    StateStore moveStore() {
+        return moveStore;
     }
 
     PersistentVolumes volumes() {
@@ -416,6 +422,7 @@ public final class ServiceState {
     void flush(Turn turn) {
         writer.flush(turn);
         volumeStore.flush(turn);
+        moveStore.flush(turn);
     }
 
     /** From a stored record: nothing is written. */

@@ -35,7 +35,8 @@ public final class StateLoader {
     private StateLoader() {}
 
     public static ServiceState load(SortedMap<String, Blob> stored) {
-        var state = new ServiceState(new StateStore(StateKey.VOLUME.select(stored)));
+        var state = new ServiceState(
+                new StateStore(StateKey.VOLUME.select(stored)), new StateStore(StateKey.REBALANCE.select(stored)));
         new RecordLoader(stored, state.quarantine())
                 .json(StateKey.APP, (id, json) -> state.restore(StateCodec.readApp(json)))
                 .json(
@@ -48,6 +49,7 @@ public final class StateLoader {
                 .json(StateKey.INSTANCE, (id, json) -> state.restore(StateCodec.readInstance(json)))
                 .bytes(StateKey.VERSION, (id, value) -> restoreVersion(state, id, value))
                 .skip(StateKey.VOLUME)
+                .skip(StateKey.REBALANCE)
                 .skip(RecordKey.ofText(Notifier.KEY_PREFIX))
                 .quarantineOthers();
         return state;

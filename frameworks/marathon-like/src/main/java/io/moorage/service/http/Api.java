@@ -28,6 +28,7 @@ public final class Api extends HttpApi {
     private final InfoRoutes info;
     private final DefinitionRoutes definitions;
     private final StatusRoutes status;
+    private final RebalanceRoutes rebalance;
     final ClusterDefaults defaults;
 
     /** @param config the plugin's own settings, of which {@code /v2/info} shows some */
@@ -43,6 +44,7 @@ public final class Api extends HttpApi {
         info = new InfoRoutes(engine, config);
         definitions = new DefinitionRoutes(engine, defaults);
         status = new StatusRoutes(engine);
+        rebalance = new RebalanceRoutes(engine);
     }
 
     @Override
@@ -76,6 +78,7 @@ public final class Api extends HttpApi {
         boolean get = call.method().equals("GET");
         return switch (resource) {
             case "dry-run" -> definitions.dryRun(turn, call);
+            case "rebalance" -> rebalance.handle(turn, call);
             case "leader" -> info.leader(call);
             case String name when get && name.equals("info") -> info.info();
             case String name

@@ -22,6 +22,7 @@ public final class Controller {
     private final Fleet fleet;
     private final ProviderCalls calls;
     private final Scaler scaler;
+    private final VacateRequests vacating;
     private final WakeTimer timer = new WakeTimer();
     private Instant polledAt = Instant.MIN;
     private boolean eventful;
@@ -31,6 +32,7 @@ public final class Controller {
         this.fleet = fleet;
         calls = new ProviderCalls(fleet);
         scaler = new Scaler(fleet, calls);
+        vacating = new VacateRequests(fleet);
     }
 
     /** Returns whether the last survey was incomplete, as it is after a failover and until a restore is confirmed. */
@@ -68,6 +70,7 @@ public final class Controller {
             new Reconciler(fleet, calls, turn, pool).reconcile(agents.getOrDefault(pool.id(), List.of()));
         }
         eventful |= scaler.scale(turn, survey.shortages());
+        vacating.sendIfDue(turn);
     }
 
     public void onIo(Turn turn, IoEvent event) {

@@ -49,7 +49,8 @@ public final class PoolReader {
                         : Optional.empty(),
                 pool.has("noticeSeconds")
                         ? Optional.of(Duration.ofSeconds(pool.integer("noticeSeconds", 0, 0, 3600)))
-                        : Optional.empty());
+                        : Optional.empty(),
+                pool.bool("rebalance", false));
         if (!pool.has("max")) {
             pool.invalidAt("max", "Is required. Set the largest number of machines that the pool may rent.");
         } else if (spec.min() > spec.max()) {

@@ -31,7 +31,8 @@ public record PoolSpec(
         Duration idle,
         Duration joinTimeout,
         Optional<Double> budgetPerHour,
-        Optional<Duration> notice) {
+        Optional<Duration> notice,
+        boolean rebalance) {
     static final List<String> RUNTIMES = List.of(RuntimeStatus.PROCESS, RuntimeStatus.DOCKER);
 
     private static final Value DEFAULT_PORTS = Value.Ranges.of(31_000, 32_000);
@@ -80,7 +81,18 @@ public record PoolSpec(
                 .map(type -> type.less(taken.getOrDefault(templateId(type.name()), Resources.NONE)))
                 .toList();
         return new PoolSpec(
-                account, smaller, attributes, domain, runtimes, min, max, idle, joinTimeout, budgetPerHour, notice);
+                account,
+                smaller,
+                attributes,
+                domain,
+                runtimes,
+                min,
+                max,
+                idle,
+                joinTimeout,
+                budgetPerHour,
+                notice,
+                rebalance);
     }
 
     public String templateId(String type) {

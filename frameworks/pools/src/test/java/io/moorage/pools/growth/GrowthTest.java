@@ -145,7 +145,8 @@ final class GrowthTest {
                 Duration.ZERO,
                 Duration.ZERO,
                 budget,
-                Optional.empty());
+                Optional.empty(),
+                false);
         return new Supply(
                 spec,
                 starting.size(),

@@ -15,6 +15,7 @@ public final class StateKey {
     public static final RecordKey<GroupPath> GROUP = new RecordKey<>("group:", GroupPath::toString);
     public static final RecordKey<AppId> HISTORY = new RecordKey<>("history:", AppId::value);
     public static final RecordKey<TaskId> INSTANCE = new RecordKey<>("instance:", TaskId::value);
+    public static final RecordKey<String> REBALANCE = RecordKey.ofText("rebalance.");
     public static final RecordKey<String> VERSION = RecordKey.ofText("version:");
     public static final RecordKey<String> VOLUME = RecordKey.ofText(PersistentVolumes.TABLE);
 

@@ -37,3 +37,4 @@ idleSeconds: "How long a machine may be idle before it is returned, from 0 to 60
 joinTimeoutSeconds: "How long a machine may take to join before it is terminated, from 10 to 86,400 seconds. The default is 600."
 budgetPerHour: "The limit on the sum of the machines' hourly prices, which must pay for min machines of the cheapest type. By default, there is no limit."
 noticeSeconds: "How long the provider's interruption notice lasts, from 0 to 3,600 seconds. The default is 120."
+rebalance: "Whether service instances move to owned agents that have room, so that their machines can be returned. The default is false."
