@@ -52,7 +52,7 @@ export function AgentsPage() {
         defaultSort="status"
         columns={COLUMNS}
         rowKey={(agent) => agent.id}
-        empty="No agents are registered. Start one with “moor agent --master HOST:PORT”."
+        empty="No agents are registered. Add one with “moor setup” or “moor agent --master HOST:PORT”."
       />
       {reclaims && <ReclaimNote />}
     </>

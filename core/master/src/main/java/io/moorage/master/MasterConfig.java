@@ -405,6 +405,7 @@ public record MasterConfig(
                     "renew_expired_certificates",
                     String.valueOf(http.https().issued().renewExpired()));
         }
+        retention.archive().ifPresent(archive -> flags.put("archive_enabled", "true"));
         flags.put("registry", "replicated_log");
         flags.put("quorum", String.valueOf(group.map(MasterGroup::quorum).orElse(1)));
         zooKeeper.ifPresent(config -> {

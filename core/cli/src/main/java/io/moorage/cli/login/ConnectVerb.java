@@ -13,6 +13,7 @@ import io.moorage.cli.client.SavedConnection;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.Verb;
 import io.moorage.protocol.api.MembershipApi;
+import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -68,8 +69,14 @@ public final class ConnectVerb extends Verb {
     }
 
     private void save(MasterClient master, String text) {
-        master.send(ApiRequest.of(MembershipApi.LIST_MASTERS))
-                .orFail("Cannot connect with this token.", "Ask the operator for a new line from 'moor team add'.");
+        var response = master.send(ApiRequest.of(MembershipApi.LIST_MASTERS));
+        if (response.status() == HttpURLConnection.HTTP_UNAUTHORIZED) {
+            throw FailedException.refused(
+                    "Cannot connect with this token.",
+                    "It is incomplete, has expired or was revoked.",
+                    "Ask the operator for a new line from 'moor team add'.");
+        }
+        response.orFail("Cannot connect to the cluster.", "Retry in a moment.");
         Credential.save(master, text, surroundings());
         MasterSearch.rememberMembers(master, surroundings());
     }

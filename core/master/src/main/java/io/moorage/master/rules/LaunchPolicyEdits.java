@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
 import io.moorage.codec.text.SourceMap;
 import io.moorage.codec.text.UserJson;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -33,6 +34,26 @@ public final class LaunchPolicyEdits {
                 addAll(policy.withObjectProperty("notify"), role.value(), webhooks);
             }
         });
+    }
+
+    /** Returns what a replacement drops of the entries that {@code moor setup} and {@code moor team add} write. */
+    public static List<String> dropped(String current, String replacement) {
+        var kept = entries(replacement);
+        return entries(current).stream().filter(entry -> !kept.contains(entry)).toList();
+    }
+
+    private static List<String> entries(String text) {
+        var policy = UserJson.parseOne(text, new SourceMap());
+        var entries = new ArrayList<String>();
+        if (policy.has("protect_services")) {
+            entries.add("'protect_services'");
+        }
+        policy.at("/protect_services/ingress_addresses")
+                .forEach(address -> entries.add("the ingress " + address.asText()));
+        policy.path("roles")
+                .forEachEntry((role, rules) -> rules.path("proxy_hosts")
+                        .forEach(host -> entries.add("the host %s of '%s'".formatted(host.asText(), role))));
+        return entries;
     }
 
     /** Entries are not merged, so a new one must start as a copy of the entry that applied before. */

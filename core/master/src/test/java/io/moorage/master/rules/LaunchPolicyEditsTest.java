@@ -16,6 +16,16 @@ class LaunchPolicyEditsTest {
     }
 
     @Test
+    void shouldNameWhatAReplacementDrops() {
+        var policy = LaunchPolicyEdits.admitIngress(RuleContent.PROTECT_SERVICES.text(), "10.0.0.1")
+                .orElseThrow();
+
+        assertThat(LaunchPolicyEdits.dropped(policy, "{}"))
+                .containsExactly("'protect_services'", "the ingress 10.0.0.1");
+        assertThat(LaunchPolicyEdits.dropped(policy, policy)).isEmpty();
+    }
+
+    @Test
     void shouldKeepTheRulesThatARoleHadFromAnAncestorOrTheDefault() {
         var policy = "{\"default\": {\"exec\": false}, \"roles\": {\"red\": {\"users\": [\"www\"]}}}";
 

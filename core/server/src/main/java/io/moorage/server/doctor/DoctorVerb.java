@@ -113,9 +113,13 @@ public final class DoctorVerb extends AskingVerb {
                     .json()
                     .path("items")
                     .forEach(problem -> bad("storage", problem.path("message").asText()));
-            rules(master.get("/moorage/v1/rules"));
-            PreemptionCheck.warning(master)
-                    .ifPresent(warning -> findings.add(new Finding(true, true, "sharing", warning)));
+            var rules = Optional.of(master.get("/moorage/v1/rules"))
+                    .filter(Answer::ok)
+                    .map(answer -> RecordReader.RESPONSE.read(answer.json(), RulesApi.Rules.class));
+            rules.ifPresent(this::rules);
+            new ProtectionCheck(master, agents, this::warning).run(rules);
+            List.of("backup", "disk", "ingress", "certificate").forEach(type -> problems(master, type));
+            PreemptionCheck.warning(master).ifPresent(warning -> warning("sharing", warning));
             OversizedHint.ofCluster(master).ifPresent(hint -> good("usage", hint));
         }
         singleSignOn(master);
@@ -135,7 +139,7 @@ public final class DoctorVerb extends AskingVerb {
                 bad("plugin", sentence + " " + plugin.path("reason").asText(""));
             }
         }
-        clockWarnings.forEach(warning -> findings.add(new Finding(true, true, "clock", warning)));
+        clockWarnings.forEach(warning -> warning("clock", warning));
         for (JsonNode plugin : plugins.path("agent_plugins")) {
             if (List.of("FAILED", "UNHEALTHY").contains(plugin.path("state").asText())) {
                 bad(
@@ -175,22 +179,30 @@ public final class DoctorVerb extends AskingVerb {
     }
 
     /** Only administrators can read the rules, and older masters have no such route. */
-    private void rules(Answer answer) {
-        if (answer.ok()) {
-            var rules = RecordReader.RESPONSE.read(answer.json(), RulesApi.Rules.class);
-            if (rules.version() > 0) {
-                good("rules", "version %d; see 'moor rules'.".formatted(rules.version()));
+    private void rules(RulesApi.Rules rules) {
+        if (rules.version() > 0) {
+            good("rules", "version %d; see 'moor rules'.".formatted(rules.version()));
+        }
+        rules.files().stream().flatMap(file -> file.warning().stream()).forEach(warning -> warning("rules", warning));
+        FirewallCheck.unenforced(rules, agents).ifPresent(problem -> bad("firewall", problem));
+        FirewallCheck.monitoring(
+                        rules,
+                        agents,
+                        () -> master().get("/v2/discovery/prometheus?port=metrics")
+                                .json())
+                .ifPresent(warning -> warning("firewall", warning));
+    }
+
+    /** These are warnings, so that the exit code of an existing cluster stays the same. */
+    private void problems(MasterClient master, String type) {
+        for (var problem :
+                master.get(ListApi.PAGE_PROBLEMS.url() + "?type=" + type).json().path("items")) {
+            if (problem.path("type").asText().equals(type)) {
+                warning(
+                        type,
+                        problem.path("title").asText() + ". "
+                                + problem.path("message").asText());
             }
-            rules.files().stream()
-                    .flatMap(file -> file.warning().stream())
-                    .forEach(warning -> findings.add(new Finding(true, true, "rules", warning)));
-            FirewallCheck.unenforced(rules, agents).ifPresent(problem -> bad("firewall", problem));
-            FirewallCheck.monitoring(
-                            rules,
-                            agents,
-                            () -> master().get("/v2/discovery/prometheus?port=metrics")
-                                    .json())
-                    .ifPresent(warning -> findings.add(new Finding(true, true, "firewall", warning)));
         }
     }
 
@@ -199,11 +211,10 @@ public final class DoctorVerb extends AskingVerb {
         var report = master.get("/moorage/v1/explain/work/" + MasterClient.query(plugin) + "/")
                 .json();
         clock(report.path("clock"));
-        report.path("limits")
-                .forEach(warning -> findings.add(new Finding(true, true, "limit", plugin + ": " + warning.asText())));
+        report.path("limits").forEach(warning -> warning("limit", plugin + ": " + warning.asText()));
         report.path("violations")
-                .forEachEntry((id, message) -> findings.add(
-                        new Finding(true, true, "policy", "%s '%s': %s".formatted(plugin, id, message.asText()))));
+                .forEachEntry(
+                        (id, message) -> warning("policy", "%s '%s': %s".formatted(plugin, id, message.asText())));
     }
 
     private void clock(JsonNode clock) {
@@ -272,9 +283,9 @@ public final class DoctorVerb extends AskingVerb {
             good("agents", Words.count(agents.size(), "agent") + " connected.");
         }
         // Docker and root are optional, so these do not change the exit code.
-        AgentRuntimes.warnings(agents).forEach(warning -> findings.add(new Finding(true, true, "runtimes", warning)));
-        HostnameCheck.warnings(agents).forEach(warning -> findings.add(new Finding(true, true, "hostname", warning)));
-        FirewallCheck.warning(agents).ifPresent(warning -> findings.add(new Finding(true, true, "firewall", warning)));
+        AgentRuntimes.warnings(agents).forEach(warning -> warning("runtimes", warning));
+        HostnameCheck.warnings(agents).forEach(warning -> warning("hostname", warning));
+        FirewallCheck.warning(agents).ifPresent(warning -> warning("firewall", warning));
     }
 
     /** Tasks run without reclaim too, so this does not change the exit code. */
@@ -286,7 +297,7 @@ public final class DoctorVerb extends AskingVerb {
         ReclaimCheck.warnings(
                         agents,
                         LocalAgents.find(Optional.empty(), surroundings()).directories())
-                .forEach(warning -> findings.add(new Finding(true, true, "reclaim", warning)));
+                .forEach(warning -> warning("reclaim", warning));
     }
 
     private static String missing(Answer ready) {
@@ -319,8 +330,7 @@ public final class DoctorVerb extends AskingVerb {
                                         .text())
                         .ifPresent(this::disk);
             } catch (FailedException failed) {
-                findings.add(new Finding(
-                        true, true, "disk", "not checked on the master %s. %s".formatted(address, failed.why())));
+                warning("disk", "not checked on the master %s. %s".formatted(address, failed.why()));
             }
         }
     }
@@ -335,6 +345,10 @@ public final class DoctorVerb extends AskingVerb {
 
     private void good(String subject, String sentence) {
         findings.add(new Finding(true, false, subject, sentence));
+    }
+
+    private void warning(String subject, String sentence) {
+        findings.add(new Finding(true, true, subject, sentence));
     }
 
     private void bad(String subject, String sentence) {

@@ -9,8 +9,10 @@ import io.moorage.cli.text.Table;
 import io.moorage.cli.text.Words;
 import io.moorage.master.identity.RuleContent;
 import io.moorage.master.identity.RuleKind;
+import io.moorage.master.rules.LaunchPolicyEdits;
 import io.moorage.protocol.api.RulesApi;
 import io.moorage.server.tokens.OwnerVerb;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -82,7 +84,7 @@ public final class RulesVerb extends OwnerVerb {
             case apply ->
                 change(ApiRequest.of(RulesApi.APPLY_RULES)
                         .with(new RulesApi.RuleTexts(
-                                read(RuleKind.LAUNCH_POLICY, launchPolicy),
+                                read(RuleKind.LAUNCH_POLICY, launchPolicy).map(this::warnOfDroppedEntries),
                                 read(RuleKind.ACLS, acls),
                                 read(RuleKind.CREDENTIALS, credentials),
                                 read(RuleKind.OIDC_GROUPS, oidcGroups),
@@ -93,6 +95,20 @@ public final class RulesVerb extends OwnerVerb {
                         .with(new RulesApi.RulesReload(ifVersion, Optional.of(dryRun))));
         }
         return ExitCode.OK;
+    }
+
+    /** Other commands add to the stored policy, so the operator's own copy is easily outdated. */
+    private String warnOfDroppedEntries(String replacement) {
+        var request = ApiRequest.of(RulesApi.GET_RULES);
+        var current = send(request);
+        var dropped = current.ok()
+                ? LaunchPolicyEdits.dropped(request.read(current).launchPolicyText(), replacement)
+                : List.<String>of();
+        if (!dropped.isEmpty()) {
+            warn("The new launch policy drops %s. Add what you still need, and apply it again."
+                    .formatted(String.join(", ", dropped)));
+        }
+        return replacement;
     }
 
     /** Validates the file here too, so that the error has its name. */

@@ -8,7 +8,7 @@ import io.moorage.cli.client.MasterSearch;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.Verb;
 import io.moorage.master.tokens.TokenIssuer;
-import io.moorage.protocol.api.MembershipApi;
+import io.moorage.protocol.api.RulesApi;
 import io.moorage.protocol.api.TokenApi;
 import io.moorage.server.setup.host.Installation;
 import io.moorage.server.setup.host.ServiceUsers;
@@ -78,10 +78,10 @@ public final class SetupVerb extends Verb {
         }
     }
 
-    /** Saves a token for the operator, unless the saved one still works. */
+    /** Saves a token for the operator, unless the saved one is still an administrator's. */
     private boolean signIn(MasterSetup master) {
         var saved = MasterSearch.find(Optional.of(master.cluster().urls()), surroundings());
-        if (saved.send(ApiRequest.of(MembershipApi.LIST_MASTERS)).ok()) {
+        if (saved.send(ApiRequest.of(RulesApi.GET_RULES)).ok()) {
             return true;
         }
         var request = ApiRequest.of(TokenApi.CREATE_TOKEN)

@@ -1,0 +1,133 @@
+package io.moorage.server.doctor;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.cli.client.AgentRuntimes;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.protocol.api.AlertApi;
+import io.moorage.protocol.api.BackupApi;
+import io.moorage.protocol.api.RulesApi;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+
+/** Names the protections of {@code moor setup} that a cluster lacks, each with the command that adds it. */
+final class ProtectionCheck {
+    private final MasterClient master;
+    private final List<JsonNode> agents;
+    private final BiConsumer<String, String> warn;
+
+    /** @param warn receives the subject and the message */
+    ProtectionCheck(MasterClient master, List<JsonNode> agents, BiConsumer<String, String> warn) {
+        this.master = master;
+        this.agents = agents.stream()
+                .filter(agent -> agent.path("connected").asBoolean(true))
+                .toList();
+        this.warn = warn;
+    }
+
+    /** Reports nothing that the caller may not read. */
+    void run(Optional<RulesApi.Rules> rules) {
+        var backups = master.get(BackupApi.LIST_BACKUPS.url());
+        if (backups.notFound()) {
+            warn.accept("upgrade", "the masters have no automatic backups, renewal or alerts. Upgrade them to 0.5.");
+            return;
+        }
+        masters(backups.json());
+        agents();
+        if (master.address().secure()
+                && rules.filter(known -> !FirewallCheck.setting(known).isObject())
+                        .isPresent()) {
+            warn.accept(
+                    "teams",
+                    "every task can connect to every team's services. Run 'moor plugin install firewall' on each agent. Then add "
+                            + "'protect_services' to the output of 'moor rules show launch-policy', and run 'moor rules apply --launch-policy FILE'.");
+        }
+    }
+
+    private void masters(JsonNode backups) {
+        var flags = master.get("/flags").json().path("flags");
+        if (!master.address().secure()) {
+            warn.accept("tls", "off. Run 'moor cluster init', and restart the masters with --cluster-secret FILE.");
+        }
+        if (isOff(backups)) {
+            onMasters("backups", "none are taken", "--store STORE", "--backups STORE");
+        } else if (backups.path("local").asBoolean()) {
+            onMasters(
+                    "backups",
+                    "the store is a local directory, so nothing survives the loss of the master's host",
+                    "--store s3://BUCKET/PREFIX",
+                    "a shared store in --backups");
+        }
+        if (flags.isObject() && !flags.has("archive_enabled")) {
+            onMasters("archive", "logs and outputs are lost with their agent", "--store STORE", "--archive STORE");
+        }
+        if (!flags.path("renew_expired_certificates").asBoolean(true)) {
+            onMasters(
+                    "renewal",
+                    "an agent that is off until its certificate expires cannot return by itself",
+                    "",
+                    "--renew-expired-certificates");
+        }
+        var alerts = master.get(AlertApi.GET_ALERTS.url()).json();
+        if (isOff(alerts)) {
+            onMasters("alerts", "nobody is told of the cluster's problems", "--alert-webhook URL", "that flag");
+        } else if (alerts.has("error")) {
+            warn.accept(
+                    "alerts",
+                    "not delivered: %s Check the receiver with 'moor alerts test'."
+                            .formatted(alerts.path("error").asText()));
+        }
+        if (isOff(master.get("/moorage/v1/acme").json())) {
+            onMasters("https", "routes get no automatic certificates", "--acme-directory URL", "that flag");
+        }
+    }
+
+    private void agents() {
+        onAgents(
+                "logs",
+                agent -> agent.has("disk") && !agent.path("disk").has("taskLogMaxBytes"),
+                "have no size limit",
+                "",
+                "--task-log-max 100MB");
+        onAgents(
+                "images",
+                agent -> !agent.at("/disk/managed").asBoolean(true),
+                "are never removed",
+                "",
+                "--manage-disk");
+        if (!master.address().isLocal()) {
+            onAgents(
+                    "address",
+                    agent -> agent.path("ip").asText().startsWith("127."),
+                    "is loopback, which other hosts cannot reach,",
+                    "--ip ADDRESS",
+                    "that flag, after a drain");
+        }
+    }
+
+    private static boolean isOff(JsonNode status) {
+        return !status.path("enabled").asBoolean(true);
+    }
+
+    private void onMasters(String subject, String problem, String arguments, String flag) {
+        warn.accept(subject, "%s. On each master, %s".formatted(problem, advice("master " + arguments, flag)));
+    }
+
+    private void onAgents(String subject, Predicate<JsonNode> lacks, String problem, String arguments, String flag) {
+        var hosts = agents.stream()
+                .filter(lacks)
+                .map(agent -> agent.path("hostname").asText())
+                .toList();
+        if (!hosts.isEmpty()) {
+            warn.accept(
+                    subject,
+                    "%s on %s. There, %s"
+                            .formatted(problem, AgentRuntimes.hosts(hosts), advice("agent " + arguments, flag)));
+        }
+    }
+
+    private static String advice(String arguments, String flag) {
+        return "run 'moor setup %s'; if you start it by hand, add %s.".formatted(arguments.strip(), flag);
+    }
+}

@@ -1,0 +1,62 @@
+package io.moorage.server.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.cli.FakeMaster;
+import io.moorage.cli.Terminal;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ProtectionCheckTest {
+    @TempDir
+    private Path home;
+
+    private String doctor(boolean on, boolean localStore) throws IOException {
+        try (var master = new FakeMaster()) {
+            for (var route : List.of("backups", "alerts", "acme")) {
+                master.answerNow(
+                        "GET /moorage/v1/" + route, 200, "{\"enabled\": %s, \"local\": %s}".formatted(on, localStore));
+            }
+            master.answerNow(
+                    "GET /flags",
+                    200,
+                    "{\"flags\": {\"renew_expired_certificates\": \"%s\"%s}}"
+                            .formatted(on, on ? ", \"archive_enabled\": \"true\"" : ""));
+            master.answerNow(
+                    "GET /moorage/v1/state",
+                    200,
+                    "{\"agents\": [{\"hostname\": \"a\", \"disk\": {\"managed\": %s%s}}]}"
+                            .formatted(on, on ? ", \"taskLogMaxBytes\": 1" : ""));
+            var result = Terminal.at(master, home).run("doctor");
+            assertThat(result.exitCode())
+                    .as("missing protections do not change the exit code")
+                    .isZero();
+            return result.output();
+        }
+    }
+
+    @Test
+    void shouldNameEachMissingProtectionWithItsCommand() throws IOException {
+        assertThat(doctor(false, false))
+                .contains(
+                        "moor cluster init",
+                        "moor setup master --store STORE",
+                        "--backups STORE",
+                        "--archive STORE",
+                        "--renew-expired-certificates",
+                        "moor setup master --alert-webhook URL",
+                        "--acme-directory URL",
+                        "on a. There, run 'moor setup agent'",
+                        "--task-log-max",
+                        "--manage-disk");
+    }
+
+    @Test
+    void shouldWarnOnlyOfALocalStoreOnceAllAreOn() throws IOException {
+        assertThat(doctor(true, false)).doesNotContain("moor setup");
+        assertThat(doctor(true, true)).contains("nothing survives").containsOnlyOnce("moor setup");
+    }
+}
