@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * A condition that needs an operator's attention.
@@ -24,6 +25,8 @@ record Problem(
         String alertKey) {
     /** The alert key of a master or agent that does not respond, whose other problems are unknown. */
     static final String CONNECTION = "connection";
+
+    private static final Pattern QUOTED_NAME = Pattern.compile("\\B'[^']+'");
 
     /** Likely causes come before their effects. */
     private static final List<String> TYPES = List.of(
@@ -57,9 +60,15 @@ record Problem(
         this(critical, type, subject, title, message, Optional.empty());
     }
 
-    /** Identifies the alert by the title, ignoring numbers outside quotes. If its words can change, call {@link #alertedAs}. */
+    /** Identifies the alert by the type and the quoted names in the title, or else by the title without its numbers. */
     Problem(boolean critical, String type, Subject subject, String title, String message, Optional<Instant> since) {
-        this(critical, type, subject, title, message, since, title.replaceAll("('[^']*')|\\d+", "$1"));
+        this(critical, type, subject, title, message, since, type + " " + stablePart(title));
+    }
+
+    private static String stablePart(String title) {
+        var names =
+                QUOTED_NAME.matcher(title).results().map(name -> name.group()).toList();
+        return names.isEmpty() ? title.replaceAll("\\d", "") : String.join(" ", names);
     }
 
     Problem alertedAs(String key) {

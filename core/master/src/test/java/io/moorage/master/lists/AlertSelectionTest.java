@@ -71,9 +71,10 @@ class AlertSelectionTest {
     }
 
     @Test
-    void shouldIgnoreChangingNumbersButNotNames() {
+    void shouldIgnoreChangingTextsButNotNames() {
+        assertThat(key("Late by 9 days")).isEqualTo(key("Late by 10 days")).isNotEqualTo(key("Full"));
         assertThat(key("'web1' expires in 10 days"))
-                .isEqualTo(key("'web1' expires in 9 days"))
+                .isEqualTo(key("'web1' has expired"))
                 .isNotEqualTo(key("'web2' expires in 10 days"));
     }
 
