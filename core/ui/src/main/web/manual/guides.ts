@@ -11,6 +11,7 @@ const BY_TYPE: Record<Problem['type'], string> = {
   failed: '#/manual/guides/troubleshooting?section=a-job-failed',
   unschedulable: '#/manual/guides/troubleshooting?section=work-is-waiting',
   agent: '#/manual/guides/troubleshooting?section=an-agent-is-unreachable',
+  certificate: '#/manual/workloads/networking?section=automatic-certificates',
   notification: '#/manual/guides/notifications',
   master: '#/manual/operate/recovery',
   restore: '#/manual/operate/recovery?section=the-hold',

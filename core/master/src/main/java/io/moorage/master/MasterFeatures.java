@@ -25,6 +25,7 @@ import io.moorage.master.backup.BackupSources;
 import io.moorage.master.backup.StoreBackupRoutes;
 import io.moorage.master.bundles.BundleRoutes;
 import io.moorage.master.bundles.Bundles;
+import io.moorage.master.certificates.AutomaticCertificates;
 import io.moorage.master.certificates.CertificateRoutes;
 import io.moorage.master.certificates.NamedCertificates;
 import io.moorage.master.console.ConsoleRoutes;
@@ -150,6 +151,7 @@ final class MasterFeatures {
     private final Membership membership;
     private final Chronicle chronicle;
     private final Secrets secrets;
+    private final AutomaticCertificates automaticCertificates;
     private final Bundles bundles;
     private final Optional<AutomaticBackups> backups;
     private final StoreThreads storeThreads;
@@ -216,6 +218,11 @@ final class MasterFeatures {
                 replication.changes(),
                 resources.trust().map(shared -> new PluginReplication(vertx, peers, data.plugins(), this::committed)),
                 this::checkReady);
+        automaticCertificates = new AutomaticCertificates(
+                context,
+                new NamedCertificates(plugins.host(), plugins.responses()::ask),
+                secrets,
+                config.http().https().acme());
         providerZips = config.providerZips(data);
         providers = new NodeProviders(
                 providerZips::find,
@@ -341,7 +348,10 @@ final class MasterFeatures {
         volumes.start();
         var storeBackups = new StoreBackupRoutes(backups, storeThreads);
         var certificates = new CertificateRoutes(
-                context, new NamedCertificates(plugins.host(), plugins.responses()::ask), secrets.resolver());
+                context,
+                new NamedCertificates(plugins.host(), plugins.responses()::ask),
+                secrets.resolver(),
+                automaticCertificates);
         var disks = new MasterDisks(context, config.dataDir());
         var sources = new Lists.Sources(
                 loop,
@@ -351,6 +361,7 @@ final class MasterFeatures {
                 plugins.host(),
                 new MasterProblems(disks::latest, alerts::error),
                 membership::masters,
+                automaticCertificates::troubles,
                 () -> publication.flatMap(LeaderPublication::problem),
                 () -> history.problem()
                         .or(() -> archive.flatMap(Archive::problem))
@@ -378,6 +389,7 @@ final class MasterFeatures {
                 new VolumeRoutes(context, volumes),
                 new SecretRoutes(context, secrets, certificates),
                 certificates,
+                automaticCertificates.start(),
                 new KeyRotation(context, secrets, membership::commonCapabilities),
                 new TokenRoutes(issuer),
                 new RenewalRoutes(resources.tokens(), config.identity().renewedTokenTtl(), Clock.systemUTC()),
@@ -476,6 +488,7 @@ final class MasterFeatures {
         storeThreads.close();
         history.close();
         plugins.host().close();
+        automaticCertificates.close();
         providers.close();
         providerZips.close();
         allocator.ifPresent(AllocatorHost::close);

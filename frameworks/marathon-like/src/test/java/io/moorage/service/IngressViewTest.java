@@ -145,6 +145,41 @@ class IngressViewTest {
         }
     }
 
+    @Test
+    void shouldListOnlyIssuableAndGrantedNamesForAutomaticCertificates() {
+        deploy(
+                "'ports':[0],'labels':{'HAPROXY_0_VHOST':'A.test,xn--b-0ga.test,10.0.0.1,a.localhost,web,*.test,a_b.test,-a.test,a.test.,a.test:80'}");
+        assertThat(automaticHosts()).containsExactly("a.test", "xn--b-0ga.test");
+
+        host.request("PUT", "/v2/discovery/proxies/p", "{'httpPort':80,'httpsPort':443,'automaticCertificates':true}");
+        assertThat(described().path("urls").toString()).contains("https://a.test", "http://a.localhost");
+        actAs("red", "a.test");
+        assertThat(automaticHosts()).containsExactly("a.test");
+        actAs("blue", "a.test");
+        assertThat(automaticHosts()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MOORAGE_0_TLS_SECRET, tls", "MOORAGE_0_ACME, true", "MOORAGE_AUTO_HTTPS, false"})
+    void shouldOrderNothingForANameOnWhichAnyRouteDecidesOtherwise(String label, String value) {
+        deploy("'ports':[0],'labels':{'HAPROXY_0_VHOST':'a.test,b.test'}");
+        host.request(
+                "POST",
+                "/v2/apps",
+                "{'id':'/b','cmd':'run','labels':{'HAPROXY_0_VHOST':'a.test','HAPROXY_0_PATH':'/b','%s':'%s'}}"
+                        .formatted(label, value));
+
+        assertThat(automaticHosts()).containsExactly("b.test");
+    }
+
+    private List<String> automaticHosts() {
+        return host.get("/v2/discovery/automatic-hosts")
+                .path("hosts")
+                .propertyStream()
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
     private void deploy(String fields) {
         host.addAgent("a1", 4);
         var app = "{'id':'/web','role':'red','cmd':'run','cpus':0.1,%s}".formatted(fields);

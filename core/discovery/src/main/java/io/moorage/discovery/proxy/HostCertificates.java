@@ -61,8 +61,14 @@ public final class HostCertificates {
     private final Map<String, String> warnings = new HashMap<>();
     private boolean warnedOfProvider;
 
-    /** A certificate from a secret of the role. The digest is that of the chain. */
-    public record Loaded(String role, String digest, List<X509Certificate> chain, PrivateKey key, SslContext context) {}
+    /** A certificate of the role, automatic if the masters have ordered it. The digest is that of the chain. */
+    public record Loaded(
+            String role,
+            String digest,
+            List<X509Certificate> chain,
+            PrivateKey key,
+            SslContext context,
+            boolean automatic) {}
 
     private record Retry(String digest, Duration pause, long atNanos) {}
 
@@ -76,12 +82,24 @@ public final class HostCertificates {
         return Optional.ofNullable(byHost.get(host)).map(Loaded::context);
     }
 
+    boolean hasAutomatic(String host) {
+        var loaded = byHost.get(host);
+        return loaded != null && loaded.automatic();
+    }
+
     public Map<String, Loaded> loaded() {
         return Map.copyOf(byHost);
     }
 
-    /** Loads the certificates of these host names that have changed, and drops all others. Blocks. */
-    public synchronized void update(Set<String> hosts) throws IOException {
+    /**
+     * Loads the certificates of these host names that have changed, and drops all others. Blocks.
+     *
+     * @param named the host names for which an app names a secret
+     * @param candidates the host names that get an automatic certificate if the masters have one
+     */
+    public synchronized void update(Set<String> named, Set<String> candidates) throws IOException {
+        var hosts = new HashSet<>(named);
+        hosts.addAll(candidates);
         byHost.keySet().retainAll(hosts);
         retries.keySet().retainAll(hosts);
         warnings.keySet().retainAll(hosts);
@@ -91,19 +109,22 @@ public final class HostCertificates {
         var seen = new HashSet<String>();
         for (var state : masters.send("GET", PATH).path("certificates")) {
             var host = state.path("host").asText();
-            if (hosts.contains(host) && seen.add(host)) {
+            boolean automatic = state.hasNonNull("acme");
+            if ((automatic ? candidates : named).contains(host) && seen.add(host)) {
                 var role = state.path("role").asText();
-                byHost.computeIfPresent(host, (key, old) -> old.role().equals(role) ? old : null);
+                byHost.computeIfPresent(
+                        host, (key, old) -> old.role().equals(role) && (old.automatic() || !automatic) ? old : null);
                 if (state.hasNonNull("problem")) {
                     warn(host, state.path("problem").asText());
                 } else {
-                    loadIfChanged(host, state.path("digest").asText());
+                    loadIfChanged(host, state.path("digest").asText(), automatic);
                 }
             }
         }
+        byHost.keySet().removeIf(host -> !named.contains(host) && !seen.contains(host));
     }
 
-    private void loadIfChanged(String host, String digest) {
+    private void loadIfChanged(String host, String digest, boolean automatic) {
         var current = byHost.get(host);
         var retry = Optional.ofNullable(retries.get(host))
                 .filter(last -> last.digest().equals(digest));
@@ -111,7 +132,7 @@ public final class HostCertificates {
             warnings.remove(host);
         } else if (retry.isEmpty() || System.nanoTime() - retry.get().atNanos() >= 0) {
             try {
-                byHost.put(host, load(host));
+                byHost.put(host, load(host, automatic));
                 retries.remove(host);
                 warnings.remove(host);
                 LOG.info("Loaded the certificate for '{}'.", host);
@@ -124,7 +145,7 @@ public final class HostCertificates {
         }
     }
 
-    private Loaded load(String host) throws IOException {
+    private Loaded load(String host, boolean automatic) throws IOException {
         var json = masters.send("POST", PATH + "/key?host=" + URLEncoder.encode(host, StandardCharsets.UTF_8));
         try {
             var chain = new ArrayList<X509Certificate>();
@@ -141,7 +162,7 @@ public final class HostCertificates {
                     .protocols("TLSv1.3", "TLSv1.2")
                     .ciphers(CIPHERS)
                     .build();
-            return new Loaded(json.path("role").asText(), json.path("digest").asText(), chain, key, context);
+            return new Loaded(json.path("role").asText(), json.path("digest").asText(), chain, key, context, automatic);
         } catch (GeneralSecurityException | RuntimeException e) {
             // Without the message, which could quote the key.
             throw new IOException(

@@ -29,6 +29,7 @@ final class Listeners {
     private final InetSocketAddress httpAddress;
     private final Balancer balancer;
     private final HostCertificates certificates;
+    private final ChallengeFeed challenges;
     private final RequestLog log;
     private final Map<EventLoop, Outbound> outbound = new HashMap<>();
     private final List<Listener> byHost = new ArrayList<>();
@@ -44,12 +45,19 @@ final class Listeners {
 
     private record Outbound(Connector connector, ConnectionPool pool) {}
 
-    Listeners(EventLoop loop, ProxyConfig config, Balancer balancer, HostCertificates certificates, RequestLog log) {
+    Listeners(
+            EventLoop loop,
+            ProxyConfig config,
+            Balancer balancer,
+            HostCertificates certificates,
+            ChallengeFeed challenges,
+            RequestLog log) {
         this.log = log;
         this.loop = loop;
         this.config = config;
         this.balancer = balancer;
         this.certificates = certificates;
+        this.challenges = challenges;
         httpAddress = new InetSocketAddress(config.host(), config.httpPort());
         for (var executor : loop.parent()) {
             var each = (EventLoop) executor;
@@ -134,7 +142,7 @@ final class Listeners {
         var listener = new Listener(loop, address, channel -> {
             var serverName = tls ? Optional.of(new TlsHandshake(certificates)) : Optional.<TlsHandshake>empty();
             serverName.ifPresent(channel.pipeline()::addLast);
-            serveHttp(channel, tls, new Router.ByHost(balancer, serverName, httpsPort));
+            serveHttp(channel, tls, new Router.ByHost(balancer, serverName, httpsPort, certificates, challenges));
         });
         byHost.add(listener);
         return listener.bound();

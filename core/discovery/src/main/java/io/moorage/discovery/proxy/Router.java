@@ -43,7 +43,13 @@ interface Router {
      * @param tls the connection's handshake, on the HTTPS port
      * @param httpsPort the target of redirects; 0 for none
      */
-    record ByHost(Balancer balancer, Optional<TlsHandshake> tls, int httpsPort) implements Router {
+    record ByHost(
+            Balancer balancer,
+            Optional<TlsHandshake> tls,
+            int httpsPort,
+            HostCertificates certificates,
+            ChallengeFeed challenges)
+            implements Router {
         @Override
         public Balancer.Lease route(RequestHead head, ForwardedHeaders.Client client, RequestLog.Entry logged)
                 throws Rejection {
@@ -51,19 +57,24 @@ interface Router {
             if (tls.isPresent() && !tls.get().serverName().equals(host)) {
                 throw new Rejection(421, "The Host header differs from the server name of the TLS connection.");
             }
+            var challenge = challenges.response(host, head.uri());
+            if (challenge.isPresent()) {
+                throw new Rejection(200, challenge.get());
+            }
             var site = balancer.routes().byHost().get(host);
             if (site == null) {
                 throw new Rejection(
                         404,
                         "No service has this host name. Add it to a service's 'routes', or to an app's label HAPROXY_0_VHOST.");
             }
-            if (tls.isPresent() && !site.hasTls()) {
+            boolean hasTls = site.hasTls() || certificates.hasAutomatic(host);
+            if (tls.isPresent() && !hasTls) {
                 throw new Rejection(421, "This host name no longer has a certificate.");
             }
             var match = site.match(head.uri());
             var rule = match.entry().rule();
             if (rule.redirect()
-                    && site.hasTls()
+                    && hasTls
                     && httpsPort != 0
                     && !client.secure(head.message().headers())) {
                 throw new Rejection(308, "Use HTTPS.", httpsUrl(head));

@@ -14,6 +14,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -40,6 +41,7 @@ public final class ServiceProxy implements AutoCloseable {
     private final Registration registration;
     private final Catalog<Service> catalog;
     private final HostCertificates certificates;
+    private final ChallengeFeed challenges;
     private final Listeners listeners;
     private final ObjectNode description;
     private volatile Routes routes = Routes.NONE;
@@ -51,8 +53,10 @@ public final class ServiceProxy implements AutoCloseable {
         var masters = clients.get();
         registration = new Registration(masters);
         catalog = new Catalog<>(masters, "&addressLists=true", Service.class);
-        certificates = new HostCertificates(clients.get());
-        listeners = new Listeners(loop, config, balancer, certificates, log);
+        var forCertificates = clients.get();
+        certificates = new HostCertificates(forCertificates);
+        challenges = new ChallengeFeed(forCertificates);
+        listeners = new Listeners(loop, config, balancer, certificates, challenges, log);
         registration.register();
         try {
             fetchRoutes();
@@ -105,8 +109,11 @@ public final class ServiceProxy implements AutoCloseable {
     }
 
     void pollCertificates() throws IOException {
+        challenges.poll(challenges.current().version());
         if (config.https().isPresent()) {
-            certificates.update(routes.tlsHosts());
+            certificates.update(
+                    routes.tlsHosts(),
+                    challenges.current().automatic() ? routes.byHost().keySet() : Set.of());
         }
     }
 
@@ -122,7 +129,11 @@ public final class ServiceProxy implements AutoCloseable {
     synchronized void poll() throws IOException {
         fetchRoutes();
         applyRoutes();
-        registration.renew(catalog, description);
+        registration.renew(
+                catalog,
+                description
+                        .deepCopy()
+                        .put("automaticCertificates", challenges.current().automatic()));
     }
 
     private void fetchRoutes() throws IOException {

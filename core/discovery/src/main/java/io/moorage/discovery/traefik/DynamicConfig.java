@@ -3,6 +3,7 @@ package io.moorage.discovery.traefik;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.discovery.catalog.Service.HostRoute;
+import io.moorage.discovery.proxy.ChallengeFeed;
 import io.moorage.discovery.traefik.RouteTable.Target;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,18 +19,39 @@ import java.util.stream.Collectors;
  * @param httpsPort the target of redirects
  */
 record DynamicConfig(
-        RouteTable routes, List<SecretCertificates.Pem> certificates, Set<String> ordering, int httpsPort) {
+        RouteTable routes,
+        List<SecretCertificates.Pem> certificates,
+        Set<String> ordering,
+        int httpsPort,
+        Automatic automatic) {
     /** Traefik's API returns the number of the configuration that it runs in this header. */
     static final String VERSION_HEADER = "X-Moorage-Version";
 
     private static final String RETRY = "retry";
     private static final String REDIRECT = "redirect";
+    private static final String CHALLENGES = "challenges";
+    /** Above the default priority, which is the length of a rule. */
+    private static final int CHALLENGE_PRIORITY = 1_000_000;
+
+    /**
+     * The part for the certificates that the masters order.
+     *
+     * @param hosts the host names that have such a certificate
+     * @param responder the URL of the server that answers the challenges
+     * @param traefikTakesOthers whether all other challenges belong to Traefik's own orders
+     */
+    record Automatic(
+            Set<String> hosts,
+            List<ChallengeFeed.Challenge> challenges,
+            String responder,
+            boolean traefikTakesOthers) {}
 
     /** @param key the value of the header {@code Authorization} that opens Traefik's API */
     ObjectNode write(long version, String key) {
         var json = JsonNodeFactory.instance.objectNode();
         var http = json.putObject("http");
         writeShared(http);
+        writeChallenges(http);
         writeApi(http, version, key);
         for (var target : routes.targets()) {
             var name = name(target);
@@ -57,6 +79,36 @@ record DynamicConfig(
                 .put("scheme", "https")
                 .put("port", Integer.toString(httpsPort))
                 .put("permanent", true);
+    }
+
+    /** Also on the HTTPS port, in case a load balancer in front redirects all HTTP. */
+    private void writeChallenges(ObjectNode http) {
+        if (automatic.traefikTakesOthers()) {
+            router(
+                            http,
+                            "own-challenges",
+                            TraefikProcess.HTTP,
+                            "PathPrefix(`%s`)".formatted(ChallengeFeed.PREFIX),
+                            "acme-http@internal",
+                            List.of())
+                    .put("priority", CHALLENGE_PRIORITY - 1);
+        }
+        if (automatic.challenges().isEmpty()) {
+            return;
+        }
+        add(http, "services", CHALLENGES)
+                .putObject("loadBalancer")
+                .putArray("servers")
+                .addObject()
+                .put("url", automatic.responder());
+        var rule = automatic.challenges().stream()
+                .map(one -> "(Host(`%s`) && Path(`%s`))".formatted(one.host(), one.path()))
+                .collect(Collectors.joining(" || "));
+        router(http, CHALLENGES, TraefikProcess.HTTP, rule, CHALLENGES, List.of())
+                .put("priority", CHALLENGE_PRIORITY);
+        router(http, CHALLENGES + "-https", TraefikProcess.HTTPS, rule, CHALLENGES, List.of())
+                .put("priority", CHALLENGE_PRIORITY)
+                .putObject("tls");
     }
 
     private static void writeApi(ObjectNode http, long version, String key) {
@@ -118,7 +170,8 @@ record DynamicConfig(
         middlewares.add(RETRY);
         var rule = "Host(`" + route.host() + "`)"
                 + (route.path().isEmpty() ? "" : " && (Path(`%1$s`) || PathPrefix(`%1$s/`))".formatted(route.path()));
-        boolean secure = routes.tls().containsKey(route.host());
+        boolean secure =
+                routes.tls().containsKey(route.host()) || automatic.hosts().contains(route.host());
         router(
                 http,
                 name,

@@ -28,6 +28,15 @@ public record IngressSettings(
         return environment.keySet().stream().anyMatch(name -> name.startsWith("TRAEFIK_CERTIFICATESRESOLVERS_ACME_"));
     }
 
+    /** Returns whether Traefik would take all ACME challenges on the HTTP port for its own orders. */
+    boolean takesChallenges() {
+        return !"true".equals(environment.get("TRAEFIK_ENTRYPOINTS_WEB_ALLOWACMEBYPASS"))
+                && environment.entrySet().stream()
+                        .anyMatch(
+                                one -> one.getKey().matches("TRAEFIK_CERTIFICATESRESOLVERS_.+_HTTPCHALLENGE_ENTRYPOINT")
+                                        && one.getValue().equals(TraefikProcess.HTTP));
+    }
+
     static String authority(String host, int port) {
         return (host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host) + ":" + port;
     }

@@ -71,6 +71,15 @@ record RouteTable(List<Target> targets, Map<String, TlsClaim> tls) {
                 .collect(Collectors.toSet());
     }
 
+    /** Returns the host names for which no port asks for a certificate. */
+    Set<String> otherHosts() {
+        return targets.stream()
+                .flatMap(target -> target.routes().stream())
+                .map(HostRoute::host)
+                .filter(host -> !tls.containsKey(host))
+                .collect(Collectors.toSet());
+    }
+
     private static boolean isSafe(HostRoute route) {
         return HOST.matcher(route.host()).matches()
                 && PATH.matcher(route.path()).matches()

@@ -61,7 +61,8 @@ record SecretCertificates(List<Pem> served, Map<String, String> problems) {
                 var foreign = names(loaded.chain().getFirst())
                         .filter(name -> granted.stream().noneMatch(grant -> covers(grant, name)))
                         .findFirst();
-                if (foreign.isEmpty() || trusted.test(loaded.chain())) {
+                // The masters have checked that an automatic certificate has only its granted name.
+                if (loaded.automatic() || foreign.isEmpty() || trusted.test(loaded.chain())) {
                     served.put(loaded.digest(), pem(loaded));
                 } else {
                     problems.put(

@@ -5,6 +5,7 @@ import io.moorage.discovery.catalog.Catalog;
 import io.moorage.discovery.catalog.MasterApi;
 import io.moorage.discovery.catalog.Poller;
 import io.moorage.discovery.catalog.Registration;
+import io.moorage.discovery.proxy.ChallengeFeed;
 import io.moorage.discovery.proxy.HostCertificates;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -22,6 +23,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,6 +51,7 @@ public final class TraefikIngress implements AutoCloseable {
     private final ObjectNode ports;
     private final Catalog<PublishedService> catalog;
     private final HostCertificates secrets;
+    private final ChallengeFeed challenges;
     private final Withdrawals withdrawals;
     private final ConfigEndpoint endpoint;
     private final TraefikProcess traefik;
@@ -59,6 +62,8 @@ public final class TraefikIngress implements AutoCloseable {
     private long version;
     private long applied;
     private int acmePolls;
+    private String publishedChallenges = "";
+    private volatile String appliedChallenges = "";
 
     private TraefikIngress(IngressSettings settings, Supplier<MasterApi> clients, PrintStream log) throws IOException {
         this.settings = settings;
@@ -70,10 +75,12 @@ public final class TraefikIngress implements AutoCloseable {
                 settings.groups(),
                 Set.copyOf(settings.servicePorts())::contains);
         catalog = new Catalog<>(masters, "&view=ingress", PublishedService.class);
-        secrets = new HostCertificates(clients.get());
+        var forCertificates = clients.get();
+        secrets = new HostCertificates(forCertificates);
+        challenges = new ChallengeFeed(forCertificates);
         withdrawals = new Withdrawals(settings.drain());
         registration.register();
-        endpoint = new ConfigEndpoint(key);
+        endpoint = new ConfigEndpoint(key, challenges);
         try {
             catalog.poll(registration.report(Set.of()));
             routes = RouteTable.of(catalog.services(), settings);
@@ -114,7 +121,8 @@ public final class TraefikIngress implements AutoCloseable {
     }
 
     private void pollSecrets() throws IOException {
-        secrets.update(routes.tlsHosts(false));
+        challenges.poll(appliedChallenges);
+        secrets.update(routes.tlsHosts(false), challenges.current().automatic() ? routes.otherHosts() : Set.of());
     }
 
     /** A certificate that cannot be loaded must not keep the other routes from being served. */
@@ -141,6 +149,9 @@ public final class TraefikIngress implements AutoCloseable {
                 serving.complete(true);
             }
         }
+        if (applied == version) {
+            appliedChallenges = publishedChallenges;
+        }
         boolean changed = false;
         try {
             var busy = withdrawals.busy(applied, new OpenConnections(traefik.pid()), System.nanoTime());
@@ -165,21 +176,29 @@ public final class TraefikIngress implements AutoCloseable {
                     loaded, routes, chain -> trusted.computeIfAbsent(chain, SecretCertificates::isTrusted));
             acme.want(routes.tlsHosts(true));
         }
+        var open = challenges.current();
+        var automatic = loaded.entrySet().stream()
+                .filter(host -> host.getValue().automatic())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
         var next = new DynamicConfig(
                 routes,
                 certificates.served(),
                 settings.hasAcme() ? acme.ordering(Instant.now()) : Set.of(),
-                settings.https().getPort());
+                settings.https().getPort(),
+                new DynamicConfig.Automatic(automatic, open.challenges(), endpoint.url(), settings.takesChallenges()));
         if (!config.equals(Optional.of(next))) {
             withdrawals.update(routes, ++version, System.nanoTime());
             endpoint.serve(next.write(version, key).toString());
         }
         config = Optional.of(next);
+        publishedChallenges = open.version();
     }
 
     /** Each app's first problem comes before any app's second, so that one app cannot use up the room. */
     private ObjectNode description() {
-        var json = ports.deepCopy();
+        var json = ports.deepCopy()
+                .put("automaticCertificates", challenges.current().automatic());
         var byApp = json.put("traefik", true).putObject("problems");
         var byHost = new TreeMap<>(acme.problems());
         if (!settings.hasAcme()) {

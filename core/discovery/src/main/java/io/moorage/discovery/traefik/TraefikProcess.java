@@ -114,6 +114,10 @@ final class TraefikProcess implements AutoCloseable {
         fixed.put("PROVIDERS_HTTP_POLLINTERVAL", "50ms");
         fixed.put("PROVIDERS_HTTP_POLLTIMEOUT", 4 * ConfigEndpoint.HOLD_MILLIS + "ms");
         fixed.put(setting(HTTP, "ASDEFAULT"), "true");
+        if (settings.takesChallenges()) {
+            // Otherwise no router could come before Traefik's own. DynamicConfig gives it the remaining challenges.
+            fixed.put(setting(HTTP, "ALLOWACMEBYPASS"), "true");
+        }
         defaults.put("SERVERSTRANSPORT_FORWARDINGTIMEOUTS_DIALTIMEOUT", "2s");
         // So that an open connection shows that an instance is in use.
         fixed.put("SERVERSTRANSPORT_FORWARDINGTIMEOUTS_IDLECONNTIMEOUT", "1s");

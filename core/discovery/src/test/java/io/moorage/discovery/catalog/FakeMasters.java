@@ -42,6 +42,9 @@ public final class FakeMasters implements MasterApi {
         if (down) {
             throw new IOException("No master responds.");
         }
+        if (path.startsWith("/moorage/v1/acme")) {
+            throw new IOException("Release 0.4 has no such route.");
+        }
         lastRequest = method + " " + path;
         var master = new HostAndPort("127.0.0.1", 5050);
         return JSON.valueToTree(

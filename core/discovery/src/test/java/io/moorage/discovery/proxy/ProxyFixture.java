@@ -16,6 +16,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +47,8 @@ final class ProxyFixture implements AutoCloseable {
     private final ServerSocket instance = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final List<Socket> sockets = new ArrayList<>();
     private final Map<String, Map<String, Object>> certificates = new ConcurrentHashMap<>();
+
+    private volatile Optional<Map<String, Object>> challenges = Optional.empty();
 
     ProxyFixture(TrustedClients trusted, ProxyConfig.Timeouts timeouts) throws IOException {
         instance.setSoTimeout(READ_MILLIS);
@@ -83,7 +86,23 @@ final class ProxyFixture implements AutoCloseable {
         proxy.pollCertificates();
     }
 
+    /** Makes the host's certificate one that the masters order, with an open challenge. */
+    void order(String host, String token) throws IOException {
+        var state = new HashMap<>(certificates.getOrDefault(host, Map.of("host", host, "problem", "Pending.")));
+        state.put("acme", Map.of());
+        certificates.put(host, state);
+        challenges = Optional.of(Map.of(
+                "automatic",
+                true,
+                "challenges",
+                List.of(Map.of("host", host, "token", token, "response", token + ".key"))));
+        proxy.pollCertificates();
+    }
+
     private JsonNode send(String method, String path) throws IOException {
+        if (path.startsWith(ChallengeFeed.PATH) && challenges.isPresent()) {
+            return JSON.valueToTree(challenges.get());
+        }
         if (!path.startsWith(HostCertificates.PATH)) {
             return masters.send(method, path);
         }

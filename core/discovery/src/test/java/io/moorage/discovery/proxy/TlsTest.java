@@ -10,6 +10,7 @@ import io.moorage.testing.TestCertificate;
 import io.netty.handler.ssl.OpenSsl;
 import java.io.IOException;
 import java.security.cert.Certificate;
+import java.util.List;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
@@ -143,6 +144,35 @@ class TlsTest {
 
         through.http("GET / HTTP/1.1|Host: plain.test||");
         assertThat(through.accept().head()).contains("plain.test");
+    }
+
+    @Test
+    void shouldRedirectOnlyOnceAnAutomaticCertificateExists() throws Exception {
+        through.order("plain.test", "t");
+        through.http("GET / HTTP/1.1|Host: plain.test||");
+        assertThat(through.accept().head()).contains("plain.test");
+
+        through.offer("plain.test", "red", first);
+        through.order("plain.test", "t");
+        assertThat(served("plain.test")).isEqualTo(first.certificate());
+        assertThat(through.http("GET / HTTP/1.1|Host: plain.test||").head()).startsWith("HTTP/1.1 308");
+        assertThat(challenge("plain.test", "t").until("t.key")).startsWith("HTTP/1.1 200");
+    }
+
+    @Test
+    void shouldAnswerOnlyTheMastersChallengesAndDespiteAnAddressList() throws Exception {
+        through.order("plain.test", "t");
+        challenge("plain.test", "own");
+        assertThat(through.accept().head()).contains("acme-challenge/own");
+        assertThat(challenge("other.test", "t").head()).startsWith("HTTP/1.1 404");
+
+        through.serve(false, List.of("192.0.2.0/24"), new HostRoute("plain.test", "", "", "", false));
+        assertThat(challenge("plain.test", "t").until("t.key")).startsWith("HTTP/1.1 200");
+        assertThat(challenge("plain.test", "own").head()).startsWith("HTTP/1.1 403");
+    }
+
+    private Peer challenge(String host, String token) throws IOException {
+        return through.http("GET %s%s HTTP/1.1|Host: %s||".formatted(ChallengeFeed.PREFIX, token, host));
     }
 
     private Peer https(String name) throws Exception {

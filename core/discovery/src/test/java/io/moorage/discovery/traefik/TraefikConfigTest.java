@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.moorage.discovery.catalog.Catalog;
+import io.moorage.discovery.catalog.FakeMasters;
 import io.moorage.discovery.catalog.Service.HostRoute;
+import io.moorage.discovery.proxy.ChallengeFeed;
 import io.moorage.discovery.proxy.HostCertificates.Loaded;
 import io.moorage.discovery.traefik.PublishedService.Backend;
 import io.moorage.testing.TestCertificate;
@@ -42,6 +44,20 @@ class TraefikConfigTest {
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
 
     /** The rule: whatever the IDs, host names and paths are, each app has its own names and a rule of one form. */
+    @Test
+    void shouldRouteOnlyTheMastersChallengesAndPastAllMiddlewares() {
+        var challenge = new ChallengeFeed.Challenge("a.test", ChallengeFeed.PREFIX + "t", "t.key");
+        var automatic = new DynamicConfig.Automatic(Set.of(), List.of(challenge), "http://127.0.0.1:1", false);
+        var routers = new DynamicConfig(RouteTable.NONE, List.of(), Set.of(), 443, automatic)
+                .write(1, "key")
+                .at("/http/routers");
+
+        assertThat(routers.findValuesAsText("rule"))
+                .filteredOn(rule -> rule.contains("acme"))
+                .containsOnly("(Host(`a.test`) && Path(`/.well-known/acme-challenge/t`))");
+        assertThat(routers.path("challenges").has("middlewares")).isFalse();
+    }
+
     @Test
     void shouldKeepEveryTextInItsPlace() {
         var random = new Random(1);
@@ -95,7 +111,7 @@ class TraefikConfigTest {
         var context = SslContextBuilder.forServer(own.key(), own.certificate())
                 .sslProvider(SslProvider.JDK)
                 .build();
-        var loaded = Map.of("a.test", new Loaded("/a", "1", List.of(own.certificate()), own.key(), context));
+        var loaded = Map.of("a.test", new Loaded("/a", "1", List.of(own.certificate()), own.key(), context, false));
         var first = new PublishedService(
                 "/a", "/a", List.of(grant), service("/a", route("a.test"), 0).ports());
 
@@ -154,7 +170,7 @@ class TraefikConfigTest {
 
     @Test
     void shouldGiveTheConfigurationOnlyForTheKey() throws Exception {
-        try (var endpoint = new ConfigEndpoint("key");
+        try (var endpoint = new ConfigEndpoint("key", new ChallengeFeed(new FakeMasters()));
                 var client = HttpClient.newHttpClient()) {
             endpoint.serve("secret");
             for (var key : List.of("other", "key")) {
@@ -197,6 +213,12 @@ class TraefikConfigTest {
     }
 
     private static JsonNode write(PublishedService... services) {
-        return new DynamicConfig(table(services), List.of(), Set.of(), 443).write(1, "key");
+        return new DynamicConfig(
+                        table(services),
+                        List.of(),
+                        Set.of(),
+                        443,
+                        new DynamicConfig.Automatic(Set.of(), List.of(), "", false))
+                .write(1, "key");
     }
 }

@@ -1,6 +1,7 @@
 package io.moorage.master.certificates;
 
 import io.moorage.api.Blob;
+import io.moorage.api.Role;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.engine.change.SecretId;
 import io.moorage.master.certificates.NamedCertificates.Use;
@@ -21,18 +22,20 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The only routes that return a part of a stored secret. The caller names a host, never a secret, and gets only the
- * chain and key of a certificate that an app names for that host and that is valid for it.
+ * chain and key of a certificate that an app names or the masters have ordered for that host, and that is valid for it.
  */
 public final class CertificateRoutes implements Feature, ValueCheck {
     private static final Logger LOG = LoggerFactory.getLogger(CertificateRoutes.class);
@@ -45,6 +48,7 @@ public final class CertificateRoutes implements Feature, ValueCheck {
     private final MasterContext master;
     private final NamedCertificates named;
     private final CertificateSecrets secrets;
+    private final AutomaticCertificates automatic;
     /** Its own threads, because they wait for the service framework and for secret stores. */
     private final WorkerExecutor workers;
 
@@ -52,7 +56,12 @@ public final class CertificateRoutes implements Feature, ValueCheck {
 
     private record Denial(String message, Instant shownUntil) {}
 
-    public CertificateRoutes(MasterContext master, NamedCertificates named, SecretResolver resolver) {
+    /** A host name's key. The caller needs the right to the keys of all the roles, which are several if teams share the name. */
+    private record KeySource(Use use, List<Role> roles, Callable<PemBundle> bundle) {}
+
+    public CertificateRoutes(
+            MasterContext master, NamedCertificates named, SecretResolver resolver, AutomaticCertificates automatic) {
+        this.automatic = automatic;
         this.master = master;
         this.named = named;
         secrets = new CertificateSecrets(master.loop(), resolver);
@@ -70,14 +79,11 @@ public final class CertificateRoutes implements Feature, ValueCheck {
         routes.handle(CertificateApi.READ_CERTIFICATE_KEY, call -> {
             var host = call.query("host").orElse("").toLowerCase(Locale.ROOT);
             AuditLog.asked(call.context(), JsonObject.of("host", "%.253s".formatted(host)));
-            workers.executeBlocking(() -> uses(call.caller()), false)
-                    .onSuccess(uses -> uses.stream()
-                            .filter(use -> use.host().equals(host))
-                            .findFirst()
-                            .ifPresentOrElse(
-                                    use -> sendKey(call, use),
-                                    () -> Answers.refuse(
-                                            call.context(), 404, "No app names a certificate for this host name.")))
+            workers.executeBlocking(() -> keySource(call.caller(), host), false)
+                    .onSuccess(found -> found.ifPresentOrElse(
+                            source -> sendKey(call, source),
+                            () -> Answers.refuse(
+                                    call.context(), 404, "No app names a certificate for this host name.")))
                     .onFailure(error -> fail(call, error));
         });
     }
@@ -125,10 +131,34 @@ public final class CertificateRoutes implements Feature, ValueCheck {
     private CertificateApi.CertificateList list(Caller caller, Optional<String> app) throws IOException {
         var now = Instant.now();
         denials.values().removeIf(denial -> denial.shownUntil().isBefore(now));
-        return new CertificateApi.CertificateList(uses(caller).stream()
+        var all = new ArrayList<>(uses(caller).stream()
                 .filter(use -> app.map(use.app()::equals).orElse(true))
                 .map(use -> describe(use, now))
                 .toList());
+        for (var host : automatic.hostsOf(caller)) {
+            host.claims().stream()
+                    .filter(claim -> caller.within(claim.role())
+                            && app.map(claim.app()::equals).orElse(true))
+                    .forEach(claim -> all.add(describe(host, claim)));
+        }
+        return new CertificateApi.CertificateList(all);
+    }
+
+    private CertificateApi.HostCertificate describe(AutomaticHost host, AutomaticHost.Claim claim) {
+        var chain = automatic.validChain(host);
+        var status = automatic.describe(host);
+        return new CertificateApi.HostCertificate(
+                host.name(),
+                claim.app(),
+                claim.role().value(),
+                host.secret().name(),
+                chain.isPresent() ? Optional.empty() : Optional.of(status.message()),
+                chain.map(CertificateChain::digest),
+                chain.map(CertificateChain::subject),
+                chain.map(CertificateChain::serial),
+                chain.map(CertificateChain::notAfter),
+                Optional.ofNullable(denials.get(host.name())).map(Denial::message),
+                Optional.of(status));
     }
 
     private CertificateApi.HostCertificate describe(Use use, Instant now) {
@@ -145,24 +175,58 @@ public final class CertificateRoutes implements Feature, ValueCheck {
                 chain.map(CertificateChain::subject),
                 chain.map(CertificateChain::serial),
                 chain.map(CertificateChain::notAfter),
-                Optional.ofNullable(denials.get(use.host())).map(Denial::message));
+                Optional.ofNullable(denials.get(use.host())).map(Denial::message),
+                Optional.empty());
     }
 
-    private void sendKey(Call<Empty, CertificateApi.CertificateKey> call, Use use) {
+    private Optional<KeySource> keySource(Caller caller, String host) throws IOException {
+        for (var use : uses(caller)) {
+            if (use.host().equals(host)) {
+                return Optional.of(new KeySource(use, List.of(use.secret().role()), () -> secrets.read(use.secret())));
+            }
+        }
+        return automatic.hostsOf(caller).stream()
+                .filter(one -> one.name().equals(host))
+                .findFirst()
+                .map(one -> {
+                    boolean granted = master.authority()
+                            .requester(caller)
+                            .rules(one.role())
+                            .map(rules -> rules.allowsProxyHost(host))
+                            .orElse(true);
+                    return new KeySource(
+                            new Use(host, one.claims().getFirst().app(), one.secret(), granted),
+                            one.claims().stream().map(AutomaticHost.Claim::role).toList(),
+                            () -> automatic.bundle(one));
+                });
+    }
+
+    private void sendKey(Call<Empty, CertificateApi.CertificateKey> call, KeySource source) {
+        var use = source.use();
         var context = call.context();
         var role = use.secret().role();
         AuditLog.asked(
                 context, JsonObject.of("host", use.host(), "name", use.secret().name(), "role", role.value()));
-        if (!master.authority().readsCertificateKeys(call.caller(), role)) {
+        var denied = source.roles().stream()
+                .filter(one -> !master.authority().readsCertificateKeys(call.caller(), one))
+                .findFirst();
+        if (!source.roles().stream().allMatch(call.caller()::within)) {
+            Answers.refuse(
+                    context,
+                    403,
+                    "Cannot read the key: another role uses the host name too. Use the cluster's ingress.");
+        } else if (denied.isPresent()) {
             var message =
                     "'%s' may not read the certificate keys of role '%s'. Add a rule to the ACL 'read_certificate_keys'."
-                            .formatted(call.caller().principal().orElse("anonymous"), role.value());
+                            .formatted(
+                                    call.caller().principal().orElse("anonymous"),
+                                    denied.get().value());
             denials.put(use.host(), new Denial(message, Instant.now().plus(DENIAL_SHOWN_FOR)));
             Answers.refuse(context, 403, message);
         } else if (!use.granted()) {
             Answers.refuse(context, 403, unusable(use, NOT_GRANTED));
         } else {
-            workers.executeBlocking(() -> key(use), false)
+            workers.executeBlocking(() -> key(source, source.bundle().call()), false)
                     .onSuccess(key -> {
                         denials.remove(use.host());
                         context.response().putHeader("cache-control", "no-store");
@@ -178,15 +242,16 @@ public final class CertificateRoutes implements Feature, ValueCheck {
         }
     }
 
-    private CertificateApi.CertificateKey key(Use use) throws PemBundle.InvalidException {
-        var bundle = secrets.read(use.secret());
+    private static CertificateApi.CertificateKey key(KeySource source, PemBundle bundle)
+            throws PemBundle.InvalidException {
         var chain = bundle.chain();
-        var problem = chain.problem(use.host(), Instant.now());
+        var problem = chain.problem(source.use().host(), Instant.now());
         if (problem.isPresent()) {
             throw new PemBundle.InvalidException(problem.get());
         }
         var key = Base64.getEncoder().encodeToString(bundle.key().getEncoded());
-        return new CertificateApi.CertificateKey(use.secret().role().value(), chain.digest(), chain.encoded(), key);
+        return new CertificateApi.CertificateKey(
+                source.roles().getFirst().value(), chain.digest(), chain.encoded(), key);
     }
 
     private static String unusable(Use use, String cause) {
@@ -198,7 +263,7 @@ public final class CertificateRoutes implements Feature, ValueCheck {
                 .formatted(unusable(use, cause), use.app());
     }
 
-    private static void fail(Call<?, ?> call, Throwable error) {
+    static void fail(Call<?, ?> call, Throwable error) {
         if (error instanceof IOException) {
             Answers.later(call.context(), String.valueOf(error.getMessage()));
         } else {

@@ -1,11 +1,13 @@
 package io.moorage.master.certificates;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
 import io.moorage.api.PluginId;
 import io.moorage.api.Role;
 import io.moorage.api.SecretRules;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
+import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.engine.change.SecretId;
 import io.moorage.master.plugins.PluginHost;
@@ -20,7 +22,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 
-/** Reads from the service framework which secrets its apps name as certificates. */
+/** Reads from the service framework which secrets its apps name as certificates, and which host names have none. */
 public record NamedCertificates(
         PluginHost plugins, BiFunction<PluginHost.Answerer, Request, CompletableFuture<Response>> send) {
     static final PluginId PLUGIN = new PluginId("service");
@@ -32,9 +34,46 @@ public record NamedCertificates(
 
     /** Returns the uses by the caller's apps, in the order of their IDs. Blocks. */
     List<Use> list(Requester caller) throws IOException {
+        return get("certificates", caller)
+                .path("certificates")
+                .valueStream()
+                .filter(use ->
+                        SecretRules.nameProblem(use.path("secret").asText()).isEmpty())
+                .map(use -> new Use(
+                        use.path("host").asText(),
+                        use.path("app").asText(),
+                        new SecretId(
+                                new Role(use.path("role").asText()),
+                                use.path("secret").asText()),
+                        use.path("granted").asBoolean()))
+                .toList();
+    }
+
+    /** Returns the host names of all roles that need an automatic certificate. Blocks. */
+    List<AutomaticHost> automatic(LaunchPolicy policy) throws IOException {
+        return get("automatic-hosts", Requester.of(List.of(), policy))
+                .path("hosts")
+                .propertyStream()
+                .map(host -> new AutomaticHost(
+                        host.getKey(),
+                        host.getValue()
+                                .valueStream()
+                                .map(NamedCertificates::claim)
+                                .toList()))
+                .toList();
+    }
+
+    private static AutomaticHost.Claim claim(JsonNode json) {
+        return new AutomaticHost.Claim(
+                json.path("app").asText(),
+                json.path("kind").asText(),
+                new Role(json.path("role").asText()));
+    }
+
+    private JsonNode get(String resource, Requester caller) throws IOException {
         var answerer =
                 plugins.answerer(PLUGIN).orElseThrow(() -> new IOException("The service framework is not running."));
-        var request = new Request("GET", "/v2/discovery/certificates", Map.of(), Map.of(), Blob.EMPTY, caller);
+        var request = new Request("GET", "/v2/discovery/" + resource, Map.of(), Map.of(), Blob.EMPTY, caller);
         Response response;
         try {
             response = send.apply(answerer, request)
@@ -47,17 +86,6 @@ public record NamedCertificates(
                 || !(JsonText.parseBytes(response.body().toBytes()) instanceof Parsed.Document(var json))) {
             throw new IOException("The service framework responded with status %d.".formatted(response.status()));
         }
-        return json.path("certificates")
-                .valueStream()
-                .filter(use ->
-                        SecretRules.nameProblem(use.path("secret").asText()).isEmpty())
-                .map(use -> new Use(
-                        use.path("host").asText(),
-                        use.path("app").asText(),
-                        new SecretId(
-                                new Role(use.path("role").asText()),
-                                use.path("secret").asText()),
-                        use.path("granted").asBoolean()))
-                .toList();
+        return json;
     }
 }

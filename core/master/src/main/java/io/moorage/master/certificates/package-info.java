@@ -1,4 +1,4 @@
-/** Validates the certificates that apps name for their host names, and gives them to proxies. */
+/** Validates the certificates that apps name for their host names, orders the others, and gives both to proxies. */
 @NullMarked
 package io.moorage.master.certificates;
 

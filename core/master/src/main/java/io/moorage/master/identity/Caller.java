@@ -112,7 +112,7 @@ public record Caller(
         return !roles.isEmpty();
     }
 
-    boolean within(Role role) {
+    public boolean within(Role role) {
         return roles.isEmpty() || roles.stream().anyMatch(role::within);
     }
 

@@ -5,6 +5,7 @@ import io.moorage.api.TaskKey;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.Sight;
 import io.moorage.master.alerts.Findings;
+import io.moorage.master.certificates.AutomaticCertificates;
 import io.moorage.master.changes.RecentChanges;
 import io.moorage.master.explain.Remedies;
 import io.moorage.master.history.Chronicle;
@@ -45,6 +46,7 @@ public final class Lists {
             PluginHost plugins,
             MasterProblems masterProblems,
             Supplier<MembershipApi.MasterList> masters,
+            Function<Caller, List<AutomaticCertificates.Trouble>> certificates,
             Supplier<Optional<String>> zooKeeperProblem,
             Supplier<Optional<String>> storageProblem,
             Supplier<Optional<String>> backupProblem,
@@ -186,6 +188,7 @@ public final class Lists {
                         sources.authority.sight(read.caller).equals(Sight.ALL))
                 .backups(sources.backupProblem.get(), read.viewer.seesAll())
                 .plugins(plugins)
+                .certificates(sources.certificates.apply(read.caller))
                 .cluster(read.viewer)
                 .workloads(workloads, explain, Instant.now())
                 .problems();

@@ -41,6 +41,7 @@ record Problem(
             "unschedulable",
             "unhealthy",
             "failed",
+            "certificate",
             "notification",
             "framework");
 

@@ -6,6 +6,7 @@ import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.DecidedFramework;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.RestoreHold;
+import io.moorage.master.certificates.AutomaticCertificates;
 import io.moorage.master.plugins.status.PluginState;
 import io.moorage.master.plugins.status.PluginStatus;
 import io.moorage.protocol.api.MembershipApi;
@@ -94,6 +95,18 @@ final class ProblemFinder {
 
     ProblemFinder backups(Optional<String> cause, boolean operator) {
         BackupProblem.of(cause, operator).ifPresent(problems::add);
+        return this;
+    }
+
+    /** The title is the same in every state, so that a certificate's problem is announced once. */
+    ProblemFinder certificates(List<AutomaticCertificates.Trouble> troubles) {
+        troubles.forEach(one -> problems.add(new Problem(
+                one.certificate().state().equals("expiring"),
+                "certificate",
+                new Subject(Subject.Type.WORKLOAD, one.app(), one.kind()),
+                "Host name '%s' needs a new certificate"
+                        .formatted(one.certificate().host()),
+                one.certificate().message())));
         return this;
     }
 

@@ -89,7 +89,7 @@ public final class KeyExchange {
     }
 
     /** Sends one key. Never fails. */
-    Future<?> share(String id) {
+    public Future<?> share(String id) {
         return share(Set.of(id));
     }
 

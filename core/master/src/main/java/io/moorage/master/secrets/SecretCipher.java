@@ -39,7 +39,7 @@ public record SecretCipher(Keyring keys, Supplier<Optional<RotatedKey>> rotated)
         return new StoredSecret(id, keyId, Blob.of(keys.encrypt(keyId, value.toBytes(), context(id))), updatedAt);
     }
 
-    Optional<Blob> decrypt(StoredSecret secret) {
+    public Optional<Blob> decrypt(StoredSecret secret) {
         return keys.decrypt(secret.keyId(), secret.ciphertext().toBytes(), context(secret.id()))
                 .map(Blob::of);
     }

@@ -47,7 +47,10 @@ public final class CertificateApi {
             Optional<Instant> expiresAt,
 
             @Field("Why a request for the key was denied in the last two minutes.")
-            Optional<String> denial) {}
+            Optional<String> denial,
+
+            @Field("Present if the masters order the certificate. Its secret is then in a role below `moorage.acme`.")
+            Optional<AcmeApi.AcmeCertificate> acme) {}
 
     public record CertificateKey(
             String role,

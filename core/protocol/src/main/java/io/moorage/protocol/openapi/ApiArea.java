@@ -1,6 +1,7 @@
 package io.moorage.protocol.openapi;
 
 import io.moorage.protocol.Operation;
+import io.moorage.protocol.api.AcmeApi;
 import io.moorage.protocol.api.AgentApi;
 import io.moorage.protocol.api.AgentLinkApi;
 import io.moorage.protocol.api.AlertApi;
@@ -44,7 +45,12 @@ public record ApiArea(String tag, String description, List<Class<?>> declaration
             new ApiArea(
                     "cluster",
                     "Masters and their components",
-                    List.of(StatusApi.class, MembershipApi.class, DiscoveryApi.class, CertificateApi.class)),
+                    List.of(
+                            StatusApi.class,
+                            MembershipApi.class,
+                            DiscoveryApi.class,
+                            CertificateApi.class,
+                            AcmeApi.class)),
             new ApiArea("state", "The whole state and its changes", List.of(StateApi.class)),
             new ApiArea("agents", "Agents and draining", List.of(AgentApi.class)),
             new ApiArea(

@@ -32,6 +32,9 @@ final class CatalogJson {
         if (HostRoutes.ignoresPaths(app)) {
             json.put("pathLabelsIgnored", true);
         }
+        if (state.routes().published(app).stream().anyMatch(route -> AutomaticHosts.wants(app, route))) {
+            json.put("automaticHosts", true);
+        }
         var ingress = new IngressJson(state, app, caller);
         ingress.urls(frontends).forEach(url -> json.withArrayProperty("urls").add(url));
         ingress.openPorts(frontends).forEach(json.putArray("openPorts")::add);

@@ -73,6 +73,9 @@ public final class Discovery {
         if (call.segments().equals(List.of("certificates"))) {
             return Answer.json(200, CatalogJson.writeCertificates(view.apps(), turn.caller()));
         }
+        if (call.segments().equals(List.of("automatic-hosts"))) {
+            return Answer.json(200, AutomaticHosts.write(engine.state(), view.apps(), turn.caller()));
+        }
         return AppId.parse(String.join("/", call.rest()))
                 .flatMap(id -> switch (call.resource()) {
                     case "apps" ->

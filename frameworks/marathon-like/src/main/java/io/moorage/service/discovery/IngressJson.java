@@ -100,7 +100,9 @@ final class IngressJson {
                     .boxed()
                     .toList();
             var secure = served.stream()
-                    .filter(route -> !route.tlsSecret().isEmpty() || (frontend.traefik() && options.acme(route.port())))
+                    .filter(route -> !route.tlsSecret().isEmpty()
+                            || (frontend.traefik() && options.acme(route.port()))
+                            || (frontend.automaticCertificates() && AutomaticHosts.wants(app, route)))
                     .map(Route::host)
                     .collect(Collectors.toSet());
             for (var route : served) {

@@ -54,6 +54,7 @@ final class Proxies {
     record Frontend(
             boolean traefik,
             boolean addressLists,
+            boolean automaticCertificates,
             int httpPort,
             int httpsPort,
             List<String> groups,
@@ -63,6 +64,7 @@ final class Proxies {
             return new Frontend(
                     json.path("traefik").asBoolean(),
                     json.path("addressLists").asBoolean(),
+                    json.path("automaticCertificates").asBoolean(),
                     json.path("httpPort").asInt(),
                     json.path("httpsPort").asInt(),
                     json.path("groups").valueStream().map(JsonNode::asText).toList(),

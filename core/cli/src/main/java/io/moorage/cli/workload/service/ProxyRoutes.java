@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
+import io.moorage.protocol.api.AcmeApi;
 import io.moorage.protocol.api.CertificateApi;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +34,8 @@ final class ProxyRoutes {
         }
         Json.texts(service.path("urls")).forEach(url -> field.accept("URL", url));
         warnings(service).forEach(warning -> field.accept("proxy", warning));
-        if (service.findValuesAsText("tlsSecret").stream().anyMatch(name -> !name.isEmpty())) {
+        boolean named = service.findValuesAsText("tlsSecret").stream().anyMatch(name -> !name.isEmpty());
+        if (named || service.path("automaticHosts").asBoolean()) {
             certificates(master, service.path("id").asText(), field);
         }
     }
@@ -75,8 +77,10 @@ final class ProxyRoutes {
         for (var one : request.read(answer).certificates()) {
             field.accept(
                     "TLS",
-                    one.problem()
-                            .map(problem -> problem + " A proxy keeps the certificate that it has, if any.")
+                    one.acme()
+                            .map(AcmeApi.AcmeCertificate::message)
+                            .or(() -> one.problem()
+                                    .map(problem -> problem + " A proxy keeps the certificate that it has, if any."))
                             .orElseGet(() -> "%s from secret '%s', serial %s, expires %s"
                                     .formatted(
                                             one.host(),

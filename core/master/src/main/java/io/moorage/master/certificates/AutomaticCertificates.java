@@ -1,0 +1,219 @@
+package io.moorage.master.certificates;
+
+import io.moorage.api.Epoch;
+import io.moorage.engine.change.SecretId;
+import io.moorage.master.acme.AcmeChallenges;
+import io.moorage.master.acme.AcmeConfig;
+import io.moorage.master.identity.Caller;
+import io.moorage.master.secrets.Secrets;
+import io.moorage.master.server.Feature;
+import io.moorage.master.server.MasterContext;
+import io.moorage.master.server.Routes;
+import io.moorage.protocol.api.AcmeApi;
+import io.moorage.protocol.api.AcmeApi.AcmeCertificate;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a certificate for each host name that names none, while this master leads. Without an ACME service it orders
+ * nothing, but still provides the stored certificates until they expire. Thread-safe.
+ */
+public final class AutomaticCertificates implements Feature, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(AutomaticCertificates.class);
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    private final MasterContext master;
+    private final NamedCertificates named;
+    private final AcmeSecrets secrets;
+    private final Optional<String> service;
+    private final Optional<CertificateOrders> orders;
+    private final AcmeChallenges challenges = new AcmeChallenges(System::nanoTime);
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("acme").factory());
+    private volatile Optional<Listed> listed = Optional.empty();
+    private volatile OrderPlan plan = OrderPlan.NONE;
+
+    private record Listed(List<AutomaticHost> hosts, long atNanos) {}
+
+    /** A certificate that needs attention, with the first workload that uses it. */
+    public record Trouble(String app, String kind, AcmeCertificate certificate) {}
+
+    public AutomaticCertificates(
+            MasterContext master, NamedCertificates named, Secrets stored, Optional<AcmeConfig> config) {
+        this.master = master;
+        this.named = named;
+        var own = new AcmeSecrets(master.loop(), stored);
+        secrets = own;
+        service = config.map(one -> one.directory().toString());
+        orders = config.map(one -> new CertificateOrders(one, challenges, own));
+    }
+
+    public AutomaticCertificates start() {
+        var unused = timer.scheduleWithFixedDelay(
+                this::tick, INTERVAL.toMillis(), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        return this;
+    }
+
+    @Override
+    public void mount(Routes routes) {
+        routes.handle(
+                AcmeApi.GET_ACME,
+                call -> master.vertx()
+                        .executeBlocking(() -> status(call.caller()), false)
+                        .onSuccess(call::respond)
+                        .onFailure(error -> CertificateRoutes.fail(call, error)));
+        routes.handle(AcmeApi.LIST_ACME_CHALLENGES, call -> {
+            var caller = call.caller();
+            boolean seesRoutes = seesRoutes(caller);
+            call.query("ingress")
+                    .filter(id -> seesRoutes)
+                    .ifPresent(id -> challenges.report(id, call.query("applied").orElse("")));
+            call.respond(challenges.list(active(), role -> seesRoutes && caller.within(role)));
+        });
+    }
+
+    /** Returns the certificates of the caller's routes that are failing or expiring. Blocks. */
+    public List<Trouble> troubles(Caller caller) {
+        List<AutomaticHost> hosts;
+        try {
+            hosts = hosts();
+        } catch (IOException e) {
+            hosts = listed.map(Listed::hosts).orElse(List.of()); // A problem does not end because a plugin is slow.
+        }
+        return visible(hosts, caller).stream()
+                .flatMap(host -> host.claims().stream()
+                        .filter(claim -> caller.within(claim.role()))
+                        .limit(1)
+                        .map(claim -> new Trouble(claim.app(), claim.kind(), describe(host))))
+                .filter(one ->
+                        Set.of("failing", "expiring").contains(one.certificate().state()))
+                .toList();
+    }
+
+    /** Returns the host names on which the caller has a route. Blocks. */
+    List<AutomaticHost> hostsOf(Caller caller) throws IOException {
+        return visible(hosts(), caller);
+    }
+
+    Optional<CertificateChain> validChain(AutomaticHost host) {
+        return readable(host.secret())
+                .flatMap(OrderState::held)
+                .map(OrderState.Held::chain)
+                .filter(chain -> chain.problem(host.name(), Instant.now()).isEmpty());
+    }
+
+    PemBundle bundle(AutomaticHost host) throws PemBundle.InvalidException, IOException {
+        if (validChain(host).isEmpty()) {
+            throw new PemBundle.InvalidException("it has no valid certificate yet");
+        }
+        return PemBundle.parse(secrets.read(host.secret()).pem());
+    }
+
+    AcmeCertificate describe(AutomaticHost host) {
+        var id = host.secret();
+        var report =
+                new OrderReport(host.name(), service, challenges.ingresses() > 0, plan.pausedUntil(), Instant.now());
+        var obstacle = plan.excess().contains(id)
+                ? Optional.of(
+                        "The top-level role has %d automatic certificates, which is the limit. Remove routes, or set 'proxy.certificate'"
+                                .formatted(OrderPlan.HOSTS_PER_ROLE_MAX))
+                : orders.flatMap(running -> running.storeError(id));
+        try {
+            return report.of(secrets.state(id), obstacle);
+        } catch (IOException e) {
+            return report.of(OrderState.NONE, Optional.of(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private AcmeApi.AcmeStatus status(Caller caller) throws IOException {
+        return new AcmeApi.AcmeStatus(
+                service.isPresent(),
+                service.filter(any -> master.authority().sight(caller).flags()),
+                challenges.ingresses(),
+                hostsOf(caller).stream().map(this::describe).toList());
+    }
+
+    private void tick() {
+        try {
+            var published = master.loop().published();
+            if (published.epoch().isPresent() && !published.state().decided().held()) {
+                reconcile(published.epoch().get());
+            }
+        } catch (IOException e) {
+            LOG.debug("Cannot list the host names of routes.", e); // The plugin's own problem reports this.
+        } catch (RuntimeException e) {
+            LOG.warn("Cannot check the automatic certificates.", e);
+        }
+    }
+
+    /** Neither replaces nor deletes a secret that it cannot read. */
+    private void reconcile(Epoch epoch) throws IOException {
+        var hosts = hosts().stream()
+                .filter(host -> readable(host.secret()).isPresent())
+                .toList();
+        var stored = new HashMap<SecretId, OrderState>();
+        secrets.ids().forEach(id -> readable(id).ifPresent(state -> stored.put(id, state)));
+        var next = OrderPlan.of(hosts, stored, service.orElse(""), Instant.now());
+        plan = next;
+        next.unused().forEach(id -> secrets.remove(epoch, id));
+        if (challenges.ingresses() > 0) {
+            orders.ifPresent(running -> running.start(epoch, next.due()));
+        }
+    }
+
+    /** Every ingress polls every second, so they share one request to the service framework. */
+    private List<AutomaticHost> hosts() throws IOException {
+        var fresh = listed.filter(last -> System.nanoTime() - last.atNanos() < INTERVAL.toNanos());
+        if (!active()) {
+            return List.of();
+        }
+        if (fresh.isPresent()) {
+            return fresh.get().hosts();
+        }
+        var hosts = named.automatic(master.authority().rules().current().launchPolicy()).stream()
+                .filter(host -> service.isPresent() || validChain(host).isPresent())
+                .toList();
+        listed = Optional.of(new Listed(hosts, System.nanoTime()));
+        return hosts;
+    }
+
+    private List<AutomaticHost> visible(List<AutomaticHost> hosts, Caller caller) {
+        return seesRoutes(caller)
+                ? hosts.stream()
+                        .filter(host -> host.claims().stream().anyMatch(claim -> caller.within(claim.role())))
+                        .toList()
+                : List.of();
+    }
+
+    private boolean seesRoutes(Caller caller) {
+        return master.authority().mayUse(caller, NamedCertificates.PLUGIN, true);
+    }
+
+    private boolean active() {
+        return service.isPresent() || !secrets.ids().isEmpty();
+    }
+
+    private Optional<OrderState> readable(SecretId id) {
+        try {
+            return Optional.of(secrets.state(id));
+        } catch (IOException e) {
+            return Optional.empty(); // 'describe' reports the cause.
+        }
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
+        orders.ifPresent(CertificateOrders::close);
+    }
+}

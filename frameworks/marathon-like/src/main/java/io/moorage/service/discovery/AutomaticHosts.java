@@ -1,0 +1,56 @@
+package io.moorage.service.discovery;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.tenancy.Requester;
+import io.moorage.service.engine.HostRoutes.Route;
+import io.moorage.service.engine.ServiceState;
+import io.moorage.service.engine.stored.App;
+import io.moorage.service.model.IngressLabels;
+import io.moorage.workload.json.JsonText;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.regex.Pattern;
+
+/** Finds the host names for which masters with an ACME service order certificates. */
+final class AutomaticHosts {
+    /** With the value {@code false}, an app's host names get no automatic certificate. */
+    private static final String LABEL = "MOORAGE_AUTO_HTTPS";
+
+    /** No authority can validate an address, a wildcard, a single label or these domains by HTTP. */
+    private static final Pattern ISSUABLE = Pattern.compile(
+            "(?=.{1,253}$)([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\\.)+(?!(localhost|invalid|mesos|moorage)$)[a-z][a-z0-9-]{0,61}[a-z0-9]");
+
+    private AutomaticHosts() {}
+
+    /** Lists the apps of each host name. A name has one certificate, so any route that decides otherwise excludes it. */
+    static ObjectNode write(ServiceState state, Collection<App> visible, Requester caller) {
+        var json = JsonText.object();
+        var hosts = json.putObject("hosts");
+        var excluded = new HashSet<String>();
+        for (var app : visible) {
+            var role = app.definition().roles().role();
+            var routes = state.routes().published(app);
+            routes.stream().filter(route -> !wants(app, route)).forEach(route -> excluded.add(route.host()));
+            routes.stream()
+                    .map(Route::host)
+                    .distinct()
+                    .filter(host -> caller.rules(role)
+                            .map(rules -> rules.allowsProxyHost(host))
+                            .orElse(true))
+                    .forEach(host -> hosts.withArrayProperty(host)
+                            .addObject()
+                            .put("app", app.id().value())
+                            .put("kind", app.definition().isPod() ? "pod" : "service")
+                            .put("role", role.value()));
+        }
+        hosts.remove(excluded);
+        return json;
+    }
+
+    static boolean wants(App app, Route route) {
+        return route.tlsSecret().isEmpty()
+                && ISSUABLE.matcher(route.host()).matches()
+                && !"false".equalsIgnoreCase(app.definition().labels().get(LABEL))
+                && !new IngressLabels(app.definition().proxyLabels()).acme(route.port());
+    }
+}
