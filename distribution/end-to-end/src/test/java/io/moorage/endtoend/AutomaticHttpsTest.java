@@ -197,6 +197,9 @@ class AutomaticHttpsTest {
                                     .formatted(
                                             address, all, name, Ports.free(), String.join(" ", pebble.masterFlags()))));
         }
+        operator.await(
+                "curl -sS --cacert m0/authority.pem https://%s/moorage/v1/ready".formatted(addresses.getFirst()),
+                "\"ready\":true");
         operator = withToken("admin");
         team = withToken("ann --role shop");
         operator.await(api("acme"), "\"enabled\":true");
