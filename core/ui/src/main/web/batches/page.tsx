@@ -7,6 +7,7 @@ import { DefinitionView } from '../editor/view';
 import { Explain } from '../frameworks/explain';
 import type { Batch, BatchStatus } from '../schema';
 import { href, navigate } from '../shell/router';
+import { logSearchTab } from '../logs/search';
 import { pastTasksTab } from '../tasks/history';
 import { UsagePlots } from '../usage/plots';
 import { Reasons, useCauses } from '../workloads/status';
@@ -94,6 +95,7 @@ function tabs(status: BatchStatus): Tab[] {
     ...(steps ? [{ id: 'steps', title: 'Steps', count: steps.length, render: () => <Steps workflow={id} steps={steps} /> }] : []),
     { id: 'tasks', title: 'Tasks', count: job.tasks, render: () => <BatchTasks job={job} frameworkId={frameworkId} /> },
     pastTasksTab('batch', id),
+    logSearchTab('batch', id),
     { id: 'timeline', title: 'Timeline', render: () => <BatchTimeline job={job} /> },
     ...(upstream.length + downstream.length > 0
       ? [{ id: 'dependencies', title: 'Dependencies', render: () => <Dependencies {...status} /> }]

@@ -1,4 +1,5 @@
 import type { ComponentChildren } from 'preact';
+import { useRights } from '../data/rights';
 import { formatNumber } from '../format';
 import { useQuery } from '../shell/router';
 
@@ -6,11 +7,15 @@ export interface Tab {
   id: string;
   title: string;
   count?: number;
+  /** Hides the tab from users without this right. */
+  needs?: 'readFiles';
   render: () => ComponentChildren;
 }
 
 /** Renders only the selected tab, whose ID is kept in the URL. */
-export function Tabs({ label, tabs, param = 'tab' }: { label: string; tabs: Tab[]; param?: string }) {
+export function Tabs({ label, tabs: all, param = 'tab' }: { label: string; tabs: Tab[]; param?: string }) {
+  const { may } = useRights();
+  const tabs = all.filter(({ needs }) => !needs || may(needs));
   const [id, select] = useQuery(param, tabs[0]?.id);
   const index = Math.max(0, tabs.findIndex((tab) => tab.id === id));
   const selected = tabs[index];

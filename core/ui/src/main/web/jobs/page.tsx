@@ -9,6 +9,7 @@ import { workFacts } from '../editor/native-facts';
 import { DefinitionView, type Requested, code, describeResources } from '../editor/view';
 import { formatDuration, formatNumber } from '../format';
 import { href } from '../shell/router';
+import { logSearchTab } from '../logs/search';
 import { pastTasksTab } from '../tasks/history';
 import { UsagePlots } from '../usage/plots';
 import { Reasons, WorkloadStatus, useCauses } from '../workloads/status';
@@ -85,6 +86,7 @@ export function JobPage({ name }: { name: string }) {
 const tabs = (job: CronJob): Tab[] => [
   { id: 'runs', title: 'Runs', render: () => <Runs job={job} /> },
   pastTasksTab('cron', job.name),
+  logSearchTab('cron', job.name),
   { id: 'dependencies', title: 'Dependencies', render: () => <Dependencies job={job} /> },
   { id: 'usage', title: 'Usage', render: () => <UsagePlots kind="cron" workload={job.name} /> },
   {

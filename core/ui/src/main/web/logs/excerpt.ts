@@ -44,11 +44,12 @@ export function prepend(excerpt: Excerpt, chunk: Excerpt): Excerpt {
 }
 
 /** Returns each line with its offset in the file. A first line that may be incomplete is left out, unless it is long. */
-export function splitLines({ offset, bytes }: Excerpt): { offset: number; text: string }[] {
+export function splitLines({ offset, bytes }: Excerpt): { offset: number; end: number; text: string }[] {
   const decoder = new TextDecoder();
   const starts = lineStarts(bytes);
   const lines = starts.map((start, index) => ({
     offset: offset + start,
+    end: offset + (starts[index + 1] ?? bytes.length),
     text: decoder.decode(bytes.subarray(start, starts[index + 1]), { stream: true }),
   }));
   return offset > 0 && (starts[1] ?? Infinity) < 1024 ? lines.slice(1) : lines;

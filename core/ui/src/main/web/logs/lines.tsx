@@ -10,6 +10,7 @@ const CARRIED_STYLES_MAX = 8;
 
 export interface Line {
   offset: number;
+  end: number;
   plain: string;
   /** Starts with the styles that earlier lines left active. */
   styled: string;
@@ -17,7 +18,7 @@ export interface Line {
 
 export function parseLines(excerpt: Excerpt): Line[] {
   let active: string[] = [];
-  return splitLines(excerpt).map(({ offset, text }) => {
+  return splitLines(excerpt).map(({ offset, end, text }) => {
     // A progress bar redraws its line after a carriage return.
     const clean = text.replace(ESCAPE, '$1');
     const shown =
@@ -27,7 +28,7 @@ export function parseLines(excerpt: Excerpt): Line[] {
         .at(-1) ?? '';
     const styled = active.join('') + shown;
     for (const style of clean.match(STYLE) ?? []) active = RESET.test(style) ? [style] : [...active, style].slice(-CARRIED_STYLES_MAX);
-    return { offset, styled, plain: shown.replace(STYLE, '') };
+    return { offset, end, styled, plain: shown.replace(STYLE, '') };
   });
 }
 
@@ -48,6 +49,14 @@ function colored(styled: string, search: string) {
   });
 }
 
-export function LogLine({ line: { plain, styled }, search }: { line: Line; search: string }) {
-  return useMemo(() => <div>{plain === styled ? highlight(plain, search) : colored(styled, search)}</div>, [styled, search]);
+export function LogLine({ line: { plain, styled }, search, time }: { line: Line; search: string; time?: string }) {
+  return useMemo(
+    () => (
+      <div>
+        {time && <span class="log-note">{time} </span>}
+        {plain === styled ? highlight(plain, search) : colored(styled, search)}
+      </div>
+    ),
+    [styled, search, time],
+  );
 }

@@ -81,7 +81,7 @@ export class LogReader {
     });
   }
 
-  private fail(error: unknown): void {
+  fail(error: unknown): void {
     this.update({ error: error instanceof ApiError ? error.message : 'Cannot reach the master.' });
   }
 

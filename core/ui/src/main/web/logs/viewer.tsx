@@ -9,6 +9,7 @@ import { type Place, download, readChunk } from '../tasks/api';
 import { LogLine, parseLines, searchPattern } from './lines';
 import './logs.css';
 import { LogReader, type LogState } from './reader';
+import { LogTimes, hasTimes } from './times';
 
 const END_MARGIN_PIXELS = 40;
 
@@ -41,12 +42,35 @@ export function LogSearch() {
   );
 }
 
+/** Shows the times in all logs on the page. */
+export function TimesToggle() {
+  const [shown, show] = useQuery('times');
+  return (
+    <label class="log-option">
+      <input type="checkbox" checked={!!shown} onChange={() => show(shown ? undefined : 'true')} /> Timestamps
+    </label>
+  );
+}
+
 /** Shows and follows one file of a sandbox. The children start the toolbar, which is shorter in a compact viewer. */
 export function LogViewer({ place, path, compact, children }: { place: Place; path: string; compact?: boolean; children?: ComponentChildren }) {
+  const timed = !!useQuery('times')[0] && hasTimes(path);
+  const times = useMemo(() => new LogTimes(place, path), [place.taskId, place.agentId, path]);
+  const wantsTimes = useRef(timed);
+  wantsTimes.current = timed;
   const reader = useMemo(
-    () => new LogReader((offset, length) => readChunk(place, path, offset, length)),
-    [place.taskId, place.agentId, path],
+    () =>
+      new LogReader(async (offset, length) => {
+        const chunk = await readChunk(place, path, offset, length);
+        if (wantsTimes.current && chunk.bytes.length > 0) await times.refresh();
+        return chunk;
+      }),
+    [times],
   );
+  const [timesLoaded, setTimesLoaded] = useState(0);
+  useLayoutEffect(() => {
+    if (timed) times.refresh().then(() => setTimesLoaded((count) => count + 1), (error: unknown) => reader.fail(error));
+  }, [times, timed]);
   const state = useStore(reader.state);
   const { excerpt, following, firstOffset, fileSize, error } = state;
   const [search] = useQuery('find');
@@ -56,8 +80,10 @@ export function LogViewer({ place, path, compact, children }: { place: Place; pa
   const lines = useMemo(() => parseLines(excerpt), [excerpt]);
   const rows = useMemo(() => {
     const pattern = searchPattern(search);
-    return lines.filter((line) => pattern.test(line.plain)).map((line) => <LogLine key={line.offset} line={line} search={search} />);
-  }, [lines, search]);
+    return lines
+      .filter((line) => pattern.test(line.plain))
+      .map((line) => <LogLine key={line.offset} line={line} search={search} time={timed ? times.label(line.end) : undefined} />);
+  }, [lines, search, timed, timesLoaded]);
 
   useLayoutEffect(() => {
     void reader.start();
@@ -92,6 +118,7 @@ export function LogViewer({ place, path, compact, children }: { place: Place; pa
             <input type="checkbox" checked={wrap} onChange={() => setWrap(!wrap)} /> Wrap
           </label>
         )}
+        {!compact && hasTimes(path) && <TimesToggle />}
         <button type="button" disabled={excerpt.offset <= firstOffset} onClick={loadEarlier}>
           Load earlier
         </button>

@@ -7,6 +7,7 @@ import { formatNumber, plural, relativeTime, shortTaskId, shortenIds } from '../
 import { Explain } from '../frameworks/explain';
 import { href } from '../shell/router';
 import { LastFailure } from '../tasks/failure';
+import { logSearchTab } from '../logs/search';
 import { pastTasksTab } from '../tasks/history';
 import { UsagePlots } from '../usage/plots';
 import { Reasons, WorkloadStatus, useCauseTone, useCauses } from '../workloads/status';
@@ -105,6 +106,7 @@ function tabs(service: Service, definition: AppOrPod): Tab[] {
     { id: 'instances', title: 'Instances', render: () => <Instances service={service} definition={definition} /> },
     { id: 'exits', title: 'Recent exits', count: lastExits.length || undefined, render: () => <Exits service={service} /> },
     pastTasksTab('service', id),
+    logSearchTab('service', id),
     { id: 'usage', title: 'Usage', render: () => <UsagePlots kind="service" workload={id} /> },
     ...(autoscale ? [{ id: 'autoscaling', title: 'Autoscaling', render: () => <Autoscaling id={id} settings={autoscale} /> }] : []),
     ...(files.length > 0 ? [{ id: 'configuration', title: 'Configuration files', count: files.length, render: () => <ConfigFiles files={files} /> }] : []),

@@ -9,7 +9,7 @@ import { taskHref } from '../shell/links';
 import { href, setQuery, useRoute } from '../shell/router';
 import { exportHistory, useHistory } from './history-api';
 
-const PERIODS = new Map(Object.entries({ '': 'Any time', '1h': 'Last hour', '24h': 'Last 24 hours', '7d': 'Last 7 days' }));
+export const PERIODS = new Map(Object.entries({ '': 'Any time', '1h': 'Last hour', '24h': 'Last 24 hours', '7d': 'Last 7 days' }));
 
 export const historyHref = (workload: string): string => href(['tasks'], { tab: 'history', workload });
 

@@ -3,7 +3,7 @@ import { File, Folder } from 'lucide';
 import { ActionButton, ClientTable, type Column, Icon, Loaded, Loading, type Tab, Tabs, Time } from '../components';
 import { useData } from '../data/use-data';
 import { formatBytes, shortTaskId } from '../format';
-import { LogSearch, LogViewer } from '../logs/viewer';
+import { LogSearch, LogViewer, TimesToggle } from '../logs/viewer';
 import type { FileEntry, FileList } from '../schema';
 import { setQuery, useQuery } from '../shell/router';
 import { type Place, baseName, download, logPath, sandboxPath } from './api';
@@ -56,6 +56,7 @@ export function CombinedLogs({ places }: { places: Place[] }) {
       <div class="row">
         <StreamChoice stream={stream} />
         <LogSearch />
+        <TimesToggle />
       </div>
       <div class="log-grid">
         {shown.map(({ place, name }) => (

@@ -10,6 +10,7 @@ import { Explain } from '../frameworks/explain';
 import type { WaitingWork, WorkloadDetail } from '../schema';
 import { RoleLink, listOfKind } from '../shell/links';
 import { href } from '../shell/router';
+import { logSearchTab } from '../logs/search';
 import { pastTasksTab } from '../tasks/history';
 import { UsagePlots } from '../usage/plots';
 import { useCatalog } from './catalog';
@@ -65,7 +66,7 @@ function Details({ workload, path }: { workload: WorkloadDetail; path: string })
   const tabs: Tab[] = [
     { id: 'overview', title: 'Overview', render: overview },
     { id: 'tasks', title: 'Tasks', count: tasks.length, render: () => <WorkloadTasks tasks={tasks} /> },
-    ...(plugin ? [pastTasksTab(plugin, id)] : []),
+    ...(plugin ? [pastTasksTab(plugin, id), logSearchTab(plugin, id)] : []),
     ...(may('readFiles') ? [{ id: 'logs', title: 'Logs', render: () => <WorkloadLogs tasks={tasks} /> }] : []),
     { id: 'events', title: 'Events', render: () => <EventTable prefix="events." filter={{ kind, workload: id }} /> },
   ];

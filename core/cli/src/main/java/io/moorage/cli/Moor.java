@@ -33,6 +33,7 @@ import io.moorage.cli.secrets.SecretVerb;
 import io.moorage.cli.tasks.ExecVerb;
 import io.moorage.cli.tasks.FilesVerb;
 import io.moorage.cli.tasks.LogsVerb;
+import io.moorage.cli.tasks.MetricsVerb;
 import io.moorage.cli.tasks.PortForwardVerb;
 import io.moorage.cli.tasks.SignalVerb;
 import io.moorage.cli.tasks.TopVerb;
@@ -246,6 +247,7 @@ public final class Moor {
         verbs.put("run", RunVerb::new);
         verbs.put("ps", PsVerb::new);
         verbs.put("top", TopVerb::new);
+        verbs.put("metrics", MetricsVerb::new);
         verbs.put("usage", UsageVerb::new);
         verbs.put("rehearse", new ExternalCommand("io.moorage.replay.cli.RehearseVerb"));
         verbs.put("describe", DescribeVerb::new);

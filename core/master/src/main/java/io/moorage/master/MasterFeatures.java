@@ -34,6 +34,7 @@ import io.moorage.master.events.EventRoutes;
 import io.moorage.master.exec.ExecRoutes;
 import io.moorage.master.explain.ExplainRoutes;
 import io.moorage.master.files.FileRoutes;
+import io.moorage.master.files.LogSearchRoutes;
 import io.moorage.master.files.TaskFileSource;
 import io.moorage.master.frameworks.FrameworkRoutes;
 import io.moorage.master.history.Chronicle;
@@ -346,6 +347,7 @@ final class MasterFeatures {
         var workloads = new WorkloadIndex(vertx, plugins.host(), authority, plugins.responses()::ask);
         var volumes = new VolumeIndex(vertx, loop, plugins.host(), plugins.responses()::ask);
         volumes.start();
+        var taskFiles = new TaskFileSource(context, links.files(), history, archive.map(Archive::reader));
         var storeBackups = new StoreBackupRoutes(backups, storeThreads);
         var certificates = new CertificateRoutes(
                 context,
@@ -415,8 +417,8 @@ final class MasterFeatures {
                 new BundleRoutes(context, bundles, storeGate),
                 storeGate,
                 new ExecRoutes(context, links),
-                new FileRoutes(
-                        vertx, new TaskFileSource(context, links.files(), history, archive.map(Archive::reader))),
+                new FileRoutes(vertx, taskFiles),
+                new LogSearchRoutes(taskFiles, history),
                 history.start(vertx, context.peers(), loop.firstReads()::goFirst, membership::handOver),
                 new HistoryRoutes(history),
                 new ListRoutes(lists),

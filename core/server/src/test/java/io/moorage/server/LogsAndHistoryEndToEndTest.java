@@ -50,6 +50,9 @@ class LogsAndHistoryEndToEndTest {
         operator = TokenHolder.create(up, "operator");
         tenant = TokenHolder.create(up, "ann --role red");
         other = TokenHolder.create(up, "bob --role blue");
+        // Started here, because a task has metrics only after 10 seconds.
+        run(
+                "{\"id\": \"measured\", \"cpus\": 0.1, \"mem\": 32, \"instances\": 2, \"cmd\": \"echo ready; exec sleep 600\"}");
     }
 
     @AfterAll
@@ -90,6 +93,14 @@ class LogsAndHistoryEndToEndTest {
         var beforeDone = Instant.ofEpochMilli(
                 Long.parseLong(moor("files", id, "out/time").strip()));
         assertThat(moor("logs", "train", "--since", beforeDone.toString())).isEqualTo("done\n");
+        var timed = moor("logs", id, "-a", "--timestamps");
+        assertThat(timed).matches("2\\S+ started\n2\\S+ Traceback\n2\\S+ done\n");
+        assertThat(Instant.parse(timed.substring(0, timed.indexOf('Z') + 1))).isBefore(beforeDone);
+        assertThat(moor("logs", id, "--grep", ".", "-t")).isEqualTo(timed);
+        assertThat(moor("logs", "train", "--grep", "traceback", "-i")).isEqualTo(id + " | Traceback\n");
+        assertThat(other.send("GET /moorage/v1/logs?pattern=.&task=" + id))
+                .startsWith("200")
+                .doesNotContain("train", "Traceback");
         moor("files", id, "out", "--to", up.home().toString());
         assertThat(up.home().resolve("out/score")).hasContent("0.93");
         try (var objects = Files.walk(mount)) {
@@ -131,6 +142,9 @@ class LogsAndHistoryEndToEndTest {
         up.await(
                 "the last exit is a crash",
                 () -> moor("logs", "flaky", "--previous", "--stderr").equals("Traceback\n"));
+        assertThat(moor("logs", "flaky", "--grep", "healthy|Trace"))
+                .containsOnlyOnce("| healthy")
+                .containsOnlyOnce(shortId + " | Traceback");
         moor("rm", "flaky");
     }
 
@@ -156,6 +170,49 @@ class LogsAndHistoryEndToEndTest {
         var log = up.sandbox(stored("chatty").path("id").asText()).resolve("stdout");
         up.await("the agent trims the log", () -> Files.readAllBytes(log)[0] == 0);
         assertThat(moor("logs", "chatty")).isEqualTo(lines);
+        assertThat(moor("logs", "chatty", "--grep", "00$", "-t").lines())
+                .hasSize(3_000)
+                .doesNotHaveDuplicates()
+                .allMatch(line -> line.startsWith("2"));
+        assertThat(tenant.moor("logs", "chatty", "--grep", ".").errors()).contains("stopped after 10000 matches");
+        assertThat(tenant.moor("logs", "chatty", "--grep", "(").errors()).contains("missing closing )");
+    }
+
+    @Test
+    void shouldSearchTheIndexesOfAScheduledJob() throws Exception {
+        var created = run("""
+        {"moorage": 1, "kind": "job", "id": "sweep", "schedule": "0 3 1 1 *", "array": 2, "reuse": true, "command": "echo index $MOORAGE_INDEX"}""");
+        assertThat(created.exitCode()).as("%s", created).isZero();
+        assertThat(tenant.send("PUT /v1/scheduler/job/sweep")).startsWith("20");
+
+        up.await(
+                "both are found",
+                () -> tenant.moor("logs", "sweep", "--grep", "index")
+                                .output()
+                                .lines()
+                                .count()
+                        == 2);
+
+        assertThat(moor("logs", "sweep", "--grep", "index 1", "-t")).matches("- \\S+\\[1] \\| index 1\n");
+    }
+
+    @Test
+    void shouldShowATeamOnlyTheMetricsOfItsOwnTasks() throws Exception {
+        up.await(
+                "both tasks have series",
+                () -> moor("metrics", "measured")
+                                .lines()
+                                .filter(line -> line.startsWith("moorage_task_memory_rss_bytes{"))
+                                .count()
+                        == 2);
+        assertThat(other.send("PUT /v2/apps/beside {'cmd': 'exec sleep 600', 'cpus': 0.1, 'mem': 32}"))
+                .startsWith("20");
+        var scrape = "GET /moorage/v1/metrics/tasks";
+        up.await("the other team uses the agent", () -> other.send(scrape).contains("moorage_task_metrics_up"));
+
+        assertThat(other.send(scrape)).contains("} 1.0").doesNotContain("measured", "moorage_agent_", "jvm_");
+        assertThat(other.send(scrape + "?role=red")).isEqualTo("200 ");
+        assertThat(operator.send(scrape)).contains("workload=\"/measured\"");
     }
 
     @ParameterizedTest

@@ -112,7 +112,7 @@ class OpenApiResponsesTest {
                     && !needsProvider
                     && !needsBundles
                     && !read.at("/tags/0").asText().equals("internal")) {
-                api.get(fill(path.getKey()));
+                api.get(fill(path.getKey()) + (path.getKey().equals("/logs") ? "?pattern=." : ""));
             }
         }
         for (var target : List.of(

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -46,6 +47,39 @@ class TaskPageTest extends DetailPageTest {
         assertThat(log()).hasText("warning");
         button("both").click();
         assertThat(page.getByTestId("tail")).containsText(new String[] {"still plain", "warning"});
+    }
+
+    @Test
+    void shouldShowTimesAndSearchAllTasks() throws IOException {
+        var sandbox = openTask("timed", "echo first error >&2; seq 1001");
+        var time = "^\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d .*";
+        assertThat(lines().last()).hasText("1001");
+
+        page.getByLabel("Timestamps").check();
+        assertThat(lines().last()).hasText(Pattern.compile(time + "1001$"));
+        append(sandbox, MARKUP + " \033[31mERROR\033[0m\n");
+        assertThat(lines().last()).hasText(Pattern.compile(time + "ERROR$"));
+
+        screenshot("log-times");
+
+        visit("/services/%2Ftimed");
+        tab("Search output").click();
+        var matches = page.getByLabel("Matches").locator("div");
+        search("error");
+        assertThat(matches).containsText(new String[] {"stderr first error", MARKUP + " ERROR"});
+        assertNoMarkupRendered();
+        screenshot("log-search");
+        search("^\\d+$");
+        button("Continue").click();
+        assertThat(matches).hasCount(1);
+        assertThat(matches).hasText(Pattern.compile(time + "stdout 1001$"));
+        search("(");
+        assertThat(page.locator("main")).containsText("missing closing )");
+    }
+
+    private void search(String pattern) {
+        page.getByLabel("Regular expression").fill(pattern);
+        button("Search all tasks").click();
     }
 
     @Test

@@ -234,6 +234,7 @@ public final class Agent implements AutoCloseable {
                 settings.workDirectory(),
                 () -> loop.image().agentId(),
                 task -> history.sandbox(loop.image(), task),
+                disk.logTimes()::update,
                 transfers);
         link = new MasterLink(
                 vertx, masters, settings.masterSilence(), new Random(random.nextLong()), identity, new Ears(desk));

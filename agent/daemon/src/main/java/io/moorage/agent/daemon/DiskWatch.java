@@ -52,6 +52,7 @@ final class DiskWatch implements AutoCloseable {
     private final Map<TaskLog, ContainerConfig> logs = new ConcurrentHashMap<>();
     private final Set<TaskLog> untrimmable = ConcurrentHashMap.newKeySet();
     private final Set<ContainerId> starting = ConcurrentHashMap.newKeySet();
+    private final LogTimes times = new LogTimes(InstantSource.system());
     private final Semaphore checkNow = new Semaphore(0);
     private final Semaphore relieved = new Semaphore(0);
     private final DiskWarning warning;
@@ -87,11 +88,15 @@ final class DiskWatch implements AutoCloseable {
         evictions = new DiskEvictions(workDirectory);
         running().forEach(relief::spareOutputs);
         running().forEach(this::watchLogs);
+        running().forEach(container -> times.recovered(container.sandbox()));
+    }
+
+    LogTimes logTimes() {
+        return times;
     }
 
     void start(LogRotation rotation) throws IOException {
         Files.createDirectories(workDirectory);
-        var times = new LogTimes(InstantSource.system());
         repeat(
                 "task-log-times",
                 new Semaphore(0),
@@ -111,6 +116,7 @@ final class DiskWatch implements AutoCloseable {
 
     /** Called before a launch. Under disk pressure it waits briefly for space, which a burst would exhaust between two checks. */
     void beforeLaunch(ContainerConfig container) {
+        times.launching(container.sandbox());
         watchLogs(container);
         relief.spareOutputs(container);
         starting.add(container.containerId());

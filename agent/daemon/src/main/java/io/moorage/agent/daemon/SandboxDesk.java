@@ -26,8 +26,9 @@ final class SandboxDesk {
             Path workDirectory,
             Supplier<Optional<AgentId>> agentId,
             Function<TaskKey, Optional<Path>> inExecutor,
+            Consumer<Path> updateLogTimes,
             MasterHttp master) {
-        files = new SandboxFiles(workDirectory, inExecutor);
+        files = new SandboxFiles(workDirectory, inExecutor, updateLogTimes);
         sender = new FileSender(files, master);
         this.agentId = agentId;
     }

@@ -35,6 +35,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -46,8 +47,14 @@ final class SandboxFiles {
 
     private final Path workDirectory;
     private final Function<TaskKey, Optional<Path>> inExecutor;
+    private final Consumer<Path> updateLogTimes;
 
     SandboxFiles(Path workDirectory, Function<TaskKey, Optional<Path>> inExecutor) {
+        this(workDirectory, inExecutor, sandbox -> {});
+    }
+
+    SandboxFiles(Path workDirectory, Function<TaskKey, Optional<Path>> inExecutor, Consumer<Path> updateLogTimes) {
+        this.updateLogTimes = updateLogTimes;
         this.inExecutor = inExecutor;
         this.workDirectory = workDirectory;
     }
@@ -67,6 +74,7 @@ final class SandboxFiles {
         var steps = steps(request.path());
         SeekableByteChannel channel;
         if (steps.equals(List.of(LogMarks.FILE))) {
+            updateLogTimes.accept(sandbox);
             channel = FileChannel.open(LogTimes.file(sandbox));
         } else if (request.forArchive() && steps.size() == 1) {
             channel = SparseFile.openUnshared(sandbox.resolve(steps.getFirst()));

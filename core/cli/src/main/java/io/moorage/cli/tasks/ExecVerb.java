@@ -28,7 +28,13 @@ import picocli.CommandLine.Parameters;
         name = "exec",
         description = "Run a command in a running task and exit with its exit code.",
         showEndOfOptionsDelimiterInUsageHelp = true,
-        footer = {"", "Example: moor exec -it web -- sh"})
+        footer = {
+            "",
+            "It needs only a connection to a master. The command and its background processes are killed when you disconnect, the task or agent stops, or the leading master changes.",
+            "The command does not inherit Landlock rules unless an isolator sets them in its command prefix.",
+            "",
+            "Example: moor exec -it web -- sh"
+        })
 public final class ExecVerb extends AskingVerb {
     /** The exit codes after SIGKILL and SIGTERM. */
     private static final Set<Integer> KILLED = Set.of(137, 143);

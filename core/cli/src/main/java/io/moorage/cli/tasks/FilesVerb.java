@@ -23,7 +23,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "files",
         description = "List a directory of a task's sandbox, print a file, or copy either to this host.",
-        footer = {"", "Example: moor files web reports --to ."})
+        footer = {
+            "",
+            "A copy continues after a broken connection or a failover, and fails if it finds the file shorter or replaced.",
+            "",
+            "Example: moor files web reports --to ."
+        })
 public final class FilesVerb extends AskingVerb {
     @Parameters(
             index = "0",

@@ -2,12 +2,15 @@ package io.moorage.cli.tasks;
 
 import io.moorage.cli.tasks.client.RemoteFile;
 import io.moorage.cli.tasks.client.Sandbox;
+import io.moorage.endpoints.LogMarks;
 import io.moorage.endpoints.TrimNotice;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Optional;
 
 /** Reads what is added to one log of a task. It reads by offset, so a failed read repeats and drops nothing. */
 final class LogTail {
@@ -22,21 +25,28 @@ final class LogTail {
     private final Sandbox sandbox;
     private final String log;
     private final Output output;
+    private final TimedLogs files;
     private final StringBuilder line;
     private final CharsetDecoder decoder =
             StandardCharsets.UTF_8.newDecoder().onMalformedInput(CodingErrorAction.REPLACE);
     private ByteBuffer undecoded = ByteBuffer.allocate(0);
     private long offset;
+
+    /** The offset after the line that is being printed; 0 for a notice. */
+    private long lineEnd;
+
     private boolean midLine;
     private boolean afterReturn;
 
-    LogTail(Sandbox sandbox, String log, MergedLogs.Rest start, Output output) {
+    LogTail(Sandbox sandbox, TimedLogs files, String log, MergedLogs.Rest start, Output output) {
         this.sandbox = sandbox;
+        this.files = files;
         this.log = log;
         this.output = output;
         line = new StringBuilder(start.text());
         midLine = !line.isEmpty();
         offset = start.offset();
+        lineEnd = offset;
     }
 
     Sandbox sandbox() {
@@ -50,12 +60,32 @@ final class LogTail {
     /** Prints the complete lines up to the log's current end. */
     void read() {
         for (long end = Long.MAX_VALUE; offset < end; ) {
-            var part = sandbox.file(log).read(offset, RemoteFile.PART_BYTES);
-            accept(TrimNotice.of(part.offset() - offset, midLine));
-            accept(part.data().toBytes());
+            var part = files.file(log).read(offset, RemoteFile.PART_BYTES);
+            if (part.offset() > offset) {
+                finish();
+                lineEnd = 0;
+                accept(TrimNotice.of(part.offset() - offset, false));
+            }
+            acceptLines(part.offset(), part.data().toBytes());
             offset = part.offset() + part.data().length();
             end = part.data().length() == 0 ? offset : Math.min(end, part.size());
         }
+    }
+
+    private void acceptLines(long start, byte[] bytes) {
+        int from = 0;
+        for (int to = 1; to <= bytes.length; to++) {
+            if (to == bytes.length || bytes[to - 1] == '\n' || bytes[to - 1] == '\r') {
+                lineEnd = start + to;
+                accept(Arrays.copyOfRange(bytes, from, to));
+                from = to;
+            }
+        }
+    }
+
+    /** Returns the time of the line that is being printed. */
+    Optional<LogMarks.Time> time() {
+        return files.timeOf(log, lineEnd);
     }
 
     /** Prints the start of a line whose end has not been written yet. */

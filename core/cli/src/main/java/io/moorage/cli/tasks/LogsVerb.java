@@ -1,5 +1,6 @@
 package io.moorage.cli.tasks;
 
+import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Surroundings;
@@ -10,7 +11,9 @@ import io.moorage.cli.text.ControlCharacters;
 import io.moorage.cli.text.TerminalText;
 import io.moorage.cli.workload.WorkloadResolver;
 import io.moorage.cli.workload.kind.FollowedWorkload;
+import io.moorage.cli.workload.kind.SingleTask;
 import io.moorage.endpoints.LogMarks;
+import io.moorage.protocol.api.LogApi;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -40,7 +43,8 @@ public final class LogsVerb extends AskingVerb {
     @Option(
             names = {"-n", "--tail"},
             paramLabel = "LINES",
-            description = "start with the last LINES lines of each task (default: all)")
+            description =
+                    "start with the last LINES lines of each task, or print the last matches of --grep (default: all)")
     private Optional<Integer> tail = Optional.empty();
 
     @Option(
@@ -58,6 +62,24 @@ public final class LogsVerb extends AskingVerb {
             paramLabel = "TIME",
             description = "show the output since then, also of tasks that have ended; " + Since.DESCRIPTION)
     private Optional<String> since = Optional.empty();
+
+    @Option(
+            names = {"-t", "--timestamps"},
+            description =
+                    "start each line with its time in UTC, to about a second; TIME~5m means up to 5 minutes earlier, and - unknown")
+    private boolean timestamps;
+
+    @Option(
+            names = "--grep",
+            paramLabel = "REGEX",
+            description =
+                    "search both streams of all running and past tasks, also in the archive; uses RE2's syntax, and exits with 1 if nothing matches")
+    private Optional<String> grep = Optional.empty();
+
+    @Option(
+            names = {"-i", "--ignore-case"},
+            description = "with --grep, ignore case")
+    private boolean ignoreCase;
 
     private boolean terminal;
     private Optional<Instant> from = Optional.empty();
@@ -86,26 +108,60 @@ public final class LogsVerb extends AskingVerb {
                     "--all-streams includes stderr.",
                     "Choose one of them.");
         }
+        if (grep.isPresent() && follow) {
+            throw FailedException.usage(
+                    "Cannot combine --grep and --follow.",
+                    "--grep searches the output that exists now.",
+                    "Filter new output with 'moor logs %s -f -a | grep PATTERN'.".formatted(id));
+        }
+        if (grep.isEmpty() && ignoreCase) {
+            throw FailedException.usage("Cannot use --ignore-case.", "It needs a pattern.", "Add --grep REGEX.");
+        }
         terminal = TerminalText.showsOutput();
         from = since.map(text -> Since.parse(text, now()));
         var master = master();
         var workload = new FollowedWorkload(master, new WorkloadResolver(master).findOrPast(id));
         var selection = new LogSelection(master, workload.target(), this::warn);
+        if (grep.isPresent()) {
+            return search(selection, grep.get());
+        }
         var watch = Optional.of(workload)
                 .filter(any -> follow)
                 .map(one -> new TaskWatch(one, selection.history(), one.hasSuccessors() && !previous));
         var sandboxes =
                 previous ? selection.previous() : from.map(selection::since).orElseGet(() -> selection.current(now()));
         var printer = new LogPrinter(
-                this, terminal, sandboxes.size() > 1, workload.target().plugin().equals("service"));
+                this, terminal, sandboxes.size() > 1, workload.target().plugin().equals("service"), timestamps);
         if (watch.isEmpty()) {
             printInOrder(sandboxes, printer);
             return ExitCode.OK;
         }
         var follower = new LogFollower(this, master, watch.get(), printer);
         sandboxes.forEach(sandbox -> follower.add(sandbox, found -> tails(found, printer)));
-        follower.follow(later -> tails(later, log -> new MergedLogs.Rest("", 0), printer));
+        follower.follow(later -> tails(later, files(later), log -> new MergedLogs.Rest("", 0), printer));
         return ExitCode.OK;
+    }
+
+    private ExitCode search(LogSelection selection, String pattern) {
+        var request = ApiRequest.of(LogApi.SEARCH_LOGS)
+                .query("pattern", pattern)
+                .query("ignoreCase", ignoreCase)
+                .query("stream", stderr ? "stderr" : "")
+                .query("since", from.map(Instant::toString).orElse(""));
+        var search = new LogGrep(selection.master(), tail, this::warn);
+        var target = selection.target();
+        if (previous) {
+            selection.previous().forEach(sandbox -> search.run(request.query("task", sandbox.taskId())));
+        } else if (target instanceof SingleTask) {
+            search.run(request.query("task", target.id()));
+        } else {
+            search.run(request.query("kind", target.plugin()).query("workload", target.id()));
+        }
+        if (search.print(new LogPrinter(this, terminal, !(target instanceof SingleTask), false, timestamps))) {
+            return ExitCode.OK;
+        }
+        note("No matching line was found.");
+        return ExitCode.REFUSED;
     }
 
     /** Prints every readable log before it fails for the first unreadable one. */
@@ -124,7 +180,7 @@ public final class LogsVerb extends AskingVerb {
     }
 
     private void print(Sandbox sandbox, LogPrinter printer) {
-        if (allStreams || printer.named() || json()) {
+        if (allStreams || timestamps || printer.named() || json()) {
             for (var log : tails(sandbox, printer)) {
                 log.read();
                 log.finish();
@@ -144,10 +200,12 @@ public final class LogsVerb extends AskingVerb {
     private List<LogTail> tails(Sandbox sandbox, LogPrinter printer) {
         var marks = marks(sandbox);
         var start = start(sandbox, marks);
+        var files = files(sandbox);
         if (!allStreams) {
-            return tails(sandbox, log -> new MergedLogs.Rest("", start.applyAsLong(log)), printer);
+            return tails(sandbox, files, log -> new MergedLogs.Rest("", start.applyAsLong(log)), printer);
         }
-        var merged = new MergedLogs(sandbox::file, start, (log, line) -> printer.printLine(sandbox, log, line));
+        var merged = new MergedLogs(
+                files::file, start, (log, line, end) -> printer.printLine(sandbox, log, line, files.timeOf(log, end)));
         try {
             merged.read(marks);
         } catch (FailedException failed) {
@@ -156,13 +214,19 @@ public final class LogsVerb extends AskingVerb {
                 throw failed;
             }
         }
-        return tails(sandbox, merged::rest, printer);
+        return tails(sandbox, files, merged::rest, printer);
     }
 
-    private List<LogTail> tails(Sandbox sandbox, Function<String, MergedLogs.Rest> start, LogPrinter printer) {
+    private List<LogTail> tails(
+            Sandbox sandbox, TimedLogs files, Function<String, MergedLogs.Rest> start, LogPrinter printer) {
         return logs().stream()
-                .map(log -> new LogTail(sandbox, log, start.apply(log), printer))
+                .map(log -> new LogTail(sandbox, files, log, start.apply(log), printer))
                 .toList();
+    }
+
+    /** The logs of an index in a shared sandbox have no times. */
+    private TimedLogs files(Sandbox sandbox) {
+        return new TimedLogs(sandbox::file, timestamps && sandbox.logPrefix().isEmpty());
     }
 
     private List<String> logs() {
@@ -170,13 +234,12 @@ public final class LogsVerb extends AskingVerb {
     }
 
     private LogMarks marks(Sandbox sandbox) {
-        return allStreams || from.isPresent() ? sandbox.marks() : new LogMarks(List.of());
+        return allStreams || from.isPresent() ? sandbox.marks() : LogMarks.NONE;
     }
 
     private ToLongFunction<String> start(Sandbox sandbox, LogMarks marks) {
         var first = from.map(marks::before).orElse(LogMarks.Mark.START);
         return log -> Math.max(
-                log.equals("stdout") ? first.stdout() : first.stderr(),
-                tail.map(sandbox.file(log)::offsetOfLast).orElse(0L));
+                first.size(log), tail.map(sandbox.file(log)::offsetOfLast).orElse(0L));
     }
 }

@@ -5,18 +5,21 @@ import io.moorage.endpoints.LogMarks;
 import io.moorage.endpoints.TrimNotice;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /** Reads the two logs of a task in the order of their {@link LogMarks}. Between two marks, stdout comes first. */
 final class MergedLogs {
-    private final BiConsumer<String, String> lines;
+    /** Receives a line and the offset after it, which is 0 for a notice. */
+    interface Lines {
+        void accept(String log, String line, long end);
+    }
+
+    private final Lines lines;
     private final Log stdout;
     private final Log stderr;
 
-    /** {@code lines} receives the name of the log and the line. */
-    MergedLogs(Function<String, RemoteFile> files, ToLongFunction<String> start, BiConsumer<String, String> lines) {
+    MergedLogs(Function<String, RemoteFile> files, ToLongFunction<String> start, Lines lines) {
         this.lines = lines;
         stdout = new Log("stdout", files.apply("stdout"), start.applyAsLong("stdout"));
         stderr = new Log("stderr", files.apply("stderr"), start.applyAsLong("stderr"));
@@ -61,7 +64,7 @@ final class MergedLogs {
                     fetch();
                 } else {
                     offset++;
-                    accept(part[used++]);
+                    accept(part[used++], offset);
                 }
             }
         }
@@ -69,7 +72,7 @@ final class MergedLogs {
         private void fetch() {
             var next = file.read(offset, RemoteFile.PART_BYTES);
             for (byte notice : TrimNotice.of(next.offset() - offset, line.size() > 0)) {
-                accept(notice);
+                accept(notice, 0);
             }
             part = next.data().toBytes();
             used = 0;
@@ -77,9 +80,9 @@ final class MergedLogs {
             size = part.length == 0 ? offset : Math.min(size, next.size());
         }
 
-        private void accept(byte next) {
+        private void accept(byte next, long end) {
             if (next == '\n') {
-                lines.accept(name, line.toString(StandardCharsets.UTF_8).replaceFirst("\r$", ""));
+                lines.accept(name, line.toString(StandardCharsets.UTF_8).replaceFirst("\r$", ""), end);
                 line.reset();
             } else {
                 line.write(next);

@@ -24,7 +24,7 @@ class MergedLogsTest {
                             Math.min(bytes.length, offset + 2))));
                 },
                 log -> log.equals("stdout") ? 8 : 0,
-                (log, line) -> lines.add(log + " " + line));
+                (log, line, end) -> lines.add(log + " " + line));
 
         merged.read(LogMarks.parse("1 8 0\n2 16 5\n3 19 10\n"));
 

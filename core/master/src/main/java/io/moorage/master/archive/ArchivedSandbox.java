@@ -50,7 +50,9 @@ final class ArchivedSandbox {
         var object = path.equals(LogMarks.FILE) ? times : path.equals(TaskFiles.ARCHIVE) ? StoredTask.OUTPUTS : "";
         var size = stored.sizes().get(object);
         if (size != null) {
-            return range(object, 0, size, offset, length);
+            return path.equals(LogMarks.FILE)
+                    ? times(object, size, offset, length)
+                    : range(object, 0, size, offset, length);
         }
         var place = index().places().get(path);
         if (path.isEmpty() || (place != null && place.directory())) {
@@ -90,6 +92,24 @@ final class ArchivedSandbox {
                             TaskFiles.ARCHIVE, new ToMaster.FileEntry(TaskFiles.ARCHIVE, false, size, endedMillis)));
         }
         return new ToMaster.FileListing(0, List.copyOf(entries.values()), "");
+    }
+
+    /** The archive keeps the output from before a truncation, so its offsets can differ from those in the agent's marks. */
+    private ToMaster.FileContent times(String object, long size, long offset, int length) throws IOException {
+        if (stored.start("stdout") == 0 && stored.start("stderr") == 0) {
+            return range(object, 0, size, offset, length);
+        }
+        var text = new String(store.read(stored.key(object), 0, Math.toIntExact(size)), StandardCharsets.UTF_8);
+        var shifted = LogMarks.parse(text)
+                .shifted(stored.start("stdout"), stored.start("stderr"))
+                .text();
+        int from = Math.clamp(offset, 0, shifted.length());
+        return new ToMaster.FileContent(
+                0,
+                offset,
+                shifted.length(),
+                Blob.utf8(shifted.substring(from, Math.min(shifted.length(), from + length))),
+                "");
     }
 
     /** Does the same as {@link #logPart} with the offsets of the file in the sandbox. */

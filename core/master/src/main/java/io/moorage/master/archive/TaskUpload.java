@@ -31,7 +31,7 @@ final class TaskUpload {
     /** The tasks of a custom executor share its logs, so each keeps only their end. */
     static final long SHARED_LOG_BYTES_MAX = 4L << 20;
 
-    /** Only this much of a running task's log times is uploaded, because they can be much larger than its new output. */
+    /** A running task's log times are thinned to this size, because they can be much larger than its new output. */
     static final int RECENT_TIMES_BYTES = 8 << 10;
 
     private static final int COMPARED_BYTES = 1 << 10;
@@ -108,7 +108,7 @@ final class TaskUpload {
     void checkpoint() throws IOException {
         var stored = StoredTask.list(store, run);
         // Read first, so that no time refers to output that is not archived.
-        var times = recentTimes();
+        var times = recentTimes(stored);
         var logs = StoredTask.LOGS.stream()
                 .filter(log -> !stored.isWhole(log) && stored.parts(log).size() < PARTS_MAX)
                 .toList();
@@ -124,11 +124,22 @@ final class TaskUpload {
         }
     }
 
-    private byte[] recentTimes() throws IOException {
+    private byte[] recentTimes(StoredTask stored) throws IOException {
         long from = Math.max(0, sandbox.read(LogMarks.FILE, 0, 0).size() - RECENT_TIMES_BYTES);
         var text =
                 new String(sandbox.read(LogMarks.FILE, from, CHUNK_BYTES).data().toBytes(), StandardCharsets.UTF_8);
-        return text.substring(from == 0 ? 0 : text.indexOf('\n') + 1).getBytes(StandardCharsets.UTF_8);
+        if (from > 0) {
+            var earlier = stored.sizes().containsKey(StoredTask.RECENT_LOG_TIMES)
+                    ? store.read(stored.key(StoredTask.RECENT_LOG_TIMES), 0, CHUNK_BYTES)
+                    : new byte[0];
+            text = LogMarks.parse(new String(earlier, StandardCharsets.UTF_8))
+                    .followedBy(LogMarks.parse(text.substring(text.indexOf('\n') + 1)))
+                    .text();
+        }
+        while (text.length() > RECENT_TIMES_BYTES) {
+            text = LogMarks.parse(text).thinned();
+        }
+        return text.getBytes(StandardCharsets.UTF_8);
     }
 
     /** Returns the offset in the sandbox's file up to which it is archived. */

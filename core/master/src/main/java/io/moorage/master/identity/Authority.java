@@ -14,6 +14,7 @@ import io.moorage.engine.state.DecidedFramework;
 import io.moorage.engine.state.LiveTask;
 import io.moorage.engine.state.Sight;
 import io.moorage.master.loop.MasterLoop;
+import io.moorage.protocol.api.MetricsApi;
 import io.moorage.wire.scheduler.Permissions;
 import java.util.List;
 import java.util.Optional;
@@ -150,8 +151,8 @@ public final class Authority {
 
     /** Whether lists let them read one of the few endpoints that lists speak of by their path. */
     public boolean reads(Caller caller, String path) {
-        return path.equals("/metrics")
-                ? readsOwn(caller, path)
+        return path.equals("/metrics") || path.equals(MetricsApi.GET_TASK_METRICS.path())
+                ? readsOwn(caller, "/metrics")
                 : allows(caller, Action.GET_ENDPOINT, Optional.of(path));
     }
 

@@ -19,6 +19,7 @@ final class ScopedRequests {
 
     private static final Pattern MONITORING = anyOf(
             "GET /metrics(/snapshot)?",
+            "GET /moorage/v1/metrics/tasks",
             "GET /moorage/v1/(masters|access)",
             "GET /moorage/v1/agents" + SEGMENT + "/metrics",
             "GET /(v2|moorage/v1)/discovery/prometheus");

@@ -45,7 +45,7 @@ record AgentMetricsRoutes(Visible visible, AgentFiles agents) implements Feature
                 .onFailure(context::fail);
     }
 
-    private static boolean hasMetrics(LiveAgent agent) {
+    static boolean hasMetrics(LiveAgent agent) {
         return agent.info().capabilities().contains("metrics");
     }
 
@@ -84,7 +84,7 @@ record AgentMetricsRoutes(Visible visible, AgentFiles agents) implements Feature
                 : context.vertx().executeBlocking(() -> inflate(gzipped));
     }
 
-    private static byte[] inflate(Blob gzipped) throws IOException {
+    static byte[] inflate(Blob gzipped) throws IOException {
         try (var in = new GZIPInputStream(new ByteArrayInputStream(gzipped.toBytes()))) {
             var text = in.readNBytes(TEXT_BYTES_MAX);
             if (in.read() >= 0) {

@@ -46,6 +46,7 @@ public record MetricsRoutes(
                         .onStandby(StandbyMode.LOCAL)
                         .returns(),
                 this::handle);
+        new TaskMetricsRoute(master.vertx(), agents).mount(routes);
         new MetricsAliases(plugins.host()).mount(routes);
         new AgentMetricsRoutes(master.visible(), agents).mount(routes);
     }

@@ -15,20 +15,33 @@ import java.util.regex.Pattern;
  * @param task an ID, its short form, or the start of either
  * @param owners selects by the role and the framework's user
  * @param running whether to include tasks that have not ended
+ * @param scheduledRuns whether the workload is a cron job that includes the batch jobs of its runs, named {@code JOB-TAG}
  */
-record TaskFilter(
+public record TaskFilter(
         Optional<String> workload,
         Optional<String> task,
         Optional<String> kind,
         Predicate<UsageOwner> owners,
         boolean failed,
         boolean running,
-        Optional<Instant> since) {
+        Optional<Instant> since,
+        boolean scheduledRuns) {
     /** The short form of {@code APP.instance-UUID.CONTAINER.NUMBER} is {@code APP.UUID}, with a cut UUID, and for pods the container. */
     private static final Pattern SHORT_FORM = Pattern.compile("(.+)\\.([0-9a-f][-0-9a-f]*)");
 
     private static final Pattern SHORT_FORM_IN_POD = Pattern.compile("(.+)\\.([0-9a-f]{8})\\.([^.]+)");
     private static final String LAST_CHARACTER = Character.toString(Character.MAX_CODE_POINT);
+
+    TaskFilter(
+            Optional<String> workload,
+            Optional<String> task,
+            Optional<String> kind,
+            Predicate<UsageOwner> owners,
+            boolean failed,
+            boolean running,
+            Optional<Instant> since) {
+        this(workload, task, kind, owners, failed, running, since, false);
+    }
 
     /** Returns the SQL condition without that on owners, and adds its values. */
     String condition(List<Object> values) {
@@ -36,18 +49,25 @@ record TaskFilter(
         // A unary plus keeps SQLite from preferring the index of that column.
         var ended = task.isPresent() ? "+ended" : "ended";
         task.ifPresent(id -> all.add(taskCondition(id, values)));
-        workload.map(TaskFilter::withoutSlash).ifPresent(id -> {
-            var family = UsageKey.workflowOf(id);
-            all.add(
-                    family.equals(id)
-                            ? "family = ? AND (workload = ? OR kind = 'batch')"
-                            : "family = ? AND workload = ?");
-            values.addAll(List.of(family, id));
-        });
-        kind.ifPresent(id -> {
-            all.add("kind = ?");
-            values.add(id);
-        });
+        if (scheduledRuns && workload.isPresent()) {
+            all.add("(family = ? AND workload = ? AND kind = 'cron' OR family GLOB ? AND kind = 'batch')");
+            var id = workload.get();
+            values.addAll(List.of(
+                    UsageKey.workflowOf(id), id, id.replaceAll("[*?\\[]", "[$0]") + "-" + "[0-9a-f]".repeat(8)));
+        } else {
+            workload.map(TaskFilter::withoutSlash).ifPresent(id -> {
+                var family = UsageKey.workflowOf(id);
+                all.add(
+                        family.equals(id)
+                                ? "family = ? AND (workload = ? OR kind = 'batch')"
+                                : "family = ? AND workload = ?");
+                values.addAll(List.of(family, id));
+            });
+            kind.ifPresent(id -> {
+                all.add("kind = ?");
+                values.add(id);
+            });
+        }
         if (failed) {
             all.add("failed");
         }

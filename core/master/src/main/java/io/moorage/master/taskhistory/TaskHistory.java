@@ -108,6 +108,13 @@ public final class TaskHistory implements AutoCloseable {
         return recent.isPresent() ? recent : database.read(db -> new HistoryReader(db).find(task, agentId));
     }
 
+    /** Returns the running tasks that a filter selects, and then those that ended last. */
+    public List<HistoryApi.TaskRun> latest(TaskFilter filter, int limit) throws IOException {
+        return read(db -> new HistoryReader(db).tasks(filter, limit, Optional.empty())).entries().stream()
+                .map(HistoryEntry.Task::run)
+                .toList();
+    }
+
     /** Returns whether the task's ID was launched again on the same agent. */
     public boolean relaunched(HistoryApi.TaskRun run) throws IOException {
         return database.read(db -> db.number(

@@ -281,6 +281,37 @@ class TaskUploadTest {
     }
 
     @Test
+    void shouldKeepATimeForEveryLineOfALostMachine() throws IOException {
+        var times = new StringBuilder("1000 0 0\n");
+        for (long size = 1; size <= 2_000; size++) {
+            times.append(new LogMarks.Mark(1_000 * (size + 1), size, 0, 1_000).line());
+            if (size % 50 == 0) {
+                files.put(LogMarks.FILE, bytes(times.toString()));
+                upload().checkpoint();
+            }
+        }
+
+        assertThat(read(LogMarks.FILE)).hasSizeLessThanOrEqualTo(TaskUpload.RECENT_TIMES_BYTES);
+        var marks = LogMarks.parse(read(LogMarks.FILE));
+        for (long size = 1; size <= 2_000; size++) {
+            var time = marks.timeOf("stdout", size).orElseThrow();
+            assertThat(Instant.ofEpochSecond(size + 1)).isBetween(time.at().minus(time.precision()), time.at());
+        }
+    }
+
+    @Test
+    void shouldMoveTheTimesOfATruncatedLog() throws IOException {
+        checkpoint("first\n");
+        files.put("stdout", bytes("new\n"));
+        files.put(LogMarks.FILE, bytes("1 0 0\n+1\n2 6 0\n+1\n3 4 0\n"));
+        upload().finish();
+
+        var marks = LogMarks.parse(read(LogMarks.FILE));
+        assertThat(marks.timeOf("stdout", 6)).isEmpty();
+        assertThat(marks.timeOf("stdout", 10).orElseThrow().at()).isEqualTo(Instant.ofEpochMilli(3));
+    }
+
+    @Test
     void shouldDeleteTheOldCheckpointsOfASharedLog() throws IOException {
         run = run("shop", Optional.of("executor"));
         checkpoint("x");
@@ -317,7 +348,14 @@ class TaskUploadTest {
                     from,
                     file.length,
                     Blob.of(Arrays.copyOfRange(
-                            file, from, Math.min(file.length, from + Math.min(length, CHUNK_BYTES)))),
+                            file,
+                            from,
+                            Math.min(
+                                    file.length,
+                                    from
+                                            + Math.min(
+                                                    length,
+                                                    path.equals(LogMarks.FILE) ? LogMarks.BYTES_MAX : CHUNK_BYTES)))),
                     "");
         });
     }

@@ -4,11 +4,13 @@ import static io.moorage.protocol.Consistency.LEADER;
 import static io.moorage.protocol.Content.media;
 import static io.moorage.protocol.Content.schema;
 import static io.moorage.protocol.Permission.AGENT_METRICS;
+import static io.moorage.protocol.Permission.METRICS;
 
 import io.moorage.protocol.Empty;
 import io.moorage.protocol.Operation;
+import io.moorage.protocol.Parameter;
 
-/** Prometheus targets and the metrics of agents. */
+/** Prometheus targets and the metrics of agents and tasks. */
 public final class MetricsApi {
     public static final Operation<Empty, Void> LIST_PROMETHEUS_TARGETS = Operation.get(
                     "/discovery/prometheus", AGENT_METRICS, "List the agents for Prometheus' HTTP service discovery")
@@ -18,6 +20,14 @@ public final class MetricsApi {
     public static final Operation<Empty, Void> GET_AGENT_METRICS = Operation.get(
                     "/agents/{agentId}/metrics", AGENT_METRICS, "Scrape an agent through the master")
             .needs(LEADER)
+            .returns(200, "The metrics, in Prometheus' text format.", media("text/plain"));
+
+    public static final Operation<Empty, Void> GET_TASK_METRICS = Operation.get(
+                    "/metrics/tasks", METRICS, "Scrape the tasks that the caller may see")
+            .needs(LEADER)
+            .with(
+                    Parameter.text("role", "A role, including its sub-roles."),
+                    Parameter.text("workload", "A workload ID. A workflow includes its steps."))
             .returns(200, "The metrics, in Prometheus' text format.", media("text/plain"));
 
     private MetricsApi() {}

@@ -12,6 +12,7 @@ import io.moorage.protocol.api.DiscoveryApi;
 import io.moorage.protocol.api.ExplainApi;
 import io.moorage.protocol.api.HistoryApi;
 import io.moorage.protocol.api.ListApi;
+import io.moorage.protocol.api.LogApi;
 import io.moorage.protocol.api.LoginApi;
 import io.moorage.protocol.api.MaintenanceApi;
 import io.moorage.protocol.api.MembershipApi;
@@ -64,7 +65,7 @@ public record ApiArea(String tag, String description, List<Class<?>> declaration
             new ApiArea(
                     "tasks",
                     "Sandbox files, exec, measured usage and history",
-                    List.of(TaskApi.class, HistoryApi.class)),
+                    List.of(TaskApi.class, HistoryApi.class, LogApi.class)),
             new ApiArea("explanations", "Why work is waiting", List.of(ExplainApi.class)),
             new ApiArea("plugins", "Plugins of the master and agents", List.of(PluginApi.class)),
             new ApiArea(

@@ -7,6 +7,8 @@ import io.moorage.endpoints.LogMarks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -28,7 +30,7 @@ class LogTimesTest {
             Files.writeString(member.resolve("stderr"), text);
             times.record(List.of(member.toString()));
         }
-        assertThat(LogTimes.file(member)).hasParentRaw(runs).hasContent("2000 0 1\n4000 0 2\n");
+        assertThat(LogTimes.file(member)).hasParentRaw(runs).hasContent("1000 0 0\n+1000\n2000 0 1\n+1000\n4000 0 2\n");
 
         Files.writeString(LogTimes.file(member), "4000 0 2\n".repeat(LogMarks.BYTES_MAX / 9 + 1));
         Files.writeString(member.resolve("stdout"), "c");
@@ -39,6 +41,59 @@ class LogTimesTest {
 
         LogTimes.delete(group);
         assertThat(LogTimes.file(member)).doesNotExist();
+    }
+
+    @Test
+    void shouldDateATaskThatEndsBetweenTwoRounds() throws IOException {
+        var sandbox = Files.createDirectory(runs.resolve("short"));
+        now = now.plusSeconds(1);
+        var times = new LogTimes(() -> now);
+        times.launching(sandbox.toString());
+        write(sandbox, 1, "done\n");
+
+        times.record(List.of());
+
+        assertThat(precision(sandbox, 5)).hasSeconds(1);
+        Files.delete(sandbox.resolve("stdout"));
+        Files.delete(sandbox);
+        LogTimes.delete(sandbox);
+        times.record(List.of());
+        assertThat(runs).isEmptyDirectory();
+    }
+
+    @Test
+    void shouldNotDateTheOutputOfADowntimeAsNew() throws IOException {
+        var sandbox = Files.createDirectory(runs.resolve("task"));
+        write(sandbox, 1, "a\n");
+        new LogTimes(() -> now).record(List.of(sandbox.toString()));
+        now = now.plusSeconds(600);
+        var times = new LogTimes(() -> now);
+        times.recovered(sandbox.toString());
+        times.update(sandbox);
+
+        // Docker's output is copied only after the agent has started.
+        write(sandbox, 2, "b\n");
+        times.update(sandbox);
+        now = now.plusSeconds(5);
+        times.update(sandbox);
+        write(sandbox, 1, "c\n");
+        times.update(sandbox);
+
+        assertThat(precision(sandbox, 2)).isZero();
+        assertThat(precision(sandbox, 4)).hasSeconds(602);
+        assertThat(precision(sandbox, 6)).hasSeconds(1);
+    }
+
+    private void write(Path sandbox, int afterSeconds, String text) throws IOException {
+        now = now.plusSeconds(afterSeconds);
+        Files.writeString(sandbox.resolve("stdout"), text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    }
+
+    private static Duration precision(Path sandbox, long end) throws IOException {
+        return LogMarks.parse(Files.readString(LogTimes.file(sandbox)))
+                .timeOf("stdout", end)
+                .orElseThrow()
+                .precision();
     }
 
     @Test
