@@ -183,6 +183,28 @@ class LocalTest(unittest.TestCase):
         self.save(*changed, overwrite=True)
         self.assertEqual(self.shell("cat to/out/b"), "new")
 
+    def test_token_file_is_reread_on_an_open_connection(self):
+        received = []
+
+        class Master(http.server.BaseHTTPRequestHandler):
+            protocol_version = "HTTP/1.1"
+
+            def do_GET(self):
+                received.append(self.headers["Authorization"])
+                self.wfile.write(b'HTTP/1.1 200 OK\r\nContent-Length: 11\r\n\r\n{"jobs":[]}')
+
+        with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Master) as server:
+            threading.Thread(target=server.serve_forever, daemon=True).start()
+            self.shell(f"echo one > TOKEN; touch CA; echo http://127.0.0.1:{server.server_port} > MASTER")
+            os.environ.update({f"MOOR_{name}_FILE": str(self.root / name) for name in ("TOKEN", "CA", "MASTER")})
+            client = moorage.Client()
+            for change in ("true", "echo two > TOKEN", "rm TOKEN"):
+                self.shell(change)
+                client.jobs()
+            server.shutdown()
+        self.assertEqual(received, ["Bearer one", "Bearer two", "Bearer two"])
+        self.assertRaisesRegex(moorage.MoorageError, "MOOR_TOKEN_FILE", moorage.Client)
+
     def test_token_goes_only_to_a_master_of_its_cluster(self):
         new = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes"
         self.shell(f"for n in our other; do {new} -subj /CN=$n -keyout $n.key -out $n.pem; done")

@@ -39,7 +39,7 @@ def parse_address(text: str) -> Address:
 
 def masters(given: str | None) -> list[Address]:
     """Returns the given masters, else those of MOOR_MASTER, else those of the last `moor connect` or `up`."""
-    text = given or os.environ.get("MOOR_MASTER", "").strip() or _saved_masters()
+    text = given or os.environ.get("MOOR_MASTER", "").strip() or from_file("MOOR_MASTER_FILE") or _saved_masters()
     if "zk://" in text:
         raise MoorageError("The Python client cannot use a zk:// address. List the masters as HOST:PORT,HOST:PORT.")
     if text:
@@ -57,6 +57,11 @@ def _saved_masters() -> str:
     if title != "moorage-connection 1" or not lines:
         return ""
     return "" if current.exists() and current.stat().st_mtime > saved.stat().st_mtime else lines[0]
+
+
+def from_file(variable: str) -> str:
+    """Returns the text of the file that a variable names, as in a task with `token`. It is empty without one."""
+    return "\n".join(_lines(Path(os.environ[variable]))) if os.environ.get(variable) else ""
 
 
 def known_clusters() -> dict[str, list[Address]]:
@@ -84,7 +89,8 @@ def saved_token(address: Address, tls: bool, cluster: str | None) -> str | None:
 def authorities() -> dict[str, ssl.SSLContext]:
     """Returns a context for each trusted cluster, by the SHA-256 of its authority's public key."""
     contexts = {}
-    for file in sorted(_home().glob("authorities/*.pem")):
+    named = [Path(os.environ["MOOR_CA_FILE"])] if from_file("MOOR_CA_FILE") else []
+    for file in named + sorted(_home().glob("authorities/*.pem")):
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         context.minimum_version = ssl.TLSVersion.TLSv1_2
         context.check_hostname = False  # The certificate identifies a master by its role.

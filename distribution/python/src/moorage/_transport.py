@@ -57,8 +57,8 @@ class Transport:
         self._given = _settings.masters(master)
         self._masters = list(self._given)
         self._token = (token or os.environ.get("MOOR_TOKEN", "")).strip()
-        if not re.fullmatch("[!-~]*", self._token):
-            raise MoorageError("The token contains spaces or special characters. Copy it again.")
+        self._rereads = not self._token and bool(os.environ.get("MOOR_TOKEN_FILE"))
+        self._load_token()
         self._authorities = _settings.authorities()
         self._cluster: str | None = None
         self._reached = False
@@ -67,6 +67,15 @@ class Transport:
         known = _settings.known_clusters()
         self._tls_seen = {str(address) for addresses in known.values() for address in addresses}
         self._known = {key: found for key, found in known.items() if key in self._authorities}
+
+    def _load_token(self) -> None:
+        """Keeps the previous token while its file is missing or empty."""
+        token = (_settings.from_file("MOOR_TOKEN_FILE") if self._rereads else "") or self._token
+        if self._rereads and not token:
+            raise MoorageError("The file in MOOR_TOKEN_FILE is missing or empty. Correct or unset the variable.")
+        if not re.fullmatch("[!-~]*", token):
+            raise MoorageError("The token contains spaces or special characters. Copy it again.")
+        self._token = token
 
     def json(self, method: str, target: str, body: object = None) -> Any:
         return json.loads(self.request(method, target, body).body)
@@ -117,11 +126,14 @@ class Transport:
         self._masters = self._masters + [one for one in addresses if str(one) not in map(str, self._masters)]
 
     def _send(self, method: str, target: str, data: bytes | None) -> Response:
+        self._load_token()
         link = getattr(self._local, "link", None)
         if link is None or link.connection.sock is None:
             link = self._local.link = self._connect(self._masters[0])
             if self._cluster:
                 self._learn_masters(link)
+        if self._rereads:
+            link.headers = {"Authorization": f"Bearer {self._token}"}
         response = _exchange(link, method, target, data, UPLOAD_SECONDS if "/bundle" in target else READ_SECONDS)
         self._reached = True
         return response

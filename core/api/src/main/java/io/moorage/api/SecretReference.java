@@ -8,12 +8,14 @@ import java.util.Optional;
  *
  * @param inline the value of a Mesos secret of type VALUE, which the master encrypts on receipt; plugins leave it empty
  * @param onChange if present, a running task follows the secret, and this happens when the value changes; since 0.3
+ * @param token if present, this names no stored secret, but the directory of a {@link TaskToken}; since 0.5
  */
 public record SecretReference(
         String name,
         Optional<String> key,
         @Requires("secrets") Optional<Blob> inline,
-        @Requires(UPDATES_CAPABILITY) Optional<ConfigFile.OnChange> onChange) {
+        @Requires(UPDATES_CAPABILITY) Optional<ConfigFile.OnChange> onChange,
+        @Requires(TokenScope.CAPABILITY) Optional<TokenScope> token) {
     /** The capability of masters and agents that give new values to running tasks; since 0.3. */
     public static final String UPDATES_CAPABILITY = "secret-updates";
 
@@ -25,6 +27,12 @@ public record SecretReference(
 
     public SecretReference {
         onChange = onChange == null ? Optional.empty() : onChange;
+        token = token == null ? Optional.empty() : token;
+    }
+
+    public SecretReference(
+            String name, Optional<String> key, Optional<Blob> inline, Optional<ConfigFile.OnChange> onChange) {
+        this(name, key, inline, onChange, Optional.empty());
     }
 
     public SecretReference(String name, Optional<String> key, Optional<Blob> inline) {

@@ -115,6 +115,7 @@ public final class Capabilities {
             "task-files",
             "task-groups",
             TaskMailbox.CAPABILITY,
+            TokenScope.CAPABILITY,
             VOLUME_PATHS,
             WITHDRAWALS));
 

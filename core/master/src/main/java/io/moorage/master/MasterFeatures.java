@@ -79,6 +79,7 @@ import io.moorage.master.secrets.KeyExchange;
 import io.moorage.master.secrets.KeyRotation;
 import io.moorage.master.secrets.SecretRoutes;
 import io.moorage.master.secrets.Secrets;
+import io.moorage.master.secrets.TaskTokens;
 import io.moorage.master.server.Feature;
 import io.moorage.master.server.HttpEndpoint;
 import io.moorage.master.server.LateWrites;
@@ -209,7 +210,17 @@ final class MasterFeatures {
         replication = new StateReplication(vertx, config, data, loop, peers, chronicle);
         var keys = resources.keys();
         secrets = Secrets.start(
-                vertx, loop, keys, new KeyExchange(vertx, peers, keys, image::decided), resources.secretStores());
+                vertx,
+                loop,
+                keys,
+                new KeyExchange(vertx, peers, keys, image::decided),
+                resources.secretStores(),
+                new TaskTokens(
+                        resources.tokens(),
+                        config.identity().renewedTokenTtl(),
+                        resources.trust(),
+                        config.http(),
+                        peers::members));
         agents = new AgentFeature(context, limits.agentLinks(), resources.trust(), secrets.resolver());
         plugins = new PluginFeature(
                 context,
@@ -359,6 +370,7 @@ final class MasterFeatures {
                 loop,
                 chronicle,
                 replication.changes(),
+                context.gate().proxyPolls(),
                 workloads,
                 plugins.host(),
                 new MasterProblems(disks::latest, alerts::error),

@@ -212,7 +212,8 @@ final class SimAgentLinks implements SimLink.End {
                         .ifPresent(current -> send(
                                 leading.get().orElseThrow(),
                                 link.id(),
-                                new SecretAccess(current, registered(agentId)).versions(request, world.now())));
+                                new SecretAccess(current, registered(agentId))
+                                        .versions(request, world.now(), Duration.ofHours(1))));
             case ToMaster.FileListing listing -> {}
         }
     }

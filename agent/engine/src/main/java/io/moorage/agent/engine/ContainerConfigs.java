@@ -7,12 +7,14 @@ import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.TaskToken;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerConfig.MountedVolume;
 import io.moorage.link.ToAgent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -133,6 +135,9 @@ final class ContainerConfigs {
         var sandbox = nestedSandbox(last.parent().orElseThrow(), containerId);
         var environment = new TreeMap<>(last.environment());
         environment.replace("MESOS_SANDBOX", last.sandbox(), sandbox);
+        var oldPaths = tokenVariables(last.task(), last.sandbox());
+        tokenVariables(last.task(), sandbox)
+                .forEach((name, path) -> environment.replace(name, oldPaths.get(name), path));
         return new ContainerConfig(
                 containerId,
                 last.frameworkId(),
@@ -178,7 +183,18 @@ final class ContainerConfigs {
         environment.put("MESOS_AGENT_ID", turn.agentId().orElseThrow().value());
         environment.put("MESOS_FRAMEWORK_ID", frameworkId.value());
         environment.put("MOORAGE_HOST_IP", turn.ip());
+        environment.putAll(tokenVariables(task, sandbox));
         environment.putAll(task.command().environment());
         return environment;
+    }
+
+    private static Map<String, String> tokenVariables(TaskInfo task, String sandbox) {
+        if (TaskToken.scopeOf(task).isEmpty()) {
+            return Map.of();
+        }
+        var seenAt = task.container().filter(ContainerInfo::hasImage).isPresent() ? "/mnt/mesos/sandbox" : sandbox;
+        var variables = new TreeMap<>(TaskToken.VARIABLES);
+        variables.replaceAll((name, file) -> String.join("/", seenAt, TaskToken.DIRECTORY, file));
+        return variables;
     }
 }

@@ -2,6 +2,7 @@ package io.moorage.api.tenancy;
 
 import io.moorage.api.Experimental;
 import io.moorage.api.Role;
+import io.moorage.api.TokenScope;
 import io.moorage.api.format.Compatible;
 import io.moorage.api.format.Requires;
 import java.net.URI;
@@ -118,6 +119,21 @@ public record LaunchPolicy(
                                 url.map(known -> "this URL at %s://%s"
                                                 .formatted(known.getScheme(), known.getRawAuthority()))
                                         .orElse("any URL")));
+    }
+
+    /**
+     * Returns whether the tokens of a role's tasks cover all roles.
+     *
+     * @since 0.5
+     */
+    public boolean grantsAllRoles(Role role, TokenScope scope) {
+        return serviceProtection
+                .filter(granted -> switch (scope) {
+                    case INGRESS -> granted.isIngress(role);
+                    case MONITORING -> granted.monitoringRoles().contains(ServiceProtection.topOf(role));
+                    case READ, WRITE -> false;
+                })
+                .isPresent();
     }
 
     /** Returns a value that is the same on every master and changes with the rules. */

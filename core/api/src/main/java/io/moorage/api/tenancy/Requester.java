@@ -3,6 +3,8 @@ package io.moorage.api.tenancy;
 import io.moorage.api.Experimental;
 import io.moorage.api.Role;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.TaskToken;
+import io.moorage.api.TokenScope;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -87,10 +89,30 @@ public record Requester(Optional<String> principal, List<Role> roles, LaunchPoli
             return Optional.empty();
         }
         return violation(role)
+                .or(() -> TaskToken.scopeOf(task).flatMap(scope -> tokenViolation(role, scope)))
                 .or(() -> rules(role).flatMap(rules -> policyViolation(role, rules, task)))
                 .or(() -> ProcessAccess.all(task)
                         .flatMap(process -> users.violation(process).stream())
                         .findFirst());
+    }
+
+    /** A task's token must not allow more than its submitter's. */
+    private Optional<String> tokenViolation(Role role, TokenScope scope) {
+        var start = "Cannot use 'token: %s' in role '%s': ".formatted(scope.word(), role.value());
+        if (users.taskTokensDenied()) {
+            return Optional.of(
+                    start
+                            + "the ACLs allow the principals task:ROLE or task:ROLE/% more than you. Ask an operator to restrict them too.");
+        }
+        if (confined() && scope == TokenScope.INGRESS && policy.grantsAllRoles(role, scope)) {
+            return Optional.of(start + "it reads the certificate keys of all roles. Ask an operator to submit it.");
+        }
+        // That token would launch tasks as the child role's own user; see tenant().
+        return confined() && scope == TokenScope.WRITE && !tenant(role).equals(role)
+                ? Optional.of(start
+                        + "neither your token nor the launch policy names that role. Use role '%s'."
+                                .formatted(tenant(role).value()))
+                : Optional.empty();
     }
 
     private Optional<String> policyViolation(Role role, LaunchRules rules, TaskInfo task) {

@@ -1,6 +1,7 @@
 package io.moorage.api.tenancy;
 
 import io.moorage.api.Experimental;
+import io.moorage.api.format.Compatible;
 import java.util.Map;
 import java.util.Optional;
 
@@ -9,13 +10,25 @@ import java.util.Optional;
  *
  * @param root false under {@code --no-root-submissions}
  * @param others whether {@code run_tasks} allows the users that are not in {@code named}
+ * @param taskTokensDenied whether the ACLs would allow a task's token more than the caller; since 0.5
  */
 @Experimental(since = "0.2")
-public record UserAcl(boolean root, Map<String, Boolean> named, boolean others) {
+public record UserAcl(
+        boolean root,
+        Map<String, Boolean> named,
+        boolean others,
+
+        @Compatible("An older plugin host cannot request tokens.")
+        Boolean taskTokensDenied) {
     public static final UserAcl ANY = new UserAcl(true, Map.of(), true);
 
     public UserAcl {
         named = Map.copyOf(named);
+        taskTokensDenied = Boolean.TRUE.equals(taskTokensDenied);
+    }
+
+    public UserAcl(boolean root, Map<String, Boolean> named, boolean others) {
+        this(root, named, others, false);
     }
 
     Optional<String> violation(ProcessAccess process) {

@@ -1,6 +1,7 @@
 package io.moorage.cli.client;
 
 import io.moorage.codec.DiskFiles;
+import io.moorage.codec.text.InvalidTextException;
 import io.moorage.codec.text.UserText;
 import io.moorage.trust.Certificates;
 import io.moorage.trust.KnownAuthorities;
@@ -104,6 +105,10 @@ public final class Authorities {
             return Set.of(pinned.orElseThrow());
         }
         var known = new HashSet<String>();
+        surroundings
+                .variable("MOOR_CA_FILE")
+                .flatMap(file -> UserFile.read(file, Authorities::fingerprint))
+                .ifPresent(known::add);
         if (!Files.isDirectory(folder())) {
             return known;
         }
@@ -117,6 +122,16 @@ public final class Authorities {
                     "Cannot read the CA certificates in '%s'.".formatted(folder()),
                     String.valueOf(unreadable.getMessage()),
                     "Each file must be a certificate as printed by 'moor cluster authority'.");
+        }
+    }
+
+    /** A task's file is empty if the cluster has no TLS. */
+    private static Optional<String> fingerprint(String pem) {
+        try {
+            return pem.isBlank() ? Optional.empty() : Optional.of(Certificates.fingerprint(Certificates.parse(pem)));
+        } catch (IllegalArgumentException e) {
+            throw (InvalidTextException)
+                    new InvalidTextException(1, "expected the output of 'moor cluster authority'").initCause(e);
         }
     }
 

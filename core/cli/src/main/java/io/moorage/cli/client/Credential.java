@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The token that moor sends to a master: {@code MOOR_TOKEN}, else one from {@code ~/.moor/tokens}. A line there is
+ * The token that moor sends to a master: {@code MOOR_TOKEN} or {@code MOOR_TOKEN_FILE}, else one from {@code ~/.moor/tokens}. A line there is
  * {@code HOST:PORT TOKEN} for one address, or {@code cluster:FINGERPRINT TOKEN} for every master that proves that CA. A
  * token that has a cluster's line is never sent to a server without that proof.
  */
@@ -29,7 +29,7 @@ public final class Credential {
 
     /** Returns the token for a master whose cluster is not known. */
     public static Optional<String> of(MasterAddress master, Surroundings surroundings) {
-        return surroundings.variable(VARIABLE).map(String::strip).or(() -> ofAddress(master, lines(surroundings)));
+        return ofEnvironment(surroundings).or(() -> ofAddress(master, lines(surroundings)));
     }
 
     /**
@@ -39,7 +39,7 @@ public final class Credential {
      * @param proved whether the master has just proved to be of the cluster
      */
     static Optional<String> ofCluster(String cluster, MasterAddress master, boolean proved, Surroundings surroundings) {
-        var variable = surroundings.variable(VARIABLE).map(String::strip);
+        var variable = ofEnvironment(surroundings);
         if (variable.isPresent()) {
             return variable;
         }
@@ -51,6 +51,21 @@ public final class Credential {
             write(lines, surroundings);
         }
         return own.or(() -> saved);
+    }
+
+    private static Optional<String> ofEnvironment(Surroundings surroundings) {
+        return surroundings
+                .variable(VARIABLE)
+                .map(String::strip)
+                .or(() -> tokenFile(surroundings).map(TokenFile::read));
+    }
+
+    /** Returns the file in {@code MOOR_TOKEN_FILE}, unless {@code MOOR_TOKEN} overrides it. */
+    static Optional<TokenFile> tokenFile(Surroundings surroundings) {
+        return surroundings
+                .variable("MOOR_TOKEN_FILE")
+                .filter(file -> surroundings.variable(VARIABLE).isEmpty())
+                .map(TokenFile::new);
     }
 
     private static Optional<String> ofAddress(MasterAddress master, List<String> lines) {

@@ -40,6 +40,10 @@ public final class MasterClient {
 
     private final String from;
     private final Optional<String> token;
+
+    /** Replaces {@link #token} in each request. */
+    private final Optional<TokenFile> tokenFile;
+
     private final Optional<Authorities> authorities;
     /** The masters to use in turn; the next one is used after a connection fails. */
     private final List<MasterAddress> addresses;
@@ -56,15 +60,17 @@ public final class MasterClient {
 
     /** @param token by which it says who it is; sent in a header, and to nobody else */
     public MasterClient(MasterAddress address, String from, Optional<String> token) {
-        this(List.of(address), from, token, Optional.empty(), false);
+        this(List.of(address), from, token, Optional.empty(), Optional.empty(), false);
     }
 
     private MasterClient(
             List<MasterAddress> addresses,
             String from,
             Optional<String> token,
+            Optional<TokenFile> tokenFile,
             Optional<Authorities> authorities,
             boolean bare) {
+        this.tokenFile = tokenFile;
         this.addresses = addresses;
         this.from = from;
         this.token = token;
@@ -84,17 +90,22 @@ public final class MasterClient {
     }
 
     MasterClient bearing(Optional<String> other) {
-        return new MasterClient(addresses, from, other, authorities, bare);
+        return new MasterClient(addresses, from, other, Optional.empty(), authorities, bare);
+    }
+
+    /** Returns a client that reads its token, if it has one, from the file for each request. */
+    MasterClient rereading(Optional<TokenFile> file) {
+        return new MasterClient(addresses, from, token, file.filter(any -> token.isPresent()), authorities, bare);
     }
 
     /** One that over https believes masters of these clusters. */
     public MasterClient believing(Authorities known) {
-        return new MasterClient(addresses, from, token, Optional.of(known), bare);
+        return new MasterClient(addresses, from, token, tokenFile, Optional.of(known), bare);
     }
 
     /** Returns a client that uses TLS whenever it would send a token to another host. */
     MasterClient withoutScheme() {
-        return new MasterClient(addresses, from, token, authorities, true);
+        return new MasterClient(addresses, from, token, tokenFile, authorities, true);
     }
 
     /** Returns a client for requests that obtain a token. It uses TLS wherever a client with a token would. */
@@ -112,7 +123,7 @@ public final class MasterClient {
     }
 
     MasterClient failingOverTo(List<MasterAddress> all) {
-        return new MasterClient(all, from, token, authorities, bare);
+        return new MasterClient(all, from, token, tokenFile, authorities, bare);
     }
 
     /** Returns a client that continues with those of the others that would get the same token in the same way. */
@@ -136,7 +147,7 @@ public final class MasterClient {
     }
 
     public Optional<String> token() {
-        return token;
+        return tokenFile.map(TokenFile::read).or(() -> token);
     }
 
     /** Returns the fingerprint of the only CA that this client accepts, if it is restricted to one. */
@@ -407,7 +418,7 @@ public final class MasterClient {
             connection.setReadTimeout(readMillisMax);
             // A redirect would take the token along to whatever it names.
             connection.setInstanceFollowRedirects(token.isEmpty());
-            token.ifPresent(known -> connection.setRequestProperty("Authorization", "Bearer " + known));
+            token().ifPresent(known -> connection.setRequestProperty("Authorization", "Bearer " + known));
             return connection;
         } catch (IOException broken) {
             throw unreachable(broken);

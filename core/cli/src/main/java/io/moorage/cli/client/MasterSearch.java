@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 /** Finds the master that a verb speaks to: {@code --master}, {@code MOOR_MASTER}, else the last {@code connect}, {@code setup} or {@code up}. */
 public final class MasterSearch {
     private static final String VARIABLE = "MOOR_MASTER";
+    private static final String FILE_VARIABLE = "MOOR_MASTER_FILE";
     /** Short, because a standby forwards the request and the leader may be gone. */
     private static final Duration MEMBERS_TIMEOUT = Duration.ofSeconds(2);
 
@@ -36,12 +37,23 @@ public final class MasterSearch {
 
     /** Returns a client for each configured master, and for each other known master of a TLS cluster. */
     public static List<MasterClient> all(Optional<String> option, Surroundings surroundings) {
+        var tokenFile = Credential.tokenFile(surroundings);
+        return configured(option, surroundings).stream()
+                .map(client -> client.rereading(tokenFile))
+                .toList();
+    }
+
+    private static List<MasterClient> configured(Optional<String> option, Surroundings surroundings) {
         if (option.isPresent()) {
             return listed(option.get(), "--master", surroundings);
         }
         var variable = surroundings.variable(VARIABLE);
         if (variable.isPresent()) {
             return listed(variable.get(), VARIABLE, surroundings);
+        }
+        var file = surroundings.variable(FILE_VARIABLE);
+        if (file.isPresent()) {
+            return listed(UserFile.read(file.get(), String::strip), FILE_VARIABLE, surroundings);
         }
         var saved = SavedConnection.read(surroundings);
         if (saved.isPresent()) {

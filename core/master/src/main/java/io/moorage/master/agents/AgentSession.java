@@ -5,7 +5,6 @@ import io.moorage.api.Epoch;
 import io.moorage.codec.CodecException;
 import io.moorage.codec.RecordCodec;
 import io.moorage.engine.command.Command;
-import io.moorage.engine.command.secrets.SecretAccess;
 import io.moorage.link.Capabilities;
 import io.moorage.link.Frame;
 import io.moorage.link.FrameOrder;
@@ -360,8 +359,7 @@ final class AgentSession implements FrameSender.Port<ToAgent> {
                 registered(id ->
                         Thread.startVirtualThread(() -> send(links.secrets().resolve(id, request))));
             case ToMaster.CheckSecrets request ->
-                registered(id ->
-                        send(new SecretAccess(links.loop().published().state(), id).versions(request, Instant.now())));
+                registered(id -> send(links.secrets().versions(id, request)));
             case ToMaster.ReadInput request ->
                 registered(id -> new InputRelay(links.loop().published().state(), links.files())
                         .read(id, request)

@@ -142,7 +142,7 @@ public record Acls(boolean permissive, Map<Action, List<Rule>> rules, Set<Role> 
     }
 
     /** Returns the decisions of {@code run_tasks} for one caller, in a form that plugins can apply. */
-    UserAcl users(Caller caller) {
+    UserAcl users(Caller caller, boolean taskTokensDenied) {
         if (caller.owner()) {
             return new UserAcl(root, Map.of(), true);
         }
@@ -151,6 +151,6 @@ public record Acls(boolean permissive, Map<Action, List<Rule>> rules, Set<Role> 
                 .distinct()
                 .collect(Collectors.toMap(
                         user -> user, user -> allow(Action.RUN_TASK, caller.principal(), Optional.of(user))));
-        return new UserAcl(root, named, allow(Action.RUN_TASK, caller.principal(), Optional.empty()));
+        return new UserAcl(root, named, allow(Action.RUN_TASK, caller.principal(), Optional.empty()), taskTokensDenied);
     }
 }

@@ -35,6 +35,7 @@ public final class Authority {
 
     private final ActiveRules rules;
     private final MasterLoop loop;
+    private final TaskTokenAcls.Cache taskTokens = new TaskTokenAcls.Cache();
     private final Function<TaskKey, Optional<Role>> recordedRoles;
 
     public Authority(ActiveRules rules, MasterLoop loop, Function<TaskKey, Optional<Role>> recordedRoles) {
@@ -202,7 +203,7 @@ public final class Authority {
                 caller.principal(),
                 caller.roles(),
                 current.launchPolicy(),
-                current.acls().users(caller));
+                current.acls().users(caller, taskTokens.exceed(current.acls(), caller)));
     }
 
     /** Whether they may read the files of all tasks that they see. */

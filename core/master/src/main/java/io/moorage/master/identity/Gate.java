@@ -26,6 +26,8 @@ public final class Gate {
     private final OpenAnswers open = new OpenAnswers();
     private final PasswordChecks checks = new PasswordChecks();
     private final OpenStreams streams;
+    private final MasterLoop loop;
+    private final ProxyPolls proxyPolls = new ProxyPolls(System::nanoTime);
 
     /** What a request is to prove, and how a refusal names it. */
     private enum Realm {
@@ -49,9 +51,14 @@ public final class Gate {
 
     public Gate(IdentityConfig config, Tokens tokens, Authority authority, MasterLoop loop, InstantSource clock) {
         this.config = config;
+        this.loop = loop;
         this.proofs = new Proofs(authority.rules(), tokens, loop, clock);
         this.authority = authority;
         streams = new OpenStreams(authority.rules());
+    }
+
+    public ProxyPolls proxyPolls() {
+        return proxyPolls;
     }
 
     /** Whether the method of the request changes nothing. */
@@ -92,6 +99,8 @@ public final class Gate {
             return false;
         }
         caller.get().remember(context);
+        proxyPolls.observe(
+                context.request(), caller.get(), loop.published().state().decided());
         caller.get().token().ifPresent(token -> open.opened(token, context));
         if (realm.isPresent() && !caller.get().owner()) {
             streams.watch(context, rules);
@@ -276,6 +285,9 @@ public final class Gate {
     public void endExpired() {
         open.endUnless(proofs::valid);
         streams.endUnless(this::stillValid);
+        if (!loop.published().leads()) {
+            proxyPolls.reset();
+        }
     }
 
     private static void refuse(RoutingContext context, Realm realm) {

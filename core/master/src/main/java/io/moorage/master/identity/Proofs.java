@@ -1,8 +1,10 @@
 package io.moorage.master.identity;
 
+import io.moorage.api.TokenScope;
 import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.state.Decided;
 import io.moorage.master.loop.MasterLoop;
+import io.moorage.master.loop.Published;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -120,7 +122,21 @@ final class Proofs {
         if (!published.leads()) {
             return new Found.Unsettled(id);
         }
-        return known(published.state().decided(), id).orElseGet(Found.Nobody::new);
+        return TokenHoldingTask.parse(id)
+                .map(task -> ofTask(task, published))
+                .or(() -> known(published.state().decided(), id))
+                .orElseGet(Found.Nobody::new);
+    }
+
+    private Found ofTask(TokenHoldingTask task, Published published) {
+        if (task.runsIn(published.state())) {
+            return new Found.Known(task.caller(rules.current().launchPolicy()));
+        }
+        // After a failover, its agent may not have reported its tasks yet.
+        return published.knowsAllTasks()
+                        || published.state().agent(task.agentId()).isPresent()
+                ? new Found.Nobody()
+                : new Found.Unsettled(task.text());
     }
 
     /**
@@ -135,6 +151,10 @@ final class Proofs {
         return found instanceof Found.Unsettled unsettled
                 ? loop.committed()
                         .flatMap(decided -> known(decided, unsettled.tokenId()))
+                        .or(() -> TokenHoldingTask.parse(unsettled.tokenId())
+                                .filter(task -> task.scope() == TokenScope.MONITORING)
+                                .map(task -> new Found.Known(
+                                        task.caller(rules.current().launchPolicy()))))
                         .orElse(found)
                 : found;
     }

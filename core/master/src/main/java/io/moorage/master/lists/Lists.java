@@ -11,6 +11,7 @@ import io.moorage.master.explain.Remedies;
 import io.moorage.master.history.Chronicle;
 import io.moorage.master.identity.Authority;
 import io.moorage.master.identity.Caller;
+import io.moorage.master.identity.ProxyPolls;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.plugins.PluginHost;
 import io.moorage.protocol.api.MembershipApi;
@@ -42,6 +43,7 @@ public final class Lists {
             MasterLoop loop,
             Chronicle history,
             RecentChanges changes,
+            ProxyPolls proxyPolls,
             WorkloadIndex workloads,
             PluginHost plugins,
             MasterProblems masterProblems,
@@ -190,6 +192,7 @@ public final class Lists {
                 .plugins(plugins)
                 .certificates(sources.certificates.apply(read.caller))
                 .cluster(read.viewer)
+                .ingresses(sources.proxyPolls, read.viewer)
                 .workloads(workloads, explain, Instant.now())
                 .problems();
     }

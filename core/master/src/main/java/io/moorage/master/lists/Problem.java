@@ -36,6 +36,7 @@ record Problem(
             "backup",
             "plugin",
             "agent",
+            "ingress",
             "crashing",
             "stuck",
             "unschedulable",

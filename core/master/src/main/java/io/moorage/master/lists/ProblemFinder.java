@@ -7,6 +7,7 @@ import io.moorage.engine.state.DecidedFramework;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.RestoreHold;
 import io.moorage.master.certificates.AutomaticCertificates;
+import io.moorage.master.identity.ProxyPolls;
 import io.moorage.master.plugins.status.PluginState;
 import io.moorage.master.plugins.status.PluginStatus;
 import io.moorage.protocol.api.MembershipApi;
@@ -130,6 +131,13 @@ final class ProblemFinder {
                                 plugin.stops().stream().findFirst().map(PluginStatus.Stop::at))
                         .alertedAs("plugin " + (plugin.id().isEmpty() ? plugin.source() : "")));
             }
+        }
+        return this;
+    }
+
+    ProblemFinder ingresses(ProxyPolls polls, Viewer viewer) {
+        if (viewer.seesAll()) {
+            problems.addAll(new IngressProblems(polls, viewer.state().decided().tokens(), Instant.now()).find());
         }
         return this;
     }

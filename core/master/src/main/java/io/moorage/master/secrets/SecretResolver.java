@@ -16,6 +16,7 @@ import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -33,11 +34,17 @@ public final class SecretResolver {
     private final Supplier<ClusterState> state;
     private final SecretCipher cipher;
     private final ExternalStores stores;
+    private final TaskTokens tokens;
     private final Consumer<SecretId> generator;
     private final Map<TaskKey, List<Wait>> waits = new ConcurrentHashMap<>();
 
     public SecretResolver(
-            Supplier<ClusterState> state, SecretCipher cipher, ExternalStores stores, Consumer<SecretId> generator) {
+            Supplier<ClusterState> state,
+            SecretCipher cipher,
+            ExternalStores stores,
+            Consumer<SecretId> generator,
+            TaskTokens tokens) {
+        this.tokens = tokens;
         this.generator = generator;
         this.state = state;
         this.cipher = cipher;
@@ -56,6 +63,10 @@ public final class SecretResolver {
         var values = new ArrayList<Blob>();
         var missing = new LinkedHashSet<Wait>();
         for (var reference : request.references()) {
+            if (reference.token().isPresent()) {
+                values.add(tokens.issue(agentId, task, reference.token().get()));
+                continue;
+            }
             var id = new SecretId(task.role(), reference.name());
             try {
                 generateIfMissing(task.info(), id);
@@ -88,6 +99,11 @@ public final class SecretResolver {
                 request.requestId(),
                 List.of(),
                 missing.stream().map(Wait::message).collect(Collectors.joining(" ")));
+    }
+
+    /** Returns the versions of the secrets and tokens that the agent's tasks follow. */
+    public ToAgent.SecretVersions versions(AgentId agentId, ToMaster.CheckSecrets request) {
+        return new SecretAccess(state.get(), agentId).versions(request, Instant.now(), tokens.ttl());
     }
 
     private void generateIfMissing(TaskInfo task, SecretId id) throws IOException {

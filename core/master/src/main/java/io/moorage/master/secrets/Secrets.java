@@ -16,13 +16,18 @@ public record Secrets(SecretCipher cipher, SecretResolver resolver, KeyExchange 
 
     /** Creates the parts and starts their periodic work, which stops with Vert.x. */
     public static Secrets start(
-            Vertx vertx, MasterLoop loop, Keyring keys, KeyExchange exchange, ExternalStores stores) {
+            Vertx vertx,
+            MasterLoop loop,
+            Keyring keys,
+            KeyExchange exchange,
+            ExternalStores stores,
+            TaskTokens tokens) {
         var cipher =
                 new SecretCipher(keys, () -> loop.published().state().decided().secretKey());
         var generator = new SecretGenerator(loop, cipher, exchange);
         var secrets = new Secrets(
                 cipher,
-                new SecretResolver(() -> loop.published().state(), cipher, stores, generator::create),
+                new SecretResolver(() -> loop.published().state(), cipher, stores, generator::create, tokens),
                 exchange);
         vertx.setPeriodic(INTERVAL_MILLIS, timer -> {
             secrets.resolver().prune();

@@ -3,6 +3,7 @@ package io.moorage.master.server;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.endpoints.logging.LogRedaction;
 import io.moorage.master.identity.Caller;
+import io.moorage.master.identity.TokenHoldingTask;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
@@ -137,6 +138,10 @@ public final class AuditLog implements AutoCloseable {
                 .put("at", clock.instant().toString())
                 .put("who", principal.orElse(address));
         principal.ifPresent(known -> line.put("from", address));
+        Caller.of(context)
+                .token()
+                .flatMap(TokenHoldingTask::parse)
+                .ifPresent(task -> line.put("task", task.key().taskId().value()));
         line.put("method", context.request().method().name())
                 .put("path", LogRedaction.apply(String.valueOf(context.request().path())));
         Object asked = context.get(ASKED);

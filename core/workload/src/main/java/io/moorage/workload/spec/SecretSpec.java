@@ -4,6 +4,8 @@ import io.moorage.api.ConfigFile;
 import io.moorage.api.Experimental;
 import io.moorage.api.SecretReference;
 import io.moorage.api.TaskInfoBuilder;
+import io.moorage.api.TaskToken;
+import io.moorage.api.TokenScope;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -52,9 +54,11 @@ public record SecretSpec(
                 .toList();
     }
 
-    void addTo(TaskInfoBuilder task) {
+    void addTo(TaskInfoBuilder task, Optional<TokenScope> token) {
+        var mounted = references(files);
+        token.ifPresent(scope -> mounted.put(TaskToken.DIRECTORY, TaskToken.reference(scope)));
         task.secrets(references(env))
-                .secretFiles(references(files))
+                .secretFiles(mounted)
                 .pullSecret(
                         pull.map(alias -> new SecretReference(reference(alias).name(), Optional.empty())));
     }

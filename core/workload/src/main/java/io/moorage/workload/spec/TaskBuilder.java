@@ -94,7 +94,7 @@ public final class TaskBuilder {
                 .resources(resources)
                 .killGracePeriod(spec.options().stopTimeout())
                 .configFiles(spec.files());
-        spec.secrets().addTo(task);
+        spec.secrets().addTo(task, spec.options().token());
         if (!spec.constraints().isEmpty()) {
             task.submission(Optional.of(submission.withConstraints(spec.constraints().stream()
                     .map(one -> one.field() + ":" + one.operator()

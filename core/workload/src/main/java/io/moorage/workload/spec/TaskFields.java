@@ -6,6 +6,7 @@ import io.moorage.api.ConfigFile;
 import io.moorage.api.Experimental;
 import io.moorage.api.Role;
 import io.moorage.api.SecretRules;
+import io.moorage.api.TokenScope;
 import io.moorage.workload.format.Field;
 import io.moorage.workload.format.Values;
 import io.moorage.workload.json.Cursor;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The fields with which every kind describes its tasks in the format {@code moorage: 1}. A kind adds them to its {@link FieldTable},
@@ -144,6 +146,10 @@ public final class TaskFields {
                             Cursor.NAME_LENGTH_MAX,
                             "The user of the host or image. If omitted, it is the team's user, or else that of the agent or image.")
                     .formerly("runAsUser"),
+            Field.choice(
+                    "token",
+                    Stream.of(TokenScope.values()).map(TokenScope::word).toList(),
+                    "Gives each task a token for its role, which is renewed until the task ends. The sandbox's directory .moorage-access has the files token, authority.pem and masters, whose paths are in MOOR_TOKEN_FILE, MOOR_CA_FILE and MOOR_MASTER_FILE. Reread the token for each request, as moor and the Python client do."),
             Field.duration("stopTimeout", 0, "The time between SIGTERM and SIGKILL.")
                     .byDefault("30s")
                     .formerly(

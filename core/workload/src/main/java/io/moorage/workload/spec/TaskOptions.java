@@ -2,6 +2,7 @@ package io.moorage.workload.spec;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Experimental;
+import io.moorage.api.TokenScope;
 import io.moorage.workload.format.Units;
 import io.moorage.workload.format.Values;
 import java.time.Duration;
@@ -17,13 +18,15 @@ import java.util.Optional;
  * @param notifications the field {@code notify}, which the framework passes to its {@code Notifier}
  * @param stopTimeout the time between SIGTERM and SIGKILL; empty for the agent's default. Since 0.5.
  * @param origin present if the definition is in the format {@code moorage: 1}. Since 0.5.
+ * @param token the scope of each task's token. Since 0.5.
  */
 @Experimental(since = "0.4")
 public record TaskOptions(
         List<String> outputs,
         Optional<NotifySpec> notifications,
         Optional<Duration> stopTimeout,
-        Optional<Origin> origin) {
+        Optional<Origin> origin,
+        Optional<TokenScope> token) {
     public static final TaskOptions NONE = new TaskOptions(List.of(), Optional.empty());
 
     private static final Duration AGENT_STOP_TIMEOUT = Duration.ofSeconds(3);
@@ -39,6 +42,16 @@ public record TaskOptions(
         // Plugins store specifications as JSON, and older records lack these.
         stopTimeout = Objects.requireNonNullElse(stopTimeout, Optional.empty());
         origin = Objects.requireNonNullElse(origin, Optional.empty());
+        token = Objects.requireNonNullElse(token, Optional.empty());
+    }
+
+    /** Creates options without a token. */
+    public TaskOptions(
+            List<String> outputs,
+            Optional<NotifySpec> notifications,
+            Optional<Duration> stopTimeout,
+            Optional<Origin> origin) {
+        this(outputs, notifications, stopTimeout, origin, Optional.empty());
     }
 
     /** Creates the options of a definition in the older syntax. */
@@ -48,7 +61,7 @@ public record TaskOptions(
 
     /** Returns a copy without the options that do not affect tasks, so that a change of those restarts none. */
     public TaskOptions affectingTasks() {
-        return new TaskOptions(outputs, Optional.empty(), stopTimeout, Optional.empty());
+        return new TaskOptions(outputs, Optional.empty(), stopTimeout, Optional.empty(), token);
     }
 
     /**
@@ -57,7 +70,7 @@ public record TaskOptions(
      * @since 0.5
      */
     public TaskOptions withNotifications(Optional<NotifySpec> other) {
-        return new TaskOptions(outputs, other, stopTimeout, origin);
+        return new TaskOptions(outputs, other, stopTimeout, origin, token);
     }
 
     static TaskOptions read(Values task) {
@@ -65,12 +78,14 @@ public record TaskOptions(
                 SpecReader.outputs(task.cursor()),
                 NotifyField.read(task),
                 task.optionalDuration("stopTimeout"),
-                Optional.of(Origin.of(task.root().json())));
+                Optional.of(Origin.of(task.root().json())),
+                task.optionalText("token").flatMap(TokenScope::parse));
     }
 
     void write(ObjectNode task) {
         outputs.forEach(path -> task.withArrayProperty("outputs").add(path));
         notifications.ifPresent(spec -> NotifyField.write(task, spec));
+        token.ifPresent(scope -> task.put("token", scope.word()));
         task.put("stopTimeout", Units.text(stopTimeout.orElse(AGENT_STOP_TIMEOUT)));
     }
 }

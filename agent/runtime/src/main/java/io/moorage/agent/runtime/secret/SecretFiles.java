@@ -4,6 +4,7 @@ import io.moorage.agent.runtime.HostUser;
 import io.moorage.api.Blob;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerInfo;
+import io.moorage.api.TaskToken;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -62,6 +63,13 @@ public final class SecretFiles {
         }
         var volumes = new ArrayList<ContainerInfo.Volume>();
         for (var entry : byPath.entrySet()) {
+            if (entry.getKey().equals(TaskToken.DIRECTORY)
+                    && TaskToken.scopeOf(container.task()).isPresent()) {
+                var tokens = new TokenDirectory(file(container.containerId(), entry.getKey()));
+                tokens.create(entry.getValue(), container.hasImage(), user);
+                volumes.add(new ContainerInfo.Volume(tokens.path().toString(), entry.getKey(), container.hasImage()));
+                continue;
+            }
             var file = Files.write(
                     file(container.containerId(), entry.getKey()),
                     entry.getValue().toBytes());
@@ -113,6 +121,10 @@ public final class SecretFiles {
     /** Changes a file or an entry in place, because a container's mount would keep showing a file that was replaced. */
     void overwrite(ContainerId id, String key, Blob content) throws IOException {
         var file = file(id, key);
+        if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
+            new TokenDirectory(file).replace(content);
+            return;
+        }
         var permissions = Files.getPosixFilePermissions(file);
         if (!Files.isWritable(file)) { // The agent is not root.
             var writable = new HashSet<>(permissions);
@@ -160,6 +172,7 @@ public final class SecretFiles {
             if (isOwn(directory)) {
                 try (var files = Files.newDirectoryStream(directory)) {
                     for (var file : files) {
+                        delete(file); // Only a token directory has entries.
                         Files.deleteIfExists(file);
                     }
                 }

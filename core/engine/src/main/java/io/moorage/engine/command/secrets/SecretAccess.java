@@ -10,6 +10,7 @@ import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.LiveTask;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,23 +49,34 @@ public record SecretAccess(ClusterState state, AgentId agentId) {
                 .findFirst();
     }
 
-    /** Returns the versions of the secrets that the agent's tasks follow. */
-    public ToAgent.SecretVersions versions(ToMaster.CheckSecrets request, Instant now) {
-        // The offset spreads the agents' reads of plugin stores over the interval.
-        long second = now.getEpochSecond();
-        var external = Instant.ofEpochSecond(
-                second - Math.floorMod(second + agentId.value().hashCode(), EXTERNAL_INTERVAL_SECONDS));
+    /** Returns the versions of the secrets that the agent's tasks follow. That of tokens changes five times in their lifetime. */
+    public ToAgent.SecretVersions versions(ToMaster.CheckSecrets request, Instant now, Duration tokenTtl) {
+
+        var external = intervalStart(now, EXTERNAL_INTERVAL_SECONDS);
+        var ofTokens = intervalStart(now, Math.max(1, tokenTtl.toSeconds() / 5));
         var tasks = new ArrayList<ToAgent.SecretVersions.OfTask>();
         for (var task : tasks().values()) {
             var versions = followed(task).stream()
-                    .map(reference -> state.decided().secrets().get(new SecretId(task.role(), reference.name())))
-                    .map(stored -> stored == null ? external : stored.updatedAt())
+                    .map(reference -> {
+                        if (reference.token().isPresent()) {
+                            return ofTokens;
+                        }
+                        var stored = state.decided().secrets().get(new SecretId(task.role(), reference.name()));
+                        return stored == null ? external : stored.updatedAt();
+                    })
                     .toList();
             if (!versions.isEmpty()) {
                 tasks.add(new ToAgent.SecretVersions.OfTask(task.key(), versions));
             }
         }
         return new ToAgent.SecretVersions(request.requestId(), tasks);
+    }
+
+    /** The offset spreads the agents' reads over the interval. */
+    private Instant intervalStart(Instant now, long seconds) {
+        long second = now.getEpochSecond();
+        return Instant.ofEpochSecond(
+                second - Math.floorMod(second + agentId.value().hashCode(), seconds));
     }
 
     /** Returns the secrets that a task follows, which are none once it is terminal. */

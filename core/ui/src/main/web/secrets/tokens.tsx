@@ -1,0 +1,17 @@
+/** The tokens and renewing credentials that the user may revoke. */
+import { ClientTable, type Column, Time } from '../components';
+import { apiPath } from '../data/http';
+import { useData } from '../data/use-data';
+import type { Token, TokenList } from '../schema';
+
+const COLUMNS: Column<Token>[] = [
+  { id: 'name', title: 'Name', value: (token) => token.principal },
+  { id: 'roles', title: 'Roles', value: (token) => token.roles.join(', ') || 'all' },
+  { id: 'access', title: 'Access', value: (token) => token.renewing ?? (token.readOnly ? 'read-only' : 'read-write') },
+  { id: 'expires', title: 'Expires', value: (token) => token.expiresAt, cell: (token) => (token.renewing ? 'never (renewing)' : <Time iso={token.expiresAt} />) },
+];
+
+export function Tokens() {
+  const tokens = useData<TokenList>(apiPath('tokens')).data?.tokens ?? [];
+  return tokens.length > 0 ? <ClientTable title="Tokens" defaultSort="name" columns={COLUMNS} rows={tokens} rowKey={({ id }) => id} empty="No tokens." /> : null;
+}
