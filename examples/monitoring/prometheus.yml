@@ -1,5 +1,8 @@
 # Scrapes a Moorage cluster; see docs/operate/monitoring.md. Replace 127.0.0.1:5050 with your master's address.
 # With authentication, uncomment "authorization". With TLS, also uncomment "scheme" and "tls_config", and use https URLs.
+# 'moor token keep' renews the file "token". If Prometheus runs as a service with "token: monitoring", use
+# .moorage-access/token and .moorage-access/authority.pem instead, and add its role to the launch policy's monitoring_roles.
+# With ACLs, an ordinary token needs get_endpoints for /metrics, and every view permission for the agents' metrics.
 global:
   scrape_interval: 15s
   evaluation_interval: 15s

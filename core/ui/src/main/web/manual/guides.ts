@@ -12,6 +12,7 @@ const BY_TYPE: Record<Problem['type'], string> = {
   unschedulable: '#/manual/guides/troubleshooting?section=work-is-waiting',
   agent: '#/manual/guides/troubleshooting?section=an-agent-is-unreachable',
   certificate: '#/manual/workloads/networking?section=automatic-certificates',
+  ingress: '#/manual/operate/access?section=renewed-tokens',
   notification: '#/manual/guides/notifications',
   master: '#/manual/operate/recovery',
   restore: '#/manual/operate/recovery?section=the-hold',

@@ -3,6 +3,7 @@ import { Card, ClientTable, type Column, Empty, Loaded, Notice, PageHeader, type
 import { apiPath } from '../data/http';
 import { useData } from '../data/use-data';
 import type { ReservedPrefix, RuleStatus, Rules } from '../schema';
+import { Tokens } from './tokens';
 
 const TITLES: Record<RuleStatus['kind'], string> = {
   launchPolicy: 'Launch policy',
@@ -59,7 +60,7 @@ export function RulesPage() {
           <>
             {rules.files.map(({ kind, warning }) => warning && <Notice key={kind} tone="warn">{warning}</Notice>)}
             <Table title="Rule files" columns={COLUMNS} rows={rules.files} rowKey={(file) => file.kind} />
-            <Tabs label="Rules" tabs={tabs(rules)} />
+            <Tabs label="Rules" tabs={[...tabs(rules), { id: 'tokens', title: 'Tokens', render: () => <Tokens /> }]} />
           </>
         )}
       </Loaded>

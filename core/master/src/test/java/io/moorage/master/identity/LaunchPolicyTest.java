@@ -198,7 +198,7 @@ class LaunchPolicyTest {
         var acls = Acls.parse("""
         {"permissive": false,
          "run_tasks": [{"principals": {"values": ["ann"]}, "users": {"values": ["web", "root"]}}]}""").submittingRoot(false);
-        var ann = new Requester(Optional.of("ann"), List.of(), LaunchPolicy.NONE, acls.users(Caller.of("ann")));
+        var ann = new Requester(Optional.of("ann"), List.of(), LaunchPolicy.NONE, acls.users(Caller.of("ann"), false));
         assertThat(ann.violation(RED, running(TRUE.as(Optional.of("web"))))).isEmpty();
         assertThat(ann.violation(RED, running(TRUE.as(Optional.of("db")))).orElseThrow())
                 .contains("run_tasks");

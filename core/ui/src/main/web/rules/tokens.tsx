@@ -1,5 +1,5 @@
 /** The tokens and renewing credentials that the user may revoke. */
-import { ClientTable, type Column, Time } from '../components';
+import { ClientTable, type Column, Loaded, Time } from '../components';
 import { apiPath } from '../data/http';
 import { useData } from '../data/use-data';
 import type { Token, TokenList } from '../schema';
@@ -12,6 +12,9 @@ const COLUMNS: Column<Token>[] = [
 ];
 
 export function Tokens() {
-  const tokens = useData<TokenList>(apiPath('tokens')).data?.tokens ?? [];
-  return tokens.length > 0 ? <ClientTable title="Tokens" defaultSort="name" columns={COLUMNS} rows={tokens} rowKey={({ id }) => id} empty="No tokens." /> : null;
+  return (
+    <Loaded result={useData<TokenList>(apiPath('tokens'))}>
+      {({ tokens }) => <ClientTable title="Tokens" defaultSort="name" columns={COLUMNS} rows={tokens} rowKey={({ id }) => id} empty="No tokens." />}
+    </Loaded>
+  );
 }
