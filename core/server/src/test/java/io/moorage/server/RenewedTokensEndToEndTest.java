@@ -137,14 +137,19 @@ class RenewedTokensEndToEndTest {
         keeper.stop();
         assertThat(bearing(kept).get(MASTERS).status()).isEqualTo(401);
         proxy.stop();
-        var last = Files.readString(reader);
-        up.await("a fresh token", () -> !Files.readString(reader).equals(last));
+        var last = List.of(Files.readString(writer), Files.readString(reader));
+        up.await(
+                "fresh tokens",
+                () -> !last.contains(Files.readString(writer)) && !last.contains(Files.readString(reader)));
+        var ofWriter = bearing(writer);
         var ofReader = bearing(reader);
         assertThat(client.delete("/v2/apps/reader").status()).isEqualTo(200);
-        up.await("the task ends", () -> client.get("/moorage/v1/tasks").text().contains("TASK_KILLED"));
+        up.await("the task ends", () -> ofReader.get(MASTERS).status() == 401);
 
         // then
-        assertThat(ofReader.get(MASTERS).status()).isEqualTo(401);
+        assertThat(ofWriter.get(MASTERS).status())
+                .as("a token of the same age has not expired")
+                .isEqualTo(200);
         assertThat(Files.readAllLines(up.data().resolve("master/audit.log")))
                 .anyMatch(line -> line.matches(".*task:red.*\"task\":\"[^\"]*writer.*DELETE.*"))
                 .filteredOn(line -> line.contains("/credentials/sessions/"))

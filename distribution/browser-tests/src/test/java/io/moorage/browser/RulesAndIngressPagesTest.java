@@ -54,6 +54,10 @@ class RulesAndIngressPagesTest extends DetailPageTest {
         asOwner("POST", "/moorage/v1/rules", json("{'credentials':'spark hunter2'}"));
         assertThat(rowsOf("Principals")).hasText(new String[] {"spark"});
         assertThat(page.locator(".page-header")).containsText("Version 2.");
+
+        asOwner("POST", "/moorage/v1/credentials", json("{'principal':'edge','scope':'ingress'}"));
+        tab("Tokens").click();
+        assertThat(row("edge")).containsText("allingressnever (renewing)");
     }
 
     @Test

@@ -1,7 +1,6 @@
 package io.moorage.endtoend;
 
 import static io.moorage.endtoend.MultiHostCluster.GATEWAY;
-import static io.moorage.endtoend.MultiHostCluster.endpoint;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.testing.MoorProcess;
@@ -108,7 +107,6 @@ class TraefikTest {
 
     private void startIngress() throws IOException {
         var example = Files.readString(AuthorShell.ROOT.resolve("examples/ingress.yaml"))
-                .replace("master1.example.org:5050", endpoint(cluster.masters().getFirst()))
                 .replace("acme-v02.api.letsencrypt.org/directory", GATEWAY + ":14000/dir")
                 .replace("[ingress, IS, \"true\"]", "[hostname, IS, node1]")
                 .replace(
@@ -123,10 +121,7 @@ class TraefikTest {
         cluster.operator().output("""
                 echo '{"roles": {"shop": {"proxy_hosts": ["*.localhost"]}, "ingress": {"users": ["root"]}},
                   "protect_services": {"ingress_roles": ["ingress"]}}' >policy.json
-                echo '{"read_certificate_keys": [{"principals": {"values": ["ingress"]}, "roles": {"type": "ANY"}}]}' >acls
-                moor rules apply --launch-policy policy.json --acls acls
-                moor token create ingress --ttl 90d | moor secret set token --role ingress
-                moor cluster authority | moor secret set authority --role ingress
+                moor rules apply --launch-policy policy.json
                 moor run --timeout 200 ingress.yaml""");
     }
 

@@ -31,6 +31,8 @@ import picocli.CommandLine.Parameters;
             "               replace these files with local ones",
             "reload         read the leader's flag files again",
             "",
+            "Unchanged passwords are hashed again only in an edited file after a restart or failover, or if the",
+            "number of principals changes a lot.",
             "These commands need no token if you can read the master's secret (DATA/secret, or --secret)."
         })
 public final class RulesVerb extends OwnerVerb {
