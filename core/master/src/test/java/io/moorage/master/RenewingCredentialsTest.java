@@ -89,7 +89,8 @@ class RenewingCredentialsTest {
         var ingress = renew(credential, "a");
         var monitoring = renew(token(create("ops", "monitoring")), "a");
 
-        assertThat(allowed(credential)).isEmpty();
+        assertThat(allowed(credential))
+                .containsExactly("PUT /credentials/sessions/x", "DELETE /credentials/sessions/x");
         assertThat(allowed(ingress))
                 .filteredOn(request -> !request.startsWith("GET /acme/challenges"))
                 .containsExactlyInAnyOrder(

@@ -18,6 +18,8 @@ public enum Permission {
     WRITE(Scheme.NATIVE),
     /** Any valid token, even a read-only one. The handler changes nothing but that token. */
     OWN_TOKEN(Scheme.NATIVE),
+    /** A renewing credential in place of a token. The handler checks it, even where nobody is authenticated. */
+    RENEWING_CREDENTIAL(Scheme.NATIVE),
     /** The ACL {@code get_endpoints} for the operation's path. */
     METRICS(Scheme.NATIVE),
     /** Access to {@code /metrics} and to all tasks. */

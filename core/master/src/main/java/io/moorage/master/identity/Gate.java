@@ -120,7 +120,7 @@ public final class Gate {
 
     private static Optional<Realm> realm(Permission permission, boolean reads) {
         return switch (permission) {
-            case PUBLIC, OWN_CREDENTIAL, MASTER -> Optional.empty();
+            case PUBLIC, OWN_CREDENTIAL, RENEWING_CREDENTIAL, MASTER -> Optional.empty();
             case READ, METRICS, AGENT_METRICS, PLUGIN ->
                 Optional.of(reads ? Realm.NATIVE_READONLY : Realm.NATIVE_READWRITE);
             case WRITE, OWN_TOKEN, MANAGE_PLUGINS, MANAGE_MASTERS, MANAGE_BACKUPS, MANAGE_RULES ->
@@ -193,7 +193,8 @@ public final class Gate {
                         "The rules require an administrator, who may view everything and manage all plugins and tokens."
                                 + advice);
             // No default, so that a new permission does not compile until it is checked.
-            case PUBLIC, OWN_CREDENTIAL, MASTER, READ, WRITE, OWN_TOKEN, METRICS, PLUGIN -> Optional.empty();
+            case PUBLIC, OWN_CREDENTIAL, RENEWING_CREDENTIAL, MASTER, READ, WRITE, OWN_TOKEN, METRICS, PLUGIN ->
+                Optional.empty();
             case MESOS_READ, MESOS_WRITE, MESOS_FRAMEWORK, MESOS_READ_ENDPOINT, MESOS_WRITE_ENDPOINT, MESOS_LOGS ->
                 Optional.empty();
         };

@@ -34,14 +34,14 @@ public final class TokenApi {
 
     public static final Operation<Empty, RenewedToken> RENEW_TOKEN = Operation.put(
                     "/credentials/sessions/{session}",
-                    Permission.OWN_CREDENTIAL,
+                    Permission.RENEWING_CREDENTIAL,
                     "Get a short-lived token with a renewing credential as the bearer token")
             .onStandby(StandbyMode.FORWARD)
             .returns(200, "A token of the session, whose random name the client chooses once.", RenewedToken.class);
 
     public static final Operation<Empty, Empty> END_SESSION = Operation.delete(
                     "/credentials/sessions/{session}",
-                    Permission.OWN_CREDENTIAL,
+                    Permission.RENEWING_CREDENTIAL,
                     "Revoke a session's tokens with its credential as the bearer token")
             .onStandby(StandbyMode.FORWARD)
             .commits();
