@@ -15,7 +15,7 @@ final class ScopedRequests {
             "(PUT|DELETE) /v2/discovery/proxies" + SEGMENT,
             "GET /moorage/v1/(masters|discovery|certificates)",
             "POST /moorage/v1/certificates/key",
-            "GET /moorage/v1/acme/challenges(" + SEGMENT + "){0,2}");
+            "GET /moorage/v1/acme/challenges");
 
     private static final Pattern MONITORING = anyOf(
             "GET /metrics(/snapshot)?",
