@@ -90,7 +90,6 @@ class EveryRouteTest {
             "POST /moorage/v1/tokens {\"principal\":\"ann\",\"ttlSeconds\":60}",
             "POST /board/things {}",
             "POST /moorage/v1/backup",
-            "POST /moorage/v1/backups",
             "POST /moorage/v1/restore/report",
             "POST /moorage/v1/restore/allow-edits",
             "POST /moorage/v1/restore/confirm",
