@@ -39,6 +39,9 @@ public final class LogSearchRoutes implements Feature {
     private static final Duration DURATION_MAX = Duration.ofSeconds(15);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(12);
 
+    /** A read that fails after this long has timed out, here or on the agent's link. */
+    private static final Duration SLOW_FAILURE = Duration.ofSeconds(5);
+
     private final TaskFileSource files;
     private final TaskHistory history;
     private final RequestThreads threads = new RequestThreads("log searches", SEARCHES_MAX);
@@ -146,12 +149,13 @@ public final class LogSearchRoutes implements Feature {
                 throws IOException {
             if (!silent.contains(run.agentId())) {
                 var task = new TaskKey(new FrameworkId(run.frameworkId()), new TaskId(run.id()));
+                long start = System.nanoTime();
                 var result = files.locate(caller, task, Optional.of(new AgentId(run.agentId())), path)
                         .compose(read);
                 try {
                     return SandboxStream.await(result.timeout(READ_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
                 } catch (IOException e) {
-                    if (result.failed()) {
+                    if (System.nanoTime() - start < SLOW_FAILURE.toNanos()) {
                         throw e;
                     }
                     silent.add(run.agentId());
