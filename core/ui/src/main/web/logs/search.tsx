@@ -81,7 +81,7 @@ function Results({ path }: { path: string }) {
         {warnings.length > 0 && ` · incomplete, see ${plural(warnings.length, 'warning')} below`}
       </small>
       {matches.length > 0 && (
-        <div class="log wrap" role="log" aria-label="Matches" tabIndex={0}>
+        <div class="log wrap matches" role="log" aria-label="Matches" tabIndex={0}>
           {[...matches].sort((one, other) => millisOf(one) - millisOf(other)).map((match) => <Match match={match} />)}
         </div>
       )}
