@@ -10,6 +10,7 @@ import { TaskTable } from '../tasks/list';
 import { EvictionTable } from '../usage/evictions';
 import { UsagePlots } from '../usage/plots';
 import { AgentActions } from './actions';
+import { DiskCards } from './disk';
 import { ExecutorTable, ReservationTable } from './holdings';
 import { describeAttributes } from './list';
 
@@ -65,6 +66,7 @@ function Overview({ agent }: { agent: AgentDetail }) {
           <Facts items={[...runtimes, ...plugins]} />
         </Card>
       </div>
+      {agent.disk && <DiskCards disk={agent.disk} />}
     </>
   );
 }

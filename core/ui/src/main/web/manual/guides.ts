@@ -13,6 +13,7 @@ const BY_TYPE: Record<Problem['type'], string> = {
   agent: '#/manual/guides/troubleshooting?section=an-agent-is-unreachable',
   certificate: '#/manual/workloads/networking?section=automatic-certificates',
   ingress: '#/manual/operate/access?section=renewed-tokens',
+  disk: '#/manual/operate/agents?section=disk-pressure',
   notification: '#/manual/guides/notifications',
   master: '#/manual/operate/recovery',
   restore: '#/manual/operate/recovery?section=the-hold',

@@ -31,6 +31,8 @@ class DescribeAgentTest {
                  "drain":{"state":"DRAINING","since":"2026-11-22T11:55:00Z","waitsFor":"framework 'f'"},
                  "total":{"cpus":4,"mem":8192,"gpus":2},"allocated":{"cpus":1.5,"mem":256},
                  "reclaim":{"enabled":false,"reason":"no cgroups","reclaimed":{},"revocableInUse":{"cpus":2}},
+                 "disk":{"managed":false,"usedBytes":{"images":3145728},"fileSystems":[{"name":"data","status":"low",
+                         "totalBytes":104857600,"freeBytes":5242880,"totalInodes":10,"freeInodes":8}]},
                  "attributes":{"rack":"r1\\n\\u001b[31m"}}""");
     }
 
@@ -59,6 +61,9 @@ class DescribeAgentTest {
                 .contains("attributes rack:r1\\n\\u001B[31m\n", "runtimes process\n", "warning No engine.")
                 .contains("drain draining, started 5 min ago", "waiting for framework 'f'")
                 .contains("cpus 4 1.5 0.25 - 2\n", "gpus 2 0 - - -\n", "mem 8 GB 256 MB 32 MB - -\n")
+                .contains(
+                        "disk data: low, 5 MB of 100 MB free, 20% of inodes used",
+                        "disk use images 3 MB", "no --manage-disk")
                 .contains("reclaim off: no cgroups", "Not measured: 1 task.")
                 .contains("t1 batch ci running 1.5 256 MB", "Showing 500 of 501 tasks.");
         assertThat(json.path("tasks").asInt()).isEqualTo(501);

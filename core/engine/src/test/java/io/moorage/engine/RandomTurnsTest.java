@@ -39,12 +39,14 @@ import io.moorage.engine.state.RestoreHold;
 import io.moorage.engine.turn.BackupCommands;
 import io.moorage.engine.turn.Turn;
 import io.moorage.link.Capabilities;
+import io.moorage.link.DiskAccount;
 import io.moorage.link.ReclaimEstimate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -127,6 +129,8 @@ class RandomTurnsTest {
             var requested = framework.runs("regular", agent).resources();
             scene.submit(new Command.AgentEstimated(
                     agent.id(), agent.session(), new ReclaimEstimate(requested, requested, Optional.empty())));
+            scene.submit(new Command.AgentMeasuredDisk(
+                    agent.id(), agent.session(), new DiskAccount(true, Optional.of(1L), List.of(), new TreeMap<>())));
             assertThat(framework.offers()).anyMatch(offer -> offer.resources().anyRevocable());
         }
 

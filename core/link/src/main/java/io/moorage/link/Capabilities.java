@@ -51,6 +51,9 @@ public final class Capabilities {
     /** An agent connects a session to a port of a task. */
     public static final String PORT_FORWARD = "port-forward";
 
+    /** A master accepts the disk accounts of agents. */
+    public static final String DISK_ACCOUNT = "disk-account";
+
     /** A master accepts WebSocket frames without a mask. */
     public static final String UNMASKED_FRAMES = "unmasked-frames";
 
@@ -65,6 +68,7 @@ public final class Capabilities {
             ConfigFile.UPDATES_CAPABILITY,
             "exec",
             "agent-unregister",
+            DISK_ACCOUNT,
             "drain-moves",
             "executors",
             "health-checks",

@@ -23,6 +23,7 @@ import io.moorage.api.format.TypeName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /** What an agent says. Every one may come twice. */
@@ -296,6 +297,15 @@ public sealed interface ToMaster extends LinkMessage {
     @TypeName("ReclaimReport")
     @Requires(Capabilities.RECLAIM)
     record ReclaimReport(ReclaimEstimate estimate) implements ToMaster {}
+
+    /** The agent's disk account. It is sent after each registration, periodically, and when a status changes. */
+    @TypeName("DiskReport")
+    @Requires(Capabilities.DISK_ACCOUNT)
+    record DiskReport(DiskAccount account) implements ToMaster {
+        public DiskReport {
+            Objects.requireNonNull(account);
+        }
+    }
 
     /** The response to {@link ToAgent.CheckWithdrawals}. */
     @TypeName("WithdrawalsInUse")

@@ -188,6 +188,11 @@ final class SimAgentLinks implements SimLink.End {
             case ToMaster.FrameworkShutDown done ->
                 fromAgent(agentId, id -> new Command.AgentShutDownFramework(id, link.id(), done.frameworkId()));
             case ToMaster.Unregister leaving -> fromAgent(agentId, id -> new Command.UnregisterAgent(id, link.id()));
+            case ToMaster.DiskReport report -> {
+                if (agentId != null) {
+                    fromAgent(agentId, id -> new Command.AgentMeasuredDisk(id, link.id(), report.account()));
+                }
+            }
             case ToMaster.ReclaimReport report ->
                 fromAgent(agentId, id -> new Command.AgentEstimated(id, link.id(), report.estimate()));
             case ToMaster.WithdrawalsInUse response -> withdrawals.received(link.id(), response);

@@ -3,10 +3,15 @@ package io.moorage.simulation;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskKey;
 import io.moorage.api.TaskUsage;
+import io.moorage.link.DiskAccount;
 import io.moorage.link.ToMaster;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
-/** Reports periodically that each task of an agent uses half of its CPUs. */
+/** Reports periodically that each task of an agent uses half of its CPUs, and one byte of its disk. */
 record SimUsageReporter(SimWorld world, SimAgent agent) {
     private static final Duration INTERVAL = Duration.ofSeconds(5);
 
@@ -22,6 +27,8 @@ record SimUsageReporter(SimWorld world, SimAgent agent) {
             if (!tasks.isEmpty()) {
                 agent.sendDirectly(new ToMaster.UsageReport(INTERVAL, tasks));
             }
+            agent.sendDirectly(new ToMaster.DiskReport(new DiskAccount(
+                    true, Optional.empty(), List.of(), new TreeMap<>(Map.of("logs", (long) tasks.size())))));
             start();
         });
     }

@@ -35,6 +35,7 @@ class UsageWorldsTest {
                     .as("seed %d", seed)
                     .isNotNull()
                     .isNotEqualTo(before);
+            assertThat(world.reached()).containsKey("change DiskMeasured");
             assertThat(cluster.running("web")).isEqualTo(3);
         }
     }

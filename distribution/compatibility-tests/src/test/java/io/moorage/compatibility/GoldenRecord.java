@@ -80,9 +80,10 @@ record GoldenRecord(String hex, List<String> values) {
         return values;
     }
 
-    /** An event leaves out the content of the rules, and the agents' estimates. */
+    /** An event leaves out the content of the rules, and the agents' estimates and disk accounts. */
     private static boolean isInEvents(AnnotatedElement element) {
         return !element.equals(LiveChange.ReclaimEstimated.class)
+                && !element.equals(LiveChange.DiskMeasured.class)
                 && !(element instanceof Field field
                         && field.getDeclaringClass() == ClusterRules.class
                         && !field.getName().equals("version"));

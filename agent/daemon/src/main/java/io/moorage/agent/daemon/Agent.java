@@ -12,6 +12,7 @@ import io.moorage.agent.daemon.http.TaskHistory;
 import io.moorage.agent.daemon.http.ThisAgent;
 import io.moorage.agent.daemon.journal.Journal;
 import io.moorage.agent.daemon.metrics.AgentMetrics;
+import io.moorage.agent.daemon.metrics.DiskMetrics;
 import io.moorage.agent.daemon.nested.ContainerCalls;
 import io.moorage.agent.daemon.nested.TaskTerminal;
 import io.moorage.agent.daemon.plugins.AgentPlugins;
@@ -95,6 +96,7 @@ public final class Agent implements AutoCloseable {
     private final Containerizers containerizers;
     private final OldSandboxes old;
     private final DiskWatch disk;
+    private final DiskAccounting accounting;
     private final DiskWarning diskWarning = new DiskWarning(states -> offer(new AgentInput.RuntimesChanged(states)));
     private final UsageReporter usage;
     private final MailboxFiles mailboxes;
@@ -201,10 +203,16 @@ public final class Agent implements AutoCloseable {
         closers.push(reclaim);
         old = new OldSandboxes(settings.workDirectory(), settings.retention(), loop::image, InstantSource.system());
         closers.push(old);
+        host.disk().keepImagesOf(() -> loop.image().liveContainers());
+        accounting = new DiskAccounting(settings, old, host.disk(), loop::image);
         disk = new DiskWatch(
                 settings.workDirectory(),
                 settings.retention().limits(),
-                new DiskRelief(settings.workDirectory(), old, host.shrinkCache()),
+                new DiskRelief(
+                        settings.workDirectory(),
+                        old,
+                        host.disk(),
+                        settings.retention().limits().manageDisk()),
                 loop::image,
                 this::offer,
                 diskWarning);
@@ -227,7 +235,7 @@ public final class Agent implements AutoCloseable {
                         settings.dataDirectory().resolve("executor.port"))
                 : ExecutorEndpoint.shared(settings, http.port());
         var described = described(settings, info, host);
-        metrics = new AgentMetrics(described, host);
+        metrics = new AgentMetrics(described, host, new DiskMetrics(accounting::account, accounting::bytesByContainer));
         http.tell(forExecutors.apply(
                 metrics.mount(AgentRoutes.router(vertx, described, host, gate(askedMasters), containerCalls))));
         var desk = new SandboxDesk(
@@ -321,6 +329,7 @@ public final class Agent implements AutoCloseable {
         old.start();
         disk.start(rotation);
         usage.start();
+        disk.startAccount(accounting);
         // A link that answers pings for a loop that is dead would keep the master from acting.
         var unused = loop.ended().thenAccept(sentence -> {
             LOG.warn("The agent in '{}' stopped: {}", settings.dataDirectory(), sentence);
@@ -581,6 +590,7 @@ public final class Agent implements AutoCloseable {
             }
             if (message instanceof ToAgent.Registered) {
                 requests.registered(request -> link.send(linkId, request));
+                accounting.registered(link::sendIfSupported);
             }
             return loop.offer(new AgentInput.FromMaster(linkId, epoch, message));
         }

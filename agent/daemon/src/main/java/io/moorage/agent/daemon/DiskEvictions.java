@@ -1,6 +1,7 @@
 package io.moorage.agent.daemon;
 
 import io.moorage.agent.daemon.disk.DiskSpace;
+import io.moorage.agent.daemon.disk.HostDisk;
 import io.moorage.agent.daemon.disk.SandboxInodes;
 import io.moorage.agent.daemon.disk.SandboxUsage;
 import io.moorage.agent.daemon.disk.VolumeUsage;
@@ -23,13 +24,15 @@ final class DiskEvictions {
     record Eviction(ContainerConfig container, String message) {}
 
     private final Path workDirectory;
+    private final HostDisk host;
     /** The bytes of each volume when its task was last evicted. Only growth evicts it again, so it can clean up. */
     private final Map<String, Long> evictedAt = new HashMap<>();
 
     private Map<ContainerId, Long> sandboxBytes = Map.of();
     private Optional<VolumeUsage> cause = Optional.empty();
 
-    DiskEvictions(Path workDirectory) {
+    DiskEvictions(Path workDirectory, HostDisk host) {
+        this.host = host;
         this.workDirectory = workDirectory;
     }
 
@@ -37,6 +40,29 @@ final class DiskEvictions {
         cause = Optional.empty();
         var eviction = space.missingBytes() > 0 ? forBytes(image) : Optional.<Eviction>empty();
         return eviction.isEmpty() && space.missingInodes() > 0 ? forInodes(image) : eviction;
+    }
+
+    /** Chooses for a disk that holds Docker's data but no sandboxes. */
+    static Optional<Eviction> forDockerDisk(
+            List<ContainerConfig> running, Map<ContainerId, HostDisk.ContainerBytes> docker, DiskSpace space) {
+        var usages = running.stream()
+                .map(container -> new SandboxUsage(container, 0).plus(docker))
+                .toList();
+        return SandboxUsage.toEvict(
+                        usages, space.missingBytes() - leavingBytes(running, docker), space.reserveBytes() / 10)
+                .map(usage -> new Eviction(
+                        usage.container(),
+                        "Evicted because Docker's disk is nearly full: %s. %s"
+                                .formatted(usage.describe(), DiskWatch.WRITE_LESS)));
+    }
+
+    /** Returns what exited containers hold until they are removed. No other task is evicted for it. */
+    private static long leavingBytes(List<ContainerConfig> running, Map<ContainerId, HostDisk.ContainerBytes> docker) {
+        var exited = new HashMap<>(docker);
+        running.forEach(container -> exited.remove(container.containerId()));
+        return exited.values().stream()
+                .mapToLong(HostDisk.ContainerBytes::total)
+                .sum();
     }
 
     void pressureEnded() {
@@ -52,7 +78,14 @@ final class DiskEvictions {
     /** An eviction frees no volume, but other tasks must not pay for one. */
     private Optional<Eviction> forBytes(AgentImage image) throws IOException {
         var running = image.runningContainers();
-        var usages = SandboxUsage.measure(running);
+        var docker = host.dockerRoot().isPresent()
+                        && host.dockerRootApartFrom(workDirectory).isEmpty()
+                        && !host.isPulling()
+                ? host.containerBytes()
+                : Map.<ContainerId, HostDisk.ContainerBytes>of();
+        var usages = SandboxUsage.measure(running).stream()
+                .map(usage -> usage.plus(docker))
+                .toList();
         var space = DiskSpace.read(workDirectory);
         long excessMin = space.reserveBytes() / 10;
         long sandboxExcess =
@@ -68,8 +101,9 @@ final class DiskEvictions {
                         || usage.usedBytes()
                                 > before.getOrDefault(usage.container().containerId(), usage.usedBytes()) + excessMin)
                 .toList();
+        long needed = cause.isEmpty() ? space.missingBytes() - leavingBytes(running, docker) : 1;
         return cause.flatMap(volume -> forVolume(volume, running))
-                .or(() -> SandboxUsage.toEvict(suspects, cause.isEmpty() ? space.missingBytes() : 1, excessMin)
+                .or(() -> SandboxUsage.toEvict(suspects, needed, excessMin)
                         .map(usage -> new Eviction(
                                 usage.container(), NEARLY_FULL.formatted(usage.describe(), DiskWatch.WRITE_LESS))));
     }

@@ -1,6 +1,7 @@
 package io.moorage.agent.daemon;
 
 import io.moorage.agent.daemon.disk.DiskSpace;
+import io.moorage.agent.daemon.disk.HostDisk;
 import io.moorage.agent.daemon.disk.TaskLog;
 import io.moorage.agent.daemon.journal.Recovery;
 import io.moorage.api.TaskMailbox;
@@ -17,17 +18,18 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
-import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Frees space on a nearly full disk without harming tasks: deletes old sandboxes and cached files, then trims the largest logs. Used by one thread. */
+/** Frees space on a nearly full disk without harming tasks: deletes unused images, cached files and old sandboxes, then trims the largest logs. Used by one thread. */
 public final class DiskRelief {
     private static final Logger LOG = LoggerFactory.getLogger(DiskRelief.class);
     private static final long LOG_BYTES_MIN = 1 << 20;
 
     /** A start unpacks plugins, which takes about as many files as this many launches. */
     private static final int START_LAUNCHES = 100;
+
+    private static final long START_BYTES = 128 << 20;
 
     /** Older outputs, and those beyond the count, have probably been read. */
     private static final Duration OUTPUTS_SPARED_FOR = Duration.ofDays(1);
@@ -36,22 +38,29 @@ public final class DiskRelief {
 
     private final Path workDirectory;
     private final OldSandboxes sandboxes;
-    private final Predicate<Path> shrinkCache;
+    private final HostDisk host;
+    private final boolean managed;
     private final Set<TaskLog> reported = new HashSet<>();
 
     /** The sandboxes of the latest tasks with outputs, oldest first. Any thread may use it. */
     private final Set<Path> withOutputs = Collections.synchronizedSet(new LinkedHashSet<>());
 
-    DiskRelief(Path workDirectory, OldSandboxes sandboxes, Predicate<Path> shrinkCache) {
-        this.shrinkCache = shrinkCache;
+    DiskRelief(Path workDirectory, OldSandboxes sandboxes, HostDisk host, boolean managed) {
+        this.host = host;
+        this.managed = managed;
         this.workDirectory = workDirectory;
         this.sandboxes = sandboxes;
         sandboxes.spare(this::hasRecentOutputs);
     }
 
     /** Makes room for a process that is about to start this agent. Does nothing if the agent is running. */
-    public static void beforeStart(Path dataDirectory, Path workDirectory) {
-        if (DiskSpace.read(workDirectory).hasRoomFor(START_LAUNCHES)) {
+    public static void beforeStart(Path dataDirectory, Path workDirectory, boolean managed) {
+        var space = DiskSpace.read(workDirectory);
+        // Images cannot be removed yet, so a managed agent keeps its logs if it can start within the reserve.
+        boolean canStart = space.freeBytes() >= Math.min(START_BYTES, space.reserveBytes() / 2)
+                && (!space.inodes().limited()
+                        || space.inodes().free() >= (long) START_LAUNCHES * DiskSpace.INODES_PER_LAUNCH);
+        if (space.hasRoomFor(START_LAUNCHES) || (managed && canStart)) {
             return;
         }
         try {
@@ -60,7 +69,7 @@ public final class DiskRelief {
                 var image = Recovery.read(dataDirectory.resolve("journal")).image();
                 try (var old = new OldSandboxes(
                         workDirectory, SandboxRetention.DEFAULT, () -> image, InstantSource.system())) {
-                    new DiskRelief(workDirectory, old, path -> false).free(() -> START_LAUNCHES);
+                    new DiskRelief(workDirectory, old, HostDisk.NONE, false).free(() -> START_LAUNCHES);
                 }
             }
         } catch (IOException e) {
@@ -71,15 +80,38 @@ public final class DiskRelief {
     /** Frees space for the reserve and the starting tasks, and returns whether the reserve is restored. */
     boolean free(IntSupplier starting) throws IOException {
         BooleanSupplier enough = () -> DiskSpace.read(workDirectory).hasRoomFor(starting.getAsInt());
-        if (sandboxes.removeOldestUntil(enough, this::hasRecentOutputs)) {
+        // Old sandboxes hold logs, which cannot be fetched again.
+        if ((managed && removeImagesAndCaches(host, workDirectory, enough))
+                || sandboxes.removeOldestUntil(enough, this::hasRecentOutputs)
+                || (!managed && shrinkCaches(host, workDirectory, enough))) {
             return true;
         }
-        while (shrinkCache.test(workDirectory)) {
-            if (enough.getAsBoolean()) {
-                return true;
+        return (!lacksBytes() || trimLogs()) && DiskSpace.read(workDirectory).missingInodes() <= 0;
+    }
+
+    /** Removes unused images and then cached files from a disk, and returns whether that was enough. */
+    static boolean removeImagesAndCaches(HostDisk host, Path disk, BooleanSupplier enough) {
+        return removeUntil(enough, () -> host.removeImage(disk, Duration.ZERO)) || shrinkCaches(host, disk, enough);
+    }
+
+    private static boolean shrinkCaches(HostDisk host, Path disk, BooleanSupplier enough) {
+        return host.caches().stream()
+                .anyMatch(cache -> removeUntil(enough, () -> cache.removeOne().test(disk)));
+    }
+
+    /** Checks after each removal instead of adding up sizes, because images share layers. */
+    static boolean removeUntil(BooleanSupplier enough, BooleanSupplier removeOne) {
+        while (!enough.getAsBoolean()) {
+            if (!removeOne.getAsBoolean()) {
+                return false;
             }
         }
-        return (!lacksBytes() || trimLogs()) && DiskSpace.read(workDirectory).missingInodes() <= 0;
+        return true;
+    }
+
+    /** Returns the runtimes' files if they count toward evictions. */
+    HostDisk managedFiles() {
+        return managed ? host : HostDisk.NONE;
     }
 
     /** Makes {@link #free} keep the sandbox of a task whose outputs, or a slot whose results, may still be needed. */

@@ -15,6 +15,7 @@ final class DiskWarning {
     private List<RuntimeStatus> runtimes = List.of();
     private String warning = "";
     private boolean exhausted;
+    private boolean dockerExhausted;
 
     DiskWarning(Consumer<List<RuntimeStatus>> listener) {
         this.listener = listener;
@@ -38,6 +39,14 @@ final class DiskWarning {
         }
     }
 
+    /** Takes whether Docker has a disk of its own on which no container could start. */
+    synchronized void dockerDiskChanged(boolean full) {
+        if (full != dockerExhausted) {
+            dockerExhausted = full;
+            runtimesChanged(runtimes);
+        }
+    }
+
     synchronized void clear() {
         if (!warning.isEmpty()) {
             warning = "";
@@ -55,6 +64,10 @@ final class DiskWarning {
     }
 
     private RuntimeStatus withWarning(RuntimeStatus runtime) {
+        if (dockerExhausted && runtime.available() && runtime.name().equals(RuntimeStatus.DOCKER)) {
+            return new RuntimeStatus(
+                    runtime.name(), false, "Docker's disk is full. Delete files from it or enlarge it.");
+        }
         return warning.isEmpty() || !runtime.available()
                 ? runtime
                 : new RuntimeStatus(runtime.name(), !exhausted, (warning + " " + runtime.warning()).strip());

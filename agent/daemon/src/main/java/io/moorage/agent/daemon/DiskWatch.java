@@ -35,8 +35,8 @@ final class DiskWatch implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final Duration TRIM_INTERVAL = Duration.ofMillis(250);
     private static final Duration INTERVAL_MIN = Duration.ofMillis(10);
-    private static final Duration EVICTION_WAIT = Duration.ofSeconds(30);
-    private static final Duration MEASURE_INTERVAL = Duration.ofSeconds(5);
+    static final Duration EVICTION_WAIT = Duration.ofSeconds(30);
+    static final Duration MEASURE_INTERVAL = Duration.ofSeconds(5);
     private static final Duration LAUNCH_WAIT_MAX = Duration.ofSeconds(1);
 
     /** Free space is checked again before a writer of this speed could exhaust it. */
@@ -85,7 +85,7 @@ final class DiskWatch implements AutoCloseable {
         this.warning = warning;
         this.relief = relief;
         launchSpace = new LaunchSpace(() -> DiskSpace.read(workDirectory));
-        evictions = new DiskEvictions(workDirectory);
+        evictions = new DiskEvictions(workDirectory, relief.managedFiles());
         running().forEach(relief::spareOutputs);
         running().forEach(this::watchLogs);
         running().forEach(container -> times.recovered(container.sandbox()));
@@ -111,6 +111,22 @@ final class DiskWatch implements AutoCloseable {
         }
         if (limits.enforceQuota()) {
             repeat("disk-quota", new Semaphore(0), this::checkQuotas);
+        }
+    }
+
+    /** Starts the checks of the account and of Docker's disk. */
+    void startAccount(DiskAccounting accounting) {
+        repeat("disk-use", new Semaphore(0), accounting::measure);
+        repeat("disk-space", new Semaphore(0), () -> {
+            accounting.readSpace();
+            return INTERVAL;
+        });
+        if (limits.manageDisk()) {
+            var docker = new DockerDiskCheck(workDirectory, relief.managedFiles(), warning);
+            repeat("docker-disk", new Semaphore(0), () -> {
+                docker.run(this::running).ifPresent(eviction -> kill(eviction.container(), eviction.message()));
+                return TRIM_INTERVAL;
+            });
         }
     }
 

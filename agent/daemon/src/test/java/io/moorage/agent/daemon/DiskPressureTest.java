@@ -3,7 +3,9 @@ package io.moorage.agent.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.moorage.agent.daemon.disk.DiskCache;
 import io.moorage.agent.daemon.disk.DiskSpace;
+import io.moorage.agent.daemon.disk.HostDisk;
 import io.moorage.agent.engine.AgentImage;
 import io.moorage.api.RuntimeStatus;
 import io.moorage.endpoints.Inodes;
@@ -60,7 +62,16 @@ class DiskPressureTest {
         var cached = new AtomicInteger(5);
         try (var old =
                 new OldSandboxes(directory, SandboxRetention.DEFAULT, () -> AgentImage.EMPTY, InstantSource.system())) {
-            var relief = new DiskRelief(directory, old, disk -> cached.decrementAndGet() >= 0);
+            var relief = new DiskRelief(
+                    directory,
+                    old,
+                    new HostDisk() {
+                        @Override
+                        public List<DiskCache> caches() {
+                            return List.of(new DiskCache(() -> 0, disk -> cached.decrementAndGet() >= 0));
+                        }
+                    },
+                    false);
 
             assertThat(relief.free(() -> cached.get() > 3 ? 50_000_000 : 0)).isTrue();
         }

@@ -205,6 +205,14 @@ public record AgentImage(
                 .toList();
     }
 
+    /** Returns the running containers, and those that wait to start or restart. */
+    public List<ContainerConfig> liveContainers() {
+        return Stream.concat(
+                        heldTasks().filter(HeldTask::live).flatMap(held -> held.container().stream()),
+                        heldExecutors().stream().map(HeldExecutor::container))
+                .toList();
+    }
+
     /** Returns the role of a live container's task or executor. */
     public Optional<Role> roleOf(ContainerId id) {
         return termsOf(id).flatMap(LaunchTerms::role);

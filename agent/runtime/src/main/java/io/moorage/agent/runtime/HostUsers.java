@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -89,6 +90,19 @@ public final class HostUsers {
                                 || (mesosImage && entry(inContainer).isPresent()))
                 ? find(inContainer)
                 : of(task);
+    }
+
+    /** Returns the user that owns a file; empty if that is root or the agent does not switch users. */
+    public Optional<HostUser> ownerOf(Path path) throws IOException {
+        int uid = (int) Files.getAttribute(path, "unix:uid", LinkOption.NOFOLLOW_LINKS);
+        var ids = uid + ":" + uid;
+        return switching
+                ? find(
+                        RoleUser.id(ids).isPresent()
+                                ? ids
+                                : Files.getOwner(path, LinkOption.NOFOLLOW_LINKS)
+                                        .getName())
+                : Optional.empty();
     }
 
     private Optional<HostUser> find(String name) throws IOException {

@@ -56,6 +56,10 @@ public record AgentDescription(Verb verb, MasterClient master, JsonNode agent) {
         agent.path("runtimes")
                 .forEach(runtime -> field("warning", runtime.path("warning").asText()));
         field("reclaim", reclaim(agent.path("reclaim")));
+        var disk = new DiskText(agent.path("disk"));
+        disk.fileSystems().forEach(line -> field("disk", line));
+        field("disk use", disk.kinds());
+        field("cleanup", disk.cleanup());
         field("drain", agent.has("drain") ? drain(agent.path("drain")) : "none");
         field("waiting for", agent.at("/drain/waitsFor").asText());
         field("maintenance", agent.has("maintenance") ? verb.ago(agent.at("/maintenance/start")) : "");

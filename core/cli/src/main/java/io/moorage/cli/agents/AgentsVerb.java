@@ -27,7 +27,7 @@ public final class AgentsVerb extends AskingVerb {
             say("No agents are registered. Start one with 'moor agent --master HOST:PORT'.");
             return ExitCode.OK;
         }
-        var table = new Table("AGENT", "HOST", "STATE", "OFFERED", "TASKS", "SINCE", "RUNTIMES", "RECLAIM");
+        var table = new Table("AGENT", "HOST", "STATE", "OFFERED", "TASKS", "SINCE", "RUNTIMES", "RECLAIM", "DISK");
         for (JsonNode agent : agents) {
             table.row(
                     agent.path("id").asText(),
@@ -37,7 +37,8 @@ public final class AgentsVerb extends AskingVerb {
                     agent.path("tasks").asText(),
                     ago(agent.path("since")),
                     AgentRuntimes.available(agent),
-                    reclaim(agent.path("reclaim")));
+                    reclaim(agent.path("reclaim")),
+                    new DiskText(agent.path("disk")).percent());
         }
         say((Object) table);
         printCustomResources(agents);

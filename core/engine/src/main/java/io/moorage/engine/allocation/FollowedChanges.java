@@ -122,6 +122,7 @@ final class FollowedChanges {
                 before.agent(c.agentId()).filter(LiveAgent::connected).ifPresent(this::agentDisconnected);
             case AgentResourcesChanged c ->
                 before.agent(c.agentId()).ifPresent(agent -> resourcesChanged(agent, after));
+            case LiveChange.DiskMeasured c -> {}
             case LiveChange.ReclaimEstimated c ->
                 before.agent(c.agentId()).ifPresent(agent -> agents.tasksChanged(agent.slot()));
             case AgentRemoved c -> before.agent(c.agentId()).ifPresent(this::agentRemoved);

@@ -17,6 +17,7 @@ import io.moorage.api.TaskStatus;
 import io.moorage.api.Unavailability;
 import io.moorage.api.format.TypeName;
 import io.moorage.api.scheduler.Incarnation;
+import io.moorage.link.DiskAccount;
 import io.moorage.link.ReclaimEstimate;
 import io.moorage.link.RunningExecutor;
 import io.moorage.link.ToMaster.ReportedTask;
@@ -60,6 +61,10 @@ public sealed interface LiveChange extends Change {
     /** An agent reported what can be reclaimed from its tasks. */
     @TypeName("ReclaimEstimated")
     record ReclaimEstimated(AgentId agentId, ReclaimEstimate estimate) implements LiveChange {}
+
+    /** An agent reported its disk account. */
+    @TypeName("DiskMeasured")
+    record DiskMeasured(AgentId agentId, DiskAccount account) implements LiveChange {}
 
     /** @param at when it was last heard of */
     @TypeName("AgentDisconnected")

@@ -27,6 +27,7 @@ import io.moorage.engine.change.SecretId;
 import io.moorage.engine.change.StoredSecret;
 import io.moorage.engine.effect.Ticket;
 import io.moorage.engine.explain.Question;
+import io.moorage.link.DiskAccount;
 import io.moorage.link.ReclaimEstimate;
 import io.moorage.link.ToMaster;
 import java.time.Duration;
@@ -65,6 +66,9 @@ public sealed interface Command {
 
     /** An agent reported what can be reclaimed from its tasks. */
     record AgentEstimated(AgentId agentId, long session, ReclaimEstimate estimate) implements Command {}
+
+    /** An agent reported its disk account. */
+    record AgentMeasuredDisk(AgentId agentId, long session, DiskAccount account) implements Command {}
 
     /** The uploads of the tasks that ended up to a turn are done or no longer awaited, except on the {@code waiting} agents. */
     record ArchiveProgress(long turn, Set<AgentId> waiting) implements Command {

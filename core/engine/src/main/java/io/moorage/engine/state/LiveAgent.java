@@ -8,6 +8,7 @@ import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskKey;
 import io.moorage.link.Capabilities;
+import io.moorage.link.DiskAccount;
 import io.moorage.link.ReclaimEstimate;
 import io.moorage.link.RunningExecutor;
 import java.time.Instant;
@@ -27,6 +28,7 @@ import org.pcollections.PMap;
  * @param tasks all that run or end there and are not forgotten yet
  * @param used the sum of its tasks that are not terminal
  * @param estimate the latest one that the agent sent to this leader
+ * @param disk the latest account; absent for an agent before 0.5
  */
 public record LiveAgent(
         AgentId id,
@@ -38,7 +40,8 @@ public record LiveAgent(
         PMap<TaskKey, LiveTask> tasks,
         PMap<ExecutorKey, RunningExecutor> executors,
         Resources used,
-        ReclaimEstimate estimate) {
+        ReclaimEstimate estimate,
+        Optional<DiskAccount> disk) {
     public boolean connected() {
         return disconnectedAt.isEmpty();
     }

@@ -57,6 +57,8 @@ public final class LiveAppliers {
             case AgentDisconnected disconnected -> agentDisconnected(draft, disconnected);
             case AgentResourcesChanged changed ->
                 draft.agent(changed.agentId(), agent -> agent.info = agent.info.with(changed.resources()));
+            case LiveChange.DiskMeasured measured ->
+                draft.agent(measured.agentId(), agent -> agent.disk = Optional.of(measured.account()));
             case LiveChange.ReclaimEstimated estimated ->
                 draft.agent(estimated.agentId(), agent -> agent.estimate = estimated.estimate());
             case AgentRemoved removed -> agentRemoved(draft, removed.agentId());
@@ -125,8 +127,10 @@ public final class LiveAppliers {
     }
 
     private static void agentConnected(LiveDraft draft, AgentConnected change) {
+        // The account is kept, so that a full disk remains one problem when the agent registers again.
+        var disk = draft.findAgent(change.agentId()).flatMap(LiveAgent::disk);
         agentRemoved(draft, change.agentId());
-        draft.addAgent(change);
+        draft.addAgent(change, disk);
         for (var reported : change.tasks()) {
             var key = new TaskKey(reported.frameworkId(), reported.task().taskId());
             draft.addTask(new LiveTask(

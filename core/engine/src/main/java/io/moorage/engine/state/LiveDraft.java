@@ -12,6 +12,7 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskKey;
 import io.moorage.api.scheduler.Incarnation;
 import io.moorage.engine.change.LiveChange.AgentConnected;
+import io.moorage.link.DiskAccount;
 import io.moorage.link.ReclaimEstimate;
 import io.moorage.link.RunningExecutor;
 import java.time.Instant;
@@ -56,7 +57,7 @@ final class LiveDraft {
         });
     }
 
-    void addAgent(AgentConnected change) {
+    void addAgent(AgentConnected change, Optional<DiskAccount> disk) {
         putAgent(new LiveAgent(
                 change.agentId(),
                 change.slot(),
@@ -67,7 +68,8 @@ final class LiveDraft {
                 HashTreePMap.empty(),
                 HashTreePMap.empty(),
                 Resources.NONE,
-                ReclaimEstimate.UNREPORTED));
+                ReclaimEstimate.UNREPORTED,
+                disk));
     }
 
     void dropAgent(LiveAgent agent) {
@@ -171,6 +173,7 @@ final class LiveDraft {
         PMap<ExecutorKey, RunningExecutor> executors;
         Resources used;
         ReclaimEstimate estimate;
+        Optional<DiskAccount> disk;
 
         AgentDraft(LiveAgent agent) {
             this.agent = agent;
@@ -180,6 +183,7 @@ final class LiveDraft {
             executors = agent.executors();
             used = agent.used();
             estimate = agent.estimate();
+            disk = agent.disk();
         }
 
         LiveAgent build() {
@@ -193,7 +197,8 @@ final class LiveDraft {
                     tasks,
                     executors,
                     used,
-                    estimate);
+                    estimate,
+                    disk);
         }
     }
 

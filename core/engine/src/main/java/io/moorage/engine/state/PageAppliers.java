@@ -131,7 +131,8 @@ public final class PageAppliers {
                         List.copyOf(agent.tasks().values()),
                         List.copyOf(agent.executors().values()),
                         agent.used(),
-                        Optional.of(agent.estimate())))
+                        Optional.of(agent.estimate()),
+                        agent.disk()))
                 .toList();
     }
 
@@ -291,7 +292,8 @@ public final class PageAppliers {
                 HashTreePMap.from(agent.executors().stream()
                         .collect(Collectors.toMap(RunningExecutor::key, executor -> executor))),
                 agent.used(),
-                agent.estimate().orElse(ReclaimEstimate.UNREPORTED));
+                agent.estimate().orElse(ReclaimEstimate.UNREPORTED),
+                agent.disk());
     }
 
     private static ClusterState withFramework(ClusterState state, StatePage.Framework page) {

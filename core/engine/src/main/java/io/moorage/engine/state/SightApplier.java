@@ -193,7 +193,8 @@ public final class SightApplier {
                                 .map(Map.Entry::getKey)
                                 .toList()),
                 seen(agent.used()),
-                agent.estimate());
+                agent.estimate(),
+                agent.disk());
     }
 
     /** Without what is reserved to a role that may not be seen. */

@@ -20,6 +20,7 @@ import io.moorage.engine.change.MadeOffer;
 import io.moorage.engine.change.PolicyExemption;
 import io.moorage.engine.change.RotatedKey;
 import io.moorage.engine.change.StoredSecret;
+import io.moorage.link.DiskAccount;
 import io.moorage.link.ReclaimEstimate;
 import io.moorage.link.RunningExecutor;
 import java.time.Instant;
@@ -82,9 +83,11 @@ public sealed interface StatePage {
                 List<LiveTask> tasks,
                 List<RunningExecutor> executors,
                 Resources used,
-                Optional<ReclaimEstimate> estimate) {
+                Optional<ReclaimEstimate> estimate,
+                Optional<DiskAccount> disk) {
             Registered {
                 estimate = estimate == null ? Optional.empty() : estimate;
+                disk = disk == null ? Optional.empty() : disk;
                 tasks = List.copyOf(tasks);
                 executors = executors == null ? List.of() : List.copyOf(executors);
             }

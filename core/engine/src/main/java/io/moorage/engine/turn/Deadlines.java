@@ -208,6 +208,7 @@ final class Deadlines {
             case RecoverySettled c -> {}
             case AgentConnected c -> {}
             case AgentResourcesChanged c -> {}
+            case LiveChange.DiskMeasured c -> {}
             case LiveChange.ReclaimEstimated c -> {}
             case AgentRemoved c -> {}
             case FrameworkConnected c -> {}

@@ -24,6 +24,7 @@ import io.moorage.master.server.Feature;
 import io.moorage.master.server.HttpException;
 import io.moorage.master.server.Routes;
 import io.moorage.master.state.AgentPluginsJson;
+import io.moorage.master.state.DiskJson;
 import io.moorage.master.state.StateJson;
 import io.moorage.protocol.api.AgentApi;
 import io.vertx.core.json.JsonArray;
@@ -108,6 +109,7 @@ final class AgentRoutes implements Feature {
         live.ifPresent(known -> json.put("customResources", customResources(known)));
         live.ifPresent(known -> json.put(
                 "reclaim", new JsonObject(ReclaimStatus.of(known).toJson().toString())));
+        live.flatMap(LiveAgent::disk).ifPresent(disk -> json.put("disk", DiskJson.of(disk)));
         agent.deactivatedAt().ifPresent(at -> json.put("deactivatedAt", at.toString()));
         agent.drain().ifPresent(drain -> json.put("drain", DrainJson.of(drain, live)));
         live.filter(known -> withMaintenance)

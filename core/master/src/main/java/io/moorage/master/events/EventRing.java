@@ -33,9 +33,10 @@ public final class EventRing {
     /** What one event of a stream holds. */
     record TurnEvent(long term, long sequence, List<Change> changes) {
         TurnEvent {
-            // Estimates arrive from every agent all the time, and would push the other events out of the ring.
+            // Estimates and disk accounts arrive all the time, and would push the other events out of the ring.
             changes = changes.stream()
-                    .filter(change -> !(change instanceof LiveChange.ReclaimEstimated))
+                    .filter(change -> !(change instanceof LiveChange.ReclaimEstimated
+                            || change instanceof LiveChange.DiskMeasured))
                     .map(change -> change instanceof DurableChange.RulesChanged changed
                             ? new DurableChange.RulesChanged(changed.rules().versionOnly())
                             : change)

@@ -80,6 +80,7 @@ record SeenChanges(Supplier<ClusterState> state, Sight sight) implements Predica
             // With what it has it tells to whom some is reserved, and with its tasks whose they are.
             case LiveChange.AgentConnected c -> false;
             case LiveChange.AgentResourcesChanged c -> false;
+            case LiveChange.DiskMeasured c -> false;
             case LiveChange.ReclaimEstimated c -> false;
             case LiveChange.ResourcesWithheld c -> false;
             case LiveChange.RolesPaused c -> false;

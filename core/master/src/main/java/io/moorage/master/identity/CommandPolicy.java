@@ -111,6 +111,7 @@ record CommandPolicy(Authority authority, ClusterState state) {
             case Command.ExecutorMessage c -> never(command);
             case Command.AgentAcceptedLaunch c -> never(command);
             case Command.ArchiveProgress c -> never(command);
+            case Command.AgentMeasuredDisk c -> never(command);
             case Command.AgentEstimated c -> never(command);
             case Command.AgentIsAhead c -> never(command);
             case Command.UnregisterAgent c -> never(command);

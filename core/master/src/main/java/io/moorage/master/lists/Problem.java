@@ -37,6 +37,7 @@ record Problem(
             "plugin",
             "agent",
             "ingress",
+            "disk",
             "crashing",
             "stuck",
             "unschedulable",

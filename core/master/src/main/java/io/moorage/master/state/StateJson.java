@@ -137,6 +137,10 @@ public final class StateJson {
         out.generator().writeRawValue(runtimes(info).encode());
         out.generator().writeFieldName("reclaim");
         out.generator().writeRawValue(ReclaimStatus.of(agent).toJson().toString());
+        if (agent.disk().isPresent()) {
+            out.generator().writeFieldName("disk");
+            out.generator().writeRawValue(DiskJson.of(agent.disk().get()).encode());
+        }
         writeResources("resources", info.resources());
         var offered = Resources.sum(offersByAgent.getOrDefault(agent.id(), List.of()).stream()
                 .map(MadeOffer::resources)

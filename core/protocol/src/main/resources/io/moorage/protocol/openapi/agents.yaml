@@ -25,6 +25,30 @@ components:
         plugins: {type: array, items: {$ref: '#/components/schemas/AgentPlugin'}}
         resourcesByKind: {$ref: '#/components/schemas/MesosResources'}
         reclaim: {$ref: '#/components/schemas/Reclaim'}
+        disk: {$ref: '#/components/schemas/DiskAccount'}
+    DiskAccount:
+      description: The space on an agent's disks. Absent while the agent or a master is older than 0.5.
+      type: object
+      required: [managed, fileSystems, usedBytes]
+      properties:
+        managed: {type: boolean, description: Whether the agent has --manage-disk.}
+        taskLogMaxBytes: {type: integer, description: The agent's --task-log-max.}
+        fileSystems:
+          type: array
+          items:
+            type: object
+            required: [name, status, totalBytes, freeBytes, totalInodes, freeInodes]
+            properties:
+              name: {type: string, description: 'data, or docker if Docker has a file system of its own.'}
+              status: {type: string, enum: [ok, low, critical]}
+              totalBytes: {type: integer}
+              freeBytes: {type: integer}
+              totalInodes: {type: integer, description: 0 if there is no limit.}
+              freeInodes: {type: integer}
+        usedBytes:
+          description: By kind, which is images, layers, logs, caches, sandboxes or volumes. A kind that is not measured is absent.
+          type: object
+          additionalProperties: {type: integer}
     Reclaim:
       description: The state of reclaim on an agent that is registered with this leader.
       type: object

@@ -158,7 +158,11 @@ public final class AgentPart {
                             Optional.of(new AgentPlugins(
                                     data, flags.pluginSettings(), shipped, new RuntimeExtensions(extensions))),
                             flags.reclaim() ? Optional.of(reclaim) : Optional.empty(),
-                            fetcher.cache()::freeSpaceOn));
+                            new RuntimeDisk(
+                                    host.docker(),
+                                    fetcher.cache(),
+                                    users,
+                                    flags.retention().limits().manageDisk())));
             defaults = agent::defaults;
             names.connect(agent);
             secrets.connect(agent::resolveSecrets, agent::secretVersions);

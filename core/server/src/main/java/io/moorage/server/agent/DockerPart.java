@@ -40,9 +40,7 @@ public final class DockerPart {
             return Optional.empty();
         }
         var docker = new DockerDiscovery(
-                () -> probe(choice, data),
-                () -> start(data, ip, flags.stalls().pull(), plugins, secrets, names),
-                usedBefore(data));
+                () -> probe(choice, data), () -> start(data, ip, flags, plugins, secrets, names), usedBefore(data));
         if (choice == RuntimeChoice.docker && !docker.status().available() && !usedBefore(data)) {
             docker.close();
             throw FailedException.refused(
@@ -66,8 +64,13 @@ public final class DockerPart {
     }
 
     private static DockerContainerizer start(
-            Path data, String ip, Duration pullStall, Isolator plugins, TaskSecrets secrets, TaskNames.Source names) {
-        var config = DockerConfig.of(owner(data), data.resolve("docker").toAbsolutePath(), ip, pullStall);
+            Path data, String ip, AgentFlags flags, Isolator plugins, TaskSecrets secrets, TaskNames.Source names) {
+        var config = DockerConfig.of(
+                        owner(data),
+                        data.resolve("docker").toAbsolutePath(),
+                        ip,
+                        flags.stalls().pull())
+                .managingDisk(flags.retention().limits().manageDisk());
         return new DockerContainerizer(
                 config, List.of(new PortsIsolator(), secrets.addVariables(plugins)), secrets::pullConfig, names);
     }

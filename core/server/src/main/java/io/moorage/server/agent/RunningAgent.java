@@ -18,7 +18,8 @@ public record RunningAgent(Agent agent, LeftTasks tasks) implements AutoCloseabl
             Duration masterSilence,
             ProcessLog log)
             throws InterruptedException {
-        DiskRelief.beforeStart(data, data.resolve("work"));
+        DiskRelief.beforeStart(
+                data, data.resolve("work"), flags.retention().limits().manageDisk());
         var hostname =
                 flags.hostname().orElseGet(() -> DefaultHostname.ofThisHost().choose(data, false));
         var resources = AgentPart.resources(data, flags.resources());

@@ -101,7 +101,7 @@ public final class Up implements AutoCloseable {
     /** Rejects a second start, deletes old sandboxes if the disk is full, and claims the servers' directories. */
     public static void prepareStart(UpFiles files, int masters, int agents) {
         refuseTwice(files);
-        files.agentDirectories().forEach(data -> DiskRelief.beforeStart(data, data.resolve("work")));
+        files.agentDirectories().forEach(data -> DiskRelief.beforeStart(data, data.resolve("work"), false));
         try {
             Files.createDirectories(files.data());
             new DataOwnership(files).claim(masters, agents);

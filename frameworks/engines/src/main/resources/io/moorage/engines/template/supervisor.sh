@@ -35,6 +35,8 @@ install_engine() {
     [ "$(stat -c %u:%a "$cache")" = "$(id -u):700" ] || fail 71 "'$cache' is not private to this user. Set ENGINE_CACHE."
   fi
   export ENGINE_HOME="$cache/$ENGINE_NAME-$ENGINE_VERSION"
+  # An agent that is short of disk space spares an installation with a recent marker.
+  touch -c "$ENGINE_HOME/.installed" 2>/dev/null
   [ ! -e "$ENGINE_HOME/.installed" ] || return 0
   mkdir -p "$cache" || exit 71
   (

@@ -1,5 +1,6 @@
 package io.moorage.agent.daemon.disk;
 
+import io.moorage.api.ContainerId;
 import io.moorage.api.Resources;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.io.IOException;
@@ -69,6 +70,15 @@ public record SandboxUsage(ContainerConfig container, long usedBytes) {
     public static long requestedBytes(ContainerConfig container) {
         var all = container.task().resources();
         return Math.round(all.minus(all.persistentVolumes()).flattened().units(Resources.DISK) * MB);
+    }
+
+    /** Adds what Docker holds for the container. */
+    public SandboxUsage plus(Map<ContainerId, HostDisk.ContainerBytes> docker) {
+        return new SandboxUsage(
+                container,
+                usedBytes
+                        + docker.getOrDefault(container.containerId(), HostDisk.ContainerBytes.NONE)
+                                .total());
     }
 
     public long excessBytes() {

@@ -1,14 +1,13 @@
 package io.moorage.agent.daemon.http;
 
+import io.moorage.agent.daemon.disk.HostDisk;
 import io.moorage.agent.daemon.plugins.AgentPlugins;
 import io.moorage.agent.daemon.reclaim.ReclaimHost;
 import io.moorage.endpoints.ProcessLog;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -20,7 +19,7 @@ import java.util.function.Supplier;
  * @param runtimes the state of the host's runtimes
  * @param plugins the host's plugins, which the agent loads and closes
  * @param reclaim empty if reclaim is disabled
- * @param shrinkCache deletes one cached file from the disk that holds a path, and returns whether there was one
+ * @param disk the images and caches of the runtimes
  */
 public record HostView(
         Supplier<LongFunction<SortedMap<String, Number>>> usage,
@@ -29,13 +28,13 @@ public record HostView(
         RuntimeReports runtimes,
         Optional<AgentPlugins> plugins,
         Optional<ReclaimHost> reclaim,
-        Predicate<Path> shrinkCache) {
+        HostDisk disk) {
     /** Creates a view that reports no runtimes. */
     public HostView(
             Supplier<LongFunction<SortedMap<String, Number>>> usage,
             Supplier<SortedMap<String, Double>> counted,
             ProcessLog log) {
-        this(usage, counted, log, RuntimeReports.NONE, Optional.empty(), Optional.empty(), path -> false);
+        this(usage, counted, log, RuntimeReports.NONE, Optional.empty(), Optional.empty(), HostDisk.NONE);
     }
 
     /** Nothing is measured, and the log is no file. */

@@ -25,9 +25,11 @@ public final class AgentMetrics {
 
     private final ThisAgent agent;
     private final HostView host;
+    private final DiskMetrics disk;
     private final Semaphore free = new Semaphore(SCRAPES_MAX);
 
-    public AgentMetrics(ThisAgent agent, HostView host) {
+    public AgentMetrics(ThisAgent agent, HostView host, DiskMetrics disk) {
+        this.disk = disk;
         this.agent = agent;
         this.host = host;
     }
@@ -112,6 +114,7 @@ public final class AgentMetrics {
                 "Tasks whose URIs could not be fetched.",
                 counted.getOrDefault("containerizer/fetcher/task_fetches_failed", 0.0));
         collectCache(scrape, counted);
+        disk.collect(scrape);
         image.heldTasks()
                 .filter(HeldTask::live)
                 .forEach(task -> scrape.gauge(
@@ -122,7 +125,8 @@ public final class AgentMetrics {
                         TaskMetrics.frameworkName(task.terms()),
                         "framework_id",
                         task.frameworkId().value()));
-        TaskMetrics.collect(scrape, TaskMetrics.containers(image), host.usage().get(), Instant.now());
+        TaskMetrics.collect(
+                scrape, TaskMetrics.containers(image), disk.addTo(host.usage().get(), image), Instant.now());
         return scrape;
     }
 }

@@ -38,6 +38,7 @@ final class TaskMetrics {
             new Statistic("cpus_throttled_time_secs", "cpu_throttled_seconds_total", "Time spent throttled."),
             new Statistic("mem_rss_bytes", "memory_rss_bytes", "Resident and shared memory, without the page cache."),
             new Statistic("mem_cache_bytes", "memory_cache_bytes", "Page cache."),
+            new Statistic("disk_used_bytes", "disk_used_bytes", "Sandbox, writable layer and Docker's log."),
             new Statistic("threads", "threads", "Threads of all processes."),
             new Statistic(
                     "net_rx_bytes", "network_receive_bytes_total", "Bytes received on the container's own network."),

@@ -21,6 +21,7 @@ import java.util.Set;
  * @param logFilesMax how many of those the engine keeps
  * @param pidsMax processes and threads of one container; absent for no bound
  * @param hostVariables what the agent tells processes about its own host, and a container only if its task names it: an image has its own PATH
+ * @param manageDisk whether unused images may be removed, and the engine's logs are smaller on a small disk
  */
 public record DockerConfig(
         String owner,
@@ -34,7 +35,8 @@ public record DockerConfig(
         long logBytesMax,
         int logFilesMax,
         OptionalLong pidsMax,
-        Set<String> hostVariables) {
+        Set<String> hostVariables,
+        boolean manageDisk) {
     public static final Duration PULL_STALL_TIMEOUT = Duration.ofMinutes(5);
 
     private static final Set<String> EVERY_ADDRESS = Set.of("", "0.0.0.0", "::", "[::]");
@@ -74,7 +76,8 @@ public record DockerConfig(
                 32L << 20,
                 5,
                 OptionalLong.of(32_768),
-                Set.of("PATH", "JAVA_HOME"));
+                Set.of("PATH", "JAVA_HOME"),
+                false);
     }
 
     /** With the engine at an address. */
@@ -91,7 +94,26 @@ public record DockerConfig(
                 logBytesMax,
                 logFilesMax,
                 pidsMax,
-                hostVariables);
+                hostVariables,
+                manageDisk);
+    }
+
+    /** Returns a copy with the value of {@code --manage-disk}. */
+    public DockerConfig managingDisk(boolean manage) {
+        return new DockerConfig(
+                owner,
+                stateDirectory,
+                ip,
+                host,
+                startsMax,
+                callDeadline,
+                engineDeadline,
+                pullStallTimeout,
+                logBytesMax,
+                logFilesMax,
+                pidsMax,
+                hostVariables,
+                manage);
     }
 
     /** With other patience. */
@@ -108,6 +130,7 @@ public record DockerConfig(
                 logBytesMax,
                 logFilesMax,
                 pidsMax,
-                hostVariables);
+                hostVariables,
+                manageDisk);
     }
 }

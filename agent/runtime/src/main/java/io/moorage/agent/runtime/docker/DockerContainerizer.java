@@ -112,6 +112,14 @@ public final class DockerContainerizer implements Containerizer, ImageUsers {
         });
     }
 
+    public DockerDisk disk() {
+        return work.disk();
+    }
+
+    public ImageCollector images() {
+        return work.collector();
+    }
+
     /** Whether the engine's event stream is broken. May be called from any thread. */
     boolean disconnected() {
         var watching = watch;
@@ -409,7 +417,13 @@ public final class DockerContainerizer implements Containerizer, ImageUsers {
                 return;
             }
             containers.remove(containerId);
-            work.remove(containerId, container.name(), container.log());
+            var image = container
+                    .config()
+                    .task()
+                    .container()
+                    .map(ContainerInfo::image)
+                    .orElse("");
+            work.remove(containerId, container.name(), image, container.log());
         });
     }
 

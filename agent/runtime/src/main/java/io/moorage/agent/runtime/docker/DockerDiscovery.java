@@ -55,6 +55,11 @@ public final class DockerDiscovery implements Containerizer, ImageUsers {
         log(status);
     }
 
+    /** Returns the runtime while its engine is available. */
+    public synchronized Optional<DockerContainerizer> connected() {
+        return runtime.filter(docker -> !closed && status.available());
+    }
+
     public synchronized RuntimeStatus status() {
         return status;
     }
@@ -140,6 +145,7 @@ public final class DockerDiscovery implements Containerizer, ImageUsers {
             docker = runtime.orElseThrow();
         }
         try {
+            docker.disk().findRoot();
             var problem = docker.idleProblem();
             synchronized (this) {
                 idleProblem = problem;

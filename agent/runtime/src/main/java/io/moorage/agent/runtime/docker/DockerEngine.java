@@ -148,7 +148,11 @@ public final class DockerEngine implements AutoCloseable {
 
     /** Returns the response to a short GET request, or a missing node if its status is not 200. */
     JsonNode json(String path) throws EngineUnavailableException {
-        return call(docker -> requestJson(path));
+        return json(callDeadline, path);
+    }
+
+    JsonNode json(Duration deadline, String path) throws EngineUnavailableException {
+        return call(deadline, docker -> requestJson(path));
     }
 
     private JsonNode requestJson(String path) {

@@ -117,7 +117,8 @@ final class DockerStart {
         var info = container.task().container().orElseThrow();
         var create = engine.streams().createContainerCmd(info.image());
         RequestedDirectories.createOnHost(container);
-        creation.describe(container, isolation, LogDrivers.of(engine.info()), MesosImage.inspect(engine, info), create);
+        var logs = LogDrivers.of(engine.info()).limitedTo(DockerDisk.logFileBytes(engine, config));
+        creation.describe(container, isolation, logs, MesosImage.inspect(engine, info), create);
         if (info.mesosImage()) {
             ContainerUser.useHostAccount(create);
         }

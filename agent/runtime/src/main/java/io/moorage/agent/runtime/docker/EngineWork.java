@@ -1,6 +1,7 @@
 package io.moorage.agent.runtime.docker;
 
 import com.github.dockerjava.api.exception.DockerException;
+import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Container;
 import io.moorage.agent.runtime.IsolatorChain;
 import io.moorage.agent.runtime.RevocableContainers;
@@ -29,6 +30,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -44,6 +46,10 @@ final class EngineWork implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(EngineWork.class);
     private static final int ORDERS_MAX = 8;
+
+    /** Another agent of the engine may remove an image between its pull and the creation of the container. */
+    private static final int PULLS_MAX = 3;
+
     private static final Duration RETRY = Duration.ofMillis(250);
     private static final Duration OUTPUT_STALL_MAX = Duration.ofSeconds(30);
     private static final Duration CLOSING_MAX = Duration.ofSeconds(5);
@@ -53,6 +59,8 @@ final class EngineWork implements AutoCloseable {
     private final DockerConfig config;
     private final DockerStart starting;
     private final Images images;
+    private final DockerDisk disk;
+    private final ImageCollector collector;
     private final ContainerUser user;
     /** The containers whose forced pull is done before their launch. */
     private final Set<ContainerId> pulled = ConcurrentHashMap.newKeySet();
@@ -84,10 +92,37 @@ final class EngineWork implements AutoCloseable {
         this.isolators = isolators;
         this.config = config;
         images = new Images(engine, config.pullStallTimeout(), new RegistryCredentials(System.getenv()));
+        disk = new DockerDisk(engine, config);
+        collector = new ImageCollector(engine, disk, config.stateDirectory());
         user = new ContainerUser(engine, config);
         starting = new DockerStart(engine, isolators, config, groups, images, idle, user, names);
         starters = threads("docker-start-", config.startsMax());
         idleStarters = threads("docker-start-idle-", config.startsMax());
+    }
+
+    DockerDisk disk() {
+        return disk;
+    }
+
+    ImageCollector collector() {
+        return collector;
+    }
+
+    /** Returns why the pull failed. */
+    private Optional<String> pullImage(ContainerConfig container, boolean forced, Consumer<String> progress)
+            throws EngineUnavailableException, InterruptedException {
+        var image = container.task().container().orElseThrow().image();
+        if (!forced && images.present(image)) {
+            return Optional.empty();
+        }
+        return collector.add(
+                image,
+                () -> images.pull(
+                        image,
+                        Path.of(container.sandbox()),
+                        pullConfigs.apply(container.containerId()),
+                        forced,
+                        progress));
     }
 
     private ExecutorService starters(ContainerConfig container) {
@@ -123,12 +158,7 @@ final class EngineWork implements AutoCloseable {
         long until = System.nanoTime() + config.engineDeadline().toNanos();
         for (boolean first = true; ; first = false) {
             try {
-                var error = images.pull(
-                        info.image(),
-                        Path.of(container.sandbox()),
-                        pullConfigs.apply(id),
-                        info.forcePullImage(),
-                        progress);
+                var error = pullImage(container, info.forcePullImage(), progress);
                 if (error.isPresent()) {
                     throw new IOException(error.get());
                 }
@@ -137,7 +167,10 @@ final class EngineWork implements AutoCloseable {
                 }
                 return user.resolve(container);
             } catch (DockerException e) {
-                throw new IOException("Docker engine error: " + e.getMessage(), e);
+                // The image may have been removed since the pull.
+                if (!first || !(e instanceof NotFoundException)) {
+                    throw new IOException("Docker engine error: " + e.getMessage(), e);
+                }
             } catch (EngineUnavailableException e) {
                 if (System.nanoTime() - until > 0) {
                     throw new IOException(
@@ -163,6 +196,7 @@ final class EngineWork implements AutoCloseable {
         private final Consumer<String> progress;
         private final Consumer<DockerStart.Outcome> outcome;
         private final StartGate gate = new StartGate();
+        private final AtomicInteger pulls = new AtomicInteger();
         private Future<?> pulling = CompletableFuture.completedFuture(true);
 
         Launch(
@@ -191,7 +225,7 @@ final class EngineWork implements AutoCloseable {
 
         private void begin() throws InterruptedException {
             attempt(become -> {
-                if (become instanceof DockerStart.Outcome.ImageMissing) {
+                if (become instanceof DockerStart.Outcome.ImageMissing && pulls.incrementAndGet() <= PULLS_MAX) {
                     pull(false);
                 } else {
                     outcome.accept(become);
@@ -201,15 +235,10 @@ final class EngineWork implements AutoCloseable {
 
         private synchronized void pull(boolean forced) {
             var waiting = new FutureTask<>(
-                    guarded(() -> patiently(() -> images.pull(
-                                    container.task().container().orElseThrow().image(),
-                                    Path.of(container.sandbox()),
-                                    pullConfigs.apply(container.containerId()),
-                                    forced,
-                                    progress)
+                    guarded(() -> patiently(() -> pullImage(container, forced, progress)
                             .ifPresentOrElse(
                                     why -> outcome.accept(failed(why)),
-                                    () -> submit(starters(container), () -> attempt(outcome))))),
+                                    () -> submit(starters(container), this::begin)))),
                     true);
             pulling = waiting;
             submit(pullers, waiting::run);
@@ -367,7 +396,7 @@ final class EngineWork implements AutoCloseable {
         submit(orders, () -> starting.destroy(name));
     }
 
-    void remove(ContainerId id, String name, SandboxLog log) {
+    void remove(ContainerId id, String name, String image, SandboxLog log) {
         submit(orders, () -> {
             isolators.cleanup(id);
             idle.forget(id);
@@ -375,6 +404,7 @@ final class EngineWork implements AutoCloseable {
             log.forget();
             groups.leave(id);
             starting.destroy(name);
+            collector.released(image);
         });
     }
 

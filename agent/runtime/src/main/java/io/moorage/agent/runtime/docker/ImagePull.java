@@ -116,7 +116,7 @@ final class ImagePull {
     }
 
     /** Without a tag, the engine would pull every tag. */
-    private static String withTag(String image) {
+    static String withTag(String image) {
         var last = image.substring(image.lastIndexOf('/') + 1);
         return last.contains(":") || last.contains("@") ? image : image + ":latest";
     }

@@ -73,8 +73,10 @@ final class Images {
         if (error.isEmpty() && !present(image)) {
             error = Optional.of("the image is still missing after the pull");
         }
-        return error.map(why ->
-                "image '%s' cannot be pulled (%s; %s). Check the image name and the connection to the registry, run 'docker login' as the agent's user, or import the image on this host with 'docker load'"
+        return error.map(why -> ImageCollector.isLackOfSpace(why)
+                ? "image '%s' does not fit on Docker's disk (%s). Enlarge the disk or remove images; an agent with --manage-disk removes those that it pulled"
+                        .formatted(image, why)
+                : "image '%s' cannot be pulled (%s; %s). Check the image name and the connection to the registry, run 'docker login' as the agent's user, or import the image on this host with 'docker load'"
                         .formatted(image, why, login.description()));
     }
 

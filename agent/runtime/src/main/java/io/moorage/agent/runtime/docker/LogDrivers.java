@@ -11,13 +11,22 @@ import java.util.Set;
  * @param file the driver for a log on the host. Unlike {@code json-file}, {@code local} preserves bytes that are not
  *     UTF-8, but it takes fewer options and Podman lacks it
  * @param siteDefault whether tasks use the engine's default driver, because it sends their output elsewhere
+ * @param fileBytesMax the size of a log file that suits the disk, which applies if it is below the configured one
  */
-record LogDrivers(String file, boolean siteDefault) {
+record LogDrivers(String file, boolean siteDefault, long fileBytesMax) {
     private static final String LOCAL = "local";
     private static final String JSON_FILE = "json-file";
 
     /** Docker serves the log of any driver from this major version. */
     private static final int CACHE_SINCE = 20;
+
+    private LogDrivers(String file, boolean siteDefault) {
+        this(file, siteDefault, Long.MAX_VALUE);
+    }
+
+    LogDrivers limitedTo(long bytes) {
+        return new LogDrivers(file, siteDefault, bytes);
+    }
 
     static LogDrivers of(JsonNode info) {
         if (info.isMissingNode()) {
@@ -45,7 +54,7 @@ record LogDrivers(String file, boolean siteDefault) {
             options.putIfAbsent("cache-disabled", "false");
         }
         options.putIfAbsent(prefix + "compress", "false");
-        options.putIfAbsent(prefix + "max-size", Long.toString(config.logBytesMax()));
+        options.putIfAbsent(prefix + "max-size", Long.toString(Math.min(fileBytesMax, config.logBytesMax())));
         options.putIfAbsent(prefix + "max-file", Integer.toString(config.logFilesMax()));
         // The empty name has no type, for which the engine uses its default driver with that driver's options.
         return new LogConfig(LogConfig.LoggingType.fromValue(driver), options);

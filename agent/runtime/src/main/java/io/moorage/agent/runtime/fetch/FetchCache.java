@@ -119,6 +119,10 @@ public final class FetchCache {
         return new LimitedOutput(directory.create(entry.file), bytes);
     }
 
+    public long usedBytes() {
+        return entries.usedBytes();
+    }
+
     /** Deletes one unused file if the cache is on the same disk as the path, and returns whether it did. */
     public boolean freeSpaceOn(Path path) {
         return directory.sharesDiskWith(path) && entries.evictOne();

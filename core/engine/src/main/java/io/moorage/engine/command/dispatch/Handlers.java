@@ -47,6 +47,7 @@ import io.moorage.engine.command.Result.Refusal;
 import io.moorage.engine.command.View;
 import io.moorage.engine.command.agents.AgentEstimatedHandler;
 import io.moorage.engine.command.agents.AgentLinkClosedHandler;
+import io.moorage.engine.command.agents.AgentMeasuredDiskHandler;
 import io.moorage.engine.command.agents.AgentShutDownFrameworkHandler;
 import io.moorage.engine.command.agents.DeactivateAgentHandler;
 import io.moorage.engine.command.agents.DownMachines;
@@ -206,6 +207,7 @@ public final class Handlers {
             case AgentUpdates c -> accept(parts, agentUpdates.handle(view, c, now));
             case Command.ExecutorExited c -> accept(parts, ExecutorHandler.exited(view, c));
             case Command.ExecutorMessage c -> accept(parts, ExecutorHandler.message(view, c));
+            case Command.AgentMeasuredDisk c -> accept(parts, new AgentMeasuredDiskHandler().handle(view, c, now));
             case Command.AgentEstimated c -> accept(parts, new AgentEstimatedHandler().handle(view, c, now));
             case Command.ArchiveProgress c -> uploads.report(c).forEach(agentId -> settleDrain(parts, agentId, now));
             case AgentAcceptedLaunch c -> accept(parts, agentAcceptedLaunch.handle(view, c, now));

@@ -1,0 +1,68 @@
+package io.moorage.agent.daemon.disk;
+
+import io.moorage.api.ContainerId;
+import io.moorage.api.containerizer.ContainerConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The files that runtimes keep outside sandboxes. The defaults describe a host without any. Thread-safe. */
+public interface HostDisk {
+    HostDisk NONE = new HostDisk() {};
+
+    /** The size of a container's writable layer and of Docker's copy of its output. */
+    record ContainerBytes(long layer, long log) {
+        public static final ContainerBytes NONE = new ContainerBytes(0, 0);
+
+        public long total() {
+            return layer + log;
+        }
+    }
+
+    /** Sets the source of the containers that run or are about to, whose images must stay. */
+    default void keepImagesOf(Supplier<List<ContainerConfig>> containers) {}
+
+    /** Returns the caches in the order in which they are emptied. */
+    default List<DiskCache> caches() {
+        return List.of();
+    }
+
+    /** Returns Docker's data directory, once another call has found it on this host. Does not block. */
+    default Optional<Path> dockerRoot() {
+        return Optional.empty();
+    }
+
+    /** Returns the size of all images, with shared layers counted once; empty if Docker does not report it. */
+    default Optional<Long> imageBytes() {
+        return Optional.empty();
+    }
+
+    default Map<ContainerId, ContainerBytes> containerBytes() {
+        return Map.of();
+    }
+
+    default boolean isPulling() {
+        return false;
+    }
+
+    /** Removes the agent's least recently used image, if it is on the disk of the path and has been unused for the time. */
+    default boolean removeImage(Path disk, Duration unusedFor) {
+        return false;
+    }
+
+    /** Returns Docker's data directory if it is not on the disk of the path. */
+    default Optional<Path> dockerRootApartFrom(Path disk) {
+        return dockerRoot().filter(root -> {
+            try {
+                return !Files.getAttribute(root, "unix:dev").equals(Files.getAttribute(disk, "unix:dev"));
+            } catch (IOException unknown) {
+                return true;
+            }
+        });
+    }
+}

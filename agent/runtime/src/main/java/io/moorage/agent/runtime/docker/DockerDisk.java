@@ -1,0 +1,134 @@
+package io.moorage.agent.runtime.docker;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.moorage.api.ContainerId;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Measures what the engine keeps on disk. A result is empty while the engine does not respond. Blocks; thread-safe. */
+public final class DockerDisk {
+    private static final Logger LOG = LoggerFactory.getLogger(DockerDisk.class);
+    private static final long LOG_FILE_BYTES_MIN = 1 << 20;
+
+    /** The logs of this many containers may fill a small managed disk. */
+    private static final int LOGS_PER_DISK = 100;
+
+    private record ImageTotal(Set<String> ids, long bytes) {}
+
+    private final DockerEngine engine;
+    private final DockerConfig config;
+    private volatile Optional<Path> root = Optional.empty();
+    private volatile ImageTotal imageTotal = new ImageTotal(Set.of(), 0);
+
+    DockerDisk(DockerEngine engine, DockerConfig config) {
+        this.engine = engine;
+        this.config = config;
+    }
+
+    boolean managed() {
+        return config.manageDisk();
+    }
+
+    /** Returns the engine's data directory as it was last found. Does not block. */
+    public Optional<Path> root() {
+        return root;
+    }
+
+    Optional<Path> findRoot() throws EngineUnavailableException {
+        var found = rootOf(engine);
+        root = found;
+        return found;
+    }
+
+    /** The directory is not visible if the engine is remote or in a virtual machine, or the agent in a container. */
+    private static Optional<Path> rootOf(DockerEngine engine) throws EngineUnavailableException {
+        return Optional.of(Path.of(engine.info().path("DockerRootDir").asText()))
+                .filter(path -> engine.local() && path.isAbsolute() && Files.isDirectory(path));
+    }
+
+    boolean isOn(Path disk) throws EngineUnavailableException {
+        var known = root.isPresent() ? root : findRoot();
+        try {
+            return known.isPresent()
+                    && Files.getAttribute(known.get(), "unix:dev").equals(Files.getAttribute(disk, "unix:dev"));
+        } catch (IOException missing) {
+            return false;
+        }
+    }
+
+    /** Returns the size at which the engine rotates a container's log, which the agent cannot trim later. */
+    static long logFileBytes(DockerEngine engine, DockerConfig config) throws EngineUnavailableException {
+        return rootOf(engine)
+                .filter(path -> config.manageDisk())
+                .map(path -> path.toFile().getTotalSpace() / LOGS_PER_DISK / config.logFilesMax())
+                .map(share -> Math.max(share, LOG_FILE_BYTES_MIN))
+                .orElse(Long.MAX_VALUE);
+    }
+
+    /** Returns the size of all images, with shared layers counted once. The engine computes it only after images have changed. */
+    public Optional<Long> imageBytes() {
+        try {
+            findRoot();
+            var images = engine.json("/images/json");
+            var ids =
+                    images.valueStream().map(image -> image.path("Id").asText()).collect(Collectors.toSet());
+            if (!images.isArray() || !ids.equals(imageTotal.ids())) {
+                var usage = engine.json("/system/df?type=image");
+                var total = usage.has("LayersSize") ? usage.path("LayersSize") : usage.at("/ImageUsage/TotalSize");
+                if (!total.isNumber()) {
+                    return Optional.empty();
+                }
+                imageTotal = new ImageTotal(ids, total.asLong());
+            }
+            return Optional.of(imageTotal.bytes());
+        } catch (EngineUnavailableException e) {
+            LOG.debug("Cannot measure images: {}", e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    /** Returns a value for each of the agent's containers, from the sizes of its writable layer and of its log. */
+    public <T> Map<ContainerId, T> containerBytes(BiFunction<Long, Long, T> value) {
+        var filter = JsonNodeFactory.instance.objectNode();
+        filter.putArray("label").add(ContainerLabels.AGENT + "=" + config.owner());
+        var sizes = new HashMap<ContainerId, T>();
+        try {
+            for (var container : engine.json("/containers/json?all=1&size=1&filters="
+                    + URLEncoder.encode(filter.toString(), StandardCharsets.UTF_8))) {
+                var id = container.path("Labels").path(ContainerLabels.CONTAINER);
+                if (id.isTextual()) {
+                    long log = root.map(path -> fileBytes(path.resolve("containers")
+                                    .resolve(container.path("Id").asText())))
+                            .orElse(0L);
+                    sizes.put(
+                            new ContainerId(id.asText()),
+                            value.apply(Math.max(0, container.path("SizeRw").asLong()), log));
+                }
+            }
+        } catch (EngineUnavailableException e) {
+            LOG.debug("Cannot measure containers: {}", e.getMessage());
+        }
+        return sizes;
+    }
+
+    /** The logs of every driver are in the first two levels, which only root can read. */
+    private static long fileBytes(Path directory) {
+        try (var files = Files.find(directory, 2, (file, attributes) -> attributes.isRegularFile())) {
+            return files.mapToLong(file -> file.toFile().length()).sum();
+        } catch (IOException | UncheckedIOException unreadable) {
+            return 0;
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package io.moorage.link;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The space on an agent's disks, and what occupies it. Entries beyond {@link #ENTRIES_MAX} are dropped.
+ *
+ * @param managed whether the agent has {@code --manage-disk}
+ * @param taskLogMaxBytes the agent's {@code --task-log-max}
+ * @param fileSystems that of the agent's data, and then Docker's if it is another
+ * @param usedBytes by kind, such as {@code images} or {@code logs}; a kind that is not measured is absent
+ */
+public record DiskAccount(
+        boolean managed,
+        Optional<Long> taskLogMaxBytes,
+        List<FileSystem> fileSystems,
+        SortedMap<String, Long> usedBytes) {
+    public static final int ENTRIES_MAX = 32;
+
+    /** How short of bytes or inodes a file system is, after the agent has freed what it can. */
+    public enum Status {
+        OK,
+        LOW,
+        /** The agent cannot restore its reserve. */
+        CRITICAL
+    }
+
+    /** One file system. {@code totalInodes} is 0 if it has no limit. */
+    public record FileSystem(
+            String name, Status status, long totalBytes, long freeBytes, long totalInodes, long freeInodes) {
+        public FileSystem {
+            Objects.requireNonNull(name);
+            Objects.requireNonNull(status);
+        }
+    }
+
+    public DiskAccount {
+        taskLogMaxBytes = taskLogMaxBytes == null ? Optional.empty() : taskLogMaxBytes;
+        fileSystems = List.copyOf(fileSystems.subList(0, Math.min(fileSystems.size(), ENTRIES_MAX)));
+        var kinds = new TreeMap<String, Long>();
+        usedBytes.entrySet().stream()
+                .limit(ENTRIES_MAX)
+                .forEach(kind -> kinds.put(kind.getKey(), Objects.requireNonNull(kind.getValue())));
+        usedBytes = Collections.unmodifiableSortedMap(kinds);
+    }
+}

@@ -1,0 +1,80 @@
+package io.moorage.server.agent;
+
+import io.moorage.agent.daemon.disk.DiskCache;
+import io.moorage.agent.daemon.disk.HostDisk;
+import io.moorage.agent.runtime.HostUsers;
+import io.moorage.agent.runtime.docker.DockerContainerizer;
+import io.moorage.agent.runtime.docker.DockerDiscovery;
+import io.moorage.agent.runtime.fetch.EngineInstallations;
+import io.moorage.agent.runtime.fetch.FetchCache;
+import io.moorage.api.ContainerId;
+import io.moorage.api.containerizer.ContainerConfig;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Connects the runtimes' images and caches to the agent's disk account. A new kind of cache needs one entry in the constructor. */
+final class RuntimeDisk implements HostDisk {
+    private final Optional<DockerDiscovery> discovery;
+    private final List<DiskCache> caches;
+    private volatile Supplier<List<ContainerConfig>> containers = List::of;
+    private volatile Optional<Path> root = Optional.empty();
+
+    RuntimeDisk(Optional<DockerDiscovery> discovery, FetchCache downloads, HostUsers users, boolean managed) {
+        this.discovery = discovery;
+        var engines = new EngineInstallations(users, Path.of("/etc/passwd"), Path.of("/var/tmp"));
+        caches = List.of(
+                new DiskCache(downloads::usedBytes, downloads::freeSpaceOn),
+                new DiskCache(engines::measure, disk -> managed && engines.removeOne(disk)));
+    }
+
+    @Override
+    public void keepImagesOf(Supplier<List<ContainerConfig>> source) {
+        containers = source;
+    }
+
+    @Override
+    public List<DiskCache> caches() {
+        return caches;
+    }
+
+    /** The directory stays known if Docker stops, which a full disk may cause. */
+    @Override
+    public Optional<Path> dockerRoot() {
+        docker().flatMap(docker -> docker.disk().root()).ifPresent(found -> root = Optional.of(found));
+        return root;
+    }
+
+    @Override
+    public Optional<Long> imageBytes() {
+        docker().ifPresent(docker -> docker.images().refresh());
+        return docker().flatMap(docker -> docker.disk().imageBytes());
+    }
+
+    @Override
+    public Map<ContainerId, ContainerBytes> containerBytes() {
+        return docker().map(docker -> docker.disk().containerBytes(ContainerBytes::new))
+                .orElse(Map.of());
+    }
+
+    @Override
+    public boolean isPulling() {
+        return docker().filter(docker -> docker.images().isPulling()).isPresent();
+    }
+
+    @Override
+    public boolean removeImage(Path disk, Duration unusedFor) {
+        return docker().map(docker -> docker.images().removeOne(disk, unusedFor))
+                .orElse(false);
+    }
+
+    /** The runtime may be created at any time, when Docker starts. */
+    private Optional<DockerContainerizer> docker() {
+        var docker = discovery.flatMap(DockerDiscovery::connected);
+        docker.ifPresent(found -> found.images().keepImagesOf(containers));
+        return docker;
+    }
+}
