@@ -68,7 +68,8 @@ public final class AgentOptions {
     @Option(
             names = "--disk-watch-interval",
             paramLabel = "SECONDS",
-            description = "interval between checks for expired sandboxes (default: ${DEFAULT-VALUE})")
+            description =
+                    "interval between checks for expired sandboxes, and between measurements of disk use (default: ${DEFAULT-VALUE})")
     private long diskWatchInterval = SandboxRetention.DEFAULT.every().toSeconds();
 
     @Option(
@@ -76,7 +77,8 @@ public final class AgentOptions {
             paramLabel = "SIZE",
             converter = ByteSize.class,
             description =
-                    "keep only the newest SIZE of each task's stdout and stderr, such as 100MB (default: keep all)")
+                    "keep only the newest SIZE of each task's stdout and stderr, such as 100MB, while the agent runs; "
+                            + "needs sparse files, so 'du' shows the space in use and 'ls -l' all output (default: keep all)")
     private Optional<Long> taskLogMax = Optional.empty();
 
     @Option(
@@ -84,7 +86,8 @@ public final class AgentOptions {
             negatable = true,
             arity = "0..1",
             fallbackValue = "true",
-            description = "as a disk fills, remove unused images that this agent pulled, and caches, before any logs "
+            description = "as a disk fills, remove unused images that this agent pulled, and caches, before any logs; "
+                    + "lowers Docker's log of 160 MiB per container to a hundredth of a small disk, at least 5 MiB "
                     + "(default: ${DEFAULT-VALUE})")
     private boolean manageDisk;
 
@@ -93,7 +96,8 @@ public final class AgentOptions {
             negatable = true,
             arity = "0..1",
             fallbackValue = "true",
-            description = "kill tasks whose sandbox exceeds their disk resource (default: ${DEFAULT-VALUE})")
+            description =
+                    "kill tasks whose sandbox, including logs, exceeds their disk resource (default: ${DEFAULT-VALUE})")
     private boolean enforceDiskQuota;
 
     @Option(
@@ -144,7 +148,9 @@ public final class AgentOptions {
     @Option(
             names = "--pull-stall-timeout",
             paramLabel = "SECONDS",
-            description = "fail an image pull that makes no progress for this long (default: ${DEFAULT-VALUE})")
+            description =
+                    "fail an image pull that makes no progress for this long; to pull more than three layers at once, "
+                            + "raise Docker's max-concurrent-downloads (default: ${DEFAULT-VALUE})")
     private long pullStall = StallTimeouts.DEFAULT.pull().toSeconds();
 
     @Option(

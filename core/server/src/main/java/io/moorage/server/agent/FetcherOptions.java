@@ -32,7 +32,8 @@ final class FetcherOptions {
     @Option(
             names = "--fetcher-cache-dir",
             paramLabel = "DIR",
-            description = "directory in which to create that cache (default: the agent's data directory)")
+            description =
+                    "directory in which to create that cache; tenants must not be able to write it (default: the agent's data directory)")
     private Optional<Path> cacheParent = Optional.empty();
 
     @Option(
