@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.testing.Await;
 import io.moorage.testing.Keepers;
 import io.moorage.testing.LocalCluster;
 import io.moorage.testing.SmallDocker;
 import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -110,8 +113,21 @@ class ManagedDiskEndToEndTest {
                     () -> disk(cluster).at("/usedBytes/logs").asLong() > 15_000_000);
             assertThat(disk(cluster).at("/usedBytes/logs").asLong()).isLessThan(18_000_000);
             assertThat(disk(cluster).at("/usedBytes/layers").asLong()).isBetween(2_000_000L, 2_500_000L);
-            assertThat(cluster.run("describe", "A1", "--master", cluster.address()))
+            var agent = cluster.api()
+                    .require("/moorage/v1/agents")
+                    .at("/agents/0/id")
+                    .asText();
+            assertThat(cluster.run("describe", agent, "--master", cluster.address()))
                     .contains("docker: ok", "images ");
+
+            Await.until(
+                    "the task's metric has its layer and both logs",
+                    () -> metrics(cluster, agent),
+                    text -> text.lines()
+                            .filter(line -> line.startsWith("moorage_task_disk_used_bytes"))
+                            .anyMatch(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))) > 17_000_000));
+            assertThat(metrics(cluster, agent))
+                    .contains("disk_used_bytes{kind=\"images\"}", "free_bytes{disk=\"docker\"}");
 
             // when other files take the inodes
             docker.run("mkdir disk/many; cd disk/many; seq $(($(stat -f -c %d .) - 100)) | xargs touch");
@@ -168,6 +184,14 @@ class ManagedDiskEndToEndTest {
 
     private static JsonNode disk(LocalCluster cluster) {
         return cluster.api().require("/moorage/v1/agents").at("/agents/0/disk");
+    }
+
+    private static String metrics(LocalCluster cluster, String agent) throws IOException {
+        try (var in = URI.create("%s/moorage/v1/agents/%s/metrics".formatted(cluster.url(), agent))
+                .toURL()
+                .openStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
     }
 
     private static String problems(LocalCluster cluster) {

@@ -77,6 +77,14 @@ class TaskAndAgentTablesTest extends DetailPageTest {
     }
 
     @Test
+    void shouldShowTheDiskAccount() {
+        visit("/agents/" + agentId);
+
+        assertThat(page.locator("main")).containsText("Data disk");
+        assertThat(page.locator("main")).containsText("Kept (no --manage-disk)");
+    }
+
+    @Test
     void shouldListAnExecutorUntilItExits() throws IOException {
         visit("/agents/" + agentId);
         tab("Executors").click();
