@@ -67,8 +67,8 @@ class AgentVerbsTest {
 
         // then
         assertThat(result.output())
-                .containsPattern("old .* unknown +-\n")
-                .containsPattern("new .* process +-\n")
+                .containsPattern("old .* unknown +- +-\n")
+                .containsPattern("new .* process +- +-\n")
                 .contains("Warning: new: No limits.", "Warning: new: No engine.");
     }
 
