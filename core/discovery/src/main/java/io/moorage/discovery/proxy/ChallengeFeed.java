@@ -42,7 +42,7 @@ public final class ChallengeFeed {
     }
 
     /** Confirms the version whose challenges the ingress answers, and reads the current ones. Blocks. */
-    public void poll(String applied) {
+    public synchronized void poll(String applied) {
         try {
             var json = masters.send("GET", PATH + "?ingress=" + id + "&applied=" + applied);
             var challenges = json.path("challenges")

@@ -36,6 +36,7 @@ public final class ServiceProxy implements AutoCloseable {
     private final Balancer balancer = new Balancer();
     private final Poller poller = new Poller("proxy routes");
     private final Poller certificatePoller = new Poller("certificates");
+    private final Poller challengePoller = new Poller("ACME challenges");
     private final EventLoop loop;
     private final ProxyConfig config;
     private final Registration registration;
@@ -53,13 +54,14 @@ public final class ServiceProxy implements AutoCloseable {
         var masters = clients.get();
         registration = new Registration(masters);
         catalog = new Catalog<>(masters, "&addressLists=true", Service.class);
-        var forCertificates = clients.get();
-        certificates = new HostCertificates(forCertificates);
-        challenges = new ChallengeFeed(forCertificates);
+
+        certificates = new HostCertificates(clients.get());
+        challenges = new ChallengeFeed(clients.get());
         listeners = new Listeners(loop, config, balancer, certificates, challenges, log);
         registration.register();
         try {
             fetchRoutes();
+            pollChallenges();
             loadCertificates();
             call(() -> {
                 balancer.update(routes);
@@ -77,7 +79,7 @@ public final class ServiceProxy implements AutoCloseable {
     /**
      * Returns once the proxy is registered and serves the current routes.
      *
-     * @param clients creates one client for routes and one for certificates, so that neither delays the other
+     * @param clients creates a client each for routes, certificates and challenges, so that none delays another
      */
     public static ServiceProxy start(ProxyConfig config, Supplier<MasterApi> clients, RequestLog log)
             throws IOException {
@@ -92,6 +94,7 @@ public final class ServiceProxy implements AutoCloseable {
             var proxy = new ServiceProxy(loop, config, clients, log);
             proxy.poller.start(POLL_PAUSE, proxy::poll);
             proxy.certificatePoller.start(CERTIFICATE_PAUSE, proxy::pollCertificates);
+            proxy.challengePoller.start(CERTIFICATE_PAUSE, proxy::pollChallenges);
             return proxy;
         } catch (IOException e) {
             stop(loop);
@@ -109,12 +112,15 @@ public final class ServiceProxy implements AutoCloseable {
     }
 
     void pollCertificates() throws IOException {
-        challenges.poll(challenges.current().version());
         if (config.https().isPresent()) {
             certificates.update(
                     routes.tlsHosts(),
                     challenges.current().automatic() ? routes.byHost().keySet() : Set.of());
         }
+    }
+
+    void pollChallenges() {
+        challenges.poll(challenges.current().version());
     }
 
     /** A certificate that cannot be loaded must not keep the other routes from being served. */
@@ -173,7 +179,8 @@ public final class ServiceProxy implements AutoCloseable {
     @Override
     public void close() throws IOException {
         try (poller;
-                certificatePoller) {
+                certificatePoller;
+                challengePoller) {
             call(listeners::shutdown);
         } finally {
             stop(loop);

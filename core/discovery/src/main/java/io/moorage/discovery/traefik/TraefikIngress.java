@@ -42,6 +42,7 @@ public final class TraefikIngress implements AutoCloseable {
     private final String key = "Bearer " + UUID.randomUUID();
     private final Poller poller = new Poller("ingress routes");
     private final Poller certificatePoller = new Poller("certificates");
+    private final Poller challengePoller = new Poller("ACME challenges");
     private final Poller acmePoller = new Poller("states of ACME orders");
     private final Map<List<X509Certificate>, Boolean> trusted = new HashMap<>();
     private final AcmeHosts acme = new AcmeHosts();
@@ -75,15 +76,16 @@ public final class TraefikIngress implements AutoCloseable {
                 settings.groups(),
                 Set.copyOf(settings.servicePorts())::contains);
         catalog = new Catalog<>(masters, "&view=ingress", PublishedService.class);
-        var forCertificates = clients.get();
-        secrets = new HostCertificates(forCertificates);
-        challenges = new ChallengeFeed(forCertificates);
+
+        secrets = new HostCertificates(clients.get());
+        challenges = new ChallengeFeed(clients.get());
         withdrawals = new Withdrawals(settings.drain());
         registration.register();
         endpoint = new ConfigEndpoint(key, challenges);
         try {
             catalog.poll(registration.report(Set.of()));
             routes = RouteTable.of(catalog.services(), settings);
+            pollChallenges();
             loadCertificates();
             publish(true);
             traefik = new TraefikProcess(
@@ -98,7 +100,7 @@ public final class TraefikIngress implements AutoCloseable {
     /**
      * Returns once Traefik has been started with the current routes.
      *
-     * @param clients creates one client for routes and one for certificates, so that neither delays the other
+     * @param clients creates a client each for routes, certificates and challenges, so that none delays another
      * @param log receives Traefik's output
      */
     public static TraefikIngress start(IngressSettings settings, Supplier<MasterApi> clients, PrintStream log)
@@ -107,6 +109,7 @@ public final class TraefikIngress implements AutoCloseable {
         ingress.poller.start(POLL_PAUSE, ingress::poll);
         ingress.certificatePoller.start(CERTIFICATE_PAUSE, ingress::pollSecrets);
         ingress.acmePoller.start(CERTIFICATE_PAUSE, ingress::pollAcme);
+        ingress.challengePoller.start(CERTIFICATE_PAUSE, ingress::pollChallenges);
         return ingress;
     }
 
@@ -121,8 +124,11 @@ public final class TraefikIngress implements AutoCloseable {
     }
 
     private void pollSecrets() throws IOException {
-        challenges.poll(appliedChallenges);
         secrets.update(routes.tlsHosts(false), challenges.current().automatic() ? routes.otherHosts() : Set.of());
+    }
+
+    private void pollChallenges() {
+        challenges.poll(appliedChallenges);
     }
 
     /** A certificate that cannot be loaded must not keep the other routes from being served. */
@@ -231,6 +237,7 @@ public final class TraefikIngress implements AutoCloseable {
         try (endpoint;
                 poller;
                 certificatePoller;
+                challengePoller;
                 traefik) {
             endpoint.stopHolding();
         } finally {

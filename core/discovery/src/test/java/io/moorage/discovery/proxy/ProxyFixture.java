@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
@@ -39,6 +40,10 @@ final class ProxyFixture implements AutoCloseable {
 
     final FakeMasters masters = new FakeMasters();
     final AtomicInteger keyRequests = new AtomicInteger();
+    final AtomicInteger challengePolls = new AtomicInteger();
+    /** Holding it delays the responses about certificates. */
+    final ReentrantLock slowCertificates = new ReentrantLock();
+
     final int tcpPort = Ports.free();
     final StringWriter accessLog = new StringWriter();
     final RequestLog log = new RequestLog(Optional.of(accessLog));
@@ -96,16 +101,29 @@ final class ProxyFixture implements AutoCloseable {
                 true,
                 "challenges",
                 List.of(Map.of("host", host, "token", token, "response", token + ".key"))));
+        proxy.pollChallenges();
         proxy.pollCertificates();
     }
 
     private JsonNode send(String method, String path) throws IOException {
+        if (path.startsWith(ChallengeFeed.PATH)) {
+            challengePolls.incrementAndGet();
+        }
         if (path.startsWith(ChallengeFeed.PATH) && challenges.isPresent()) {
             return JSON.valueToTree(challenges.get());
         }
         if (!path.startsWith(HostCertificates.PATH)) {
             return masters.send(method, path);
         }
+        slowCertificates.lock();
+        try {
+            return certificate(method, path);
+        } finally {
+            slowCertificates.unlock();
+        }
+    }
+
+    private JsonNode certificate(String method, String path) {
         if (method.equals("GET")) {
             return JSON.valueToTree(Map.of("certificates", certificates.values()));
         }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.discovery.catalog.Service.HostRoute;
+import io.moorage.testing.Await;
 import io.moorage.testing.TestCertificate;
 import io.netty.handler.ssl.OpenSsl;
 import java.io.IOException;
@@ -169,6 +170,18 @@ class TlsTest {
         through.serve(false, List.of("192.0.2.0/24"), new HostRoute("plain.test", "", "", "", false));
         assertThat(challenge("plain.test", "t").until("t.key")).startsWith("HTTP/1.1 200");
         assertThat(challenge("plain.test", "own").head()).startsWith("HTTP/1.1 403");
+    }
+
+    @Test
+    void shouldKeepPollingChallengesWhileCertificatesLoadSlowly() {
+        through.slowCertificates.lock();
+        try {
+            Await.until("a request for certificates waits", through.slowCertificates::hasQueuedThreads);
+            int before = through.challengePolls.get();
+            Await.until("another poll", () -> through.challengePolls.get() > before);
+        } finally {
+            through.slowCertificates.unlock();
+        }
     }
 
     private Peer challenge(String host, String token) throws IOException {
