@@ -74,7 +74,7 @@ function Certificates({ id }: { id: string }) {
 /** Renders nothing for a service whose host names say it all. */
 export function Ingress({ service }: { service: ProxyRoutes }) {
   const { id, ports, routeConflicts = [], labelWarnings = [], pathLabelsIgnored } = service;
-  const acme = useData<AcmeStatus>(apiPath('acme'), { intervalMillis: 60_000 }).data;
+  const acme = useData<AcmeStatus>(service.automaticHosts ? apiPath('acme') : undefined, { intervalMillis: 60_000 }).data;
   const automatic = service.automaticHosts && acme && (acme.enabled || acme.certificates.length > 0);
   const routes = ports.some((port) => port.routes)
     ? ports.flatMap((port) => port.routes ?? port.hosts.map((host) => ({ host, path: '', strip: '', tlsSecret: '', redirect: false })))

@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.microsoft.playwright.Locator;
+import io.moorage.testing.Ports;
 import io.moorage.testing.TestCertificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,7 +28,8 @@ class RulesAndIngressPagesTest extends DetailPageTest {
 
     @BeforeAll
     static void startUp() throws Exception {
-        start(List.of("--authenticate"));
+        // No ingress runs, so the master never connects to the ACME service.
+        start(List.of("--authenticate", "--acme-directory", "https://127.0.0.1:" + Ports.free()));
         var files = Map.of("launchPolicy", POLICY, "acls", ACLS, "credentials", "spark hunter2\njenkins hunter3");
         asOwner("POST", "/moorage/v1/rules", new ObjectMapper().writeValueAsString(files));
     }
@@ -105,6 +107,19 @@ class RulesAndIngressPagesTest extends DetailPageTest {
         link("Secrets").click();
         assertThat(page.locator("main")).containsText("All secrets use the new key.");
         screenshot("key-rotation");
+    }
+
+    @Test
+    void shouldShowWhyAnAutomaticCertificateIsPending() throws Exception {
+        asOwner(
+                "POST",
+                "/v2/apps",
+                app("blog", "sleep 3600", ",'instances':0,'labels':{'HAPROXY_0_VHOST':'blog.test'}"));
+        signIn("olga", "", "Operator");
+        visit("/services/%2Fblog?tab=definition");
+
+        assertThat(rowsOf("Certificates")).hasText("blog.testpendingAutomatic");
+        assertThat(region("Ingress")).containsText("The order waits for 'moor proxy'");
     }
 
     private Locator rowsOf(String table) {

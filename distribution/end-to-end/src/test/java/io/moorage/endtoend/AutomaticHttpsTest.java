@@ -162,7 +162,8 @@ class AutomaticHttpsTest {
     }
 
     private void startCluster() throws Exception {
-        pebble = new Pebble(home.resolve("pebble"), "127.0.0.1", new InetSocketAddress("127.0.0.1", http), LIFETIME);
+        pebble = new Pebble(
+                home.resolve("pebble"), "127.0.0.1", InetSocketAddress.createUnresolved("127.0.0.1", http), LIFETIME);
         pebble.resolve("broken.test", "127.0.0.3");
         for (var host : List.of("t-closed.test", "t-login.test", "t-own.test")) {
             pebble.resolve(host, INGRESSES.getLast());

@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.moorage.api.Role;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +28,7 @@ import org.shredzone.acme4j.exception.AcmeException;
 
 /** The errors that Pebble cannot produce. {@code AutomaticHttpsTest} has complete orders. */
 class AcmeClientTest {
-    private final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private final String url = "http://127.0.0.1:" + server.getAddress().getPort();
     private final FakeAccount account = new FakeAccount();
 

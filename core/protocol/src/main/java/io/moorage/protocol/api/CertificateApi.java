@@ -26,7 +26,8 @@ public final class CertificateApi {
             .needs(LEADER)
             .with(Parameter.text("host", ""))
             .accepts(Empty.class)
-            .returns(200, "Needs a rule in the ACL `read_certificate_keys`.", CertificateKey.class);
+            .returns(
+                    200, "Needs an ingress token, or a rule in the ACL `read_certificate_keys`.", CertificateKey.class);
 
     public record CertificateList(List<HostCertificate> certificates) {}
 
