@@ -97,6 +97,14 @@ class RenewedTokensEndToEndTest {
         assertThat(bearing(reader).get("/v2/apps").text()).contains("/reader");
         assertThat(bearing(reader).delete("/v2/apps/reader").status()).isEqualTo(403);
         assertThat(bearing(kept).get("/metrics").text()).contains("moorage_leads");
+        var target = bearing(kept)
+                .get("/moorage/v1/discovery/prometheus")
+                .json()
+                .at("/0/targets/0")
+                .asText();
+        var agent = new MasterClient(MasterAddress.parse(target, "test"), "test").bearing(Files.readString(kept));
+        assertThat(agent.get("/metrics").status()).isEqualTo(200);
+        assertThat(agent.get("/state").status()).isEqualTo(403);
         assertThat(bearing(kept).get("/v2/apps").status()).isEqualTo(403);
         assertThat(new Terminal(home.resolve("empty"), inTask)
                         .run(InstantSource.system(), "token", "create", "more")

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Finds proxies whose token will expire, and those that no longer fetch their routes. */
@@ -23,32 +24,37 @@ record IngressProblems(ProxyPolls polls, Map<String, IssuedToken> tokens, Instan
 
     List<Problem> find() {
         var latest = polls.latest();
-        var names = tokens.values().stream()
-                .filter(IngressProblems::isIngress)
-                .map(IssuedToken::principal)
-                .collect(Collectors.toSet());
-        var started = tokens.values().stream()
-                .filter(session -> session.issuedAt().plus(SILENCE_MAX).isBefore(now))
-                .flatMap(session -> session.sessionOf().map(tokens::get).stream())
-                .filter(IngressProblems::isIngress)
-                .map(IssuedToken::principal)
-                .distinct();
-        var problems = new ArrayList<Problem>();
-        if (polls.observedFor().compareTo(SILENCE_MAX) > 0) {
-            started.filter(name -> !latest.containsKey(name)).forEach(name -> problems.add(stopped(name)));
+        var silent = new TreeMap<String, IssuedToken>();
+        if (isConclusive(polls)) {
+            tokens.values().stream()
+                    .filter(session -> !latest.containsKey(session.principal())
+                            && session.issuedAt().plus(SILENCE_MAX).isBefore(now))
+                    .flatMap(session -> ingressCredential(session).stream())
+                    .forEach(credential -> silent.put(credential.principal(), credential));
         }
+        var problems = new ArrayList<Problem>();
         latest.forEach((name, poll) -> {
             if (poll.token().sessionOf().isEmpty()) {
                 ofOrdinaryToken(poll).ifPresent(problems::add);
-            } else if (names.contains(name) && poll.silence().compareTo(SILENCE_MAX) > 0) {
-                problems.add(stopped(name));
+            } else if (poll.silence().compareTo(SILENCE_MAX) > 0) {
+                ingressCredential(poll.token()).ifPresent(credential -> silent.put(name, credential));
             }
         });
+        // By ID, because the name may also be a person's.
+        silent.forEach((name, credential) ->
+                problems.add(stopped(name, "run 'moor token revoke -- %s'".formatted(credential.id()))));
         return problems;
     }
 
-    private static boolean isIngress(IssuedToken token) {
-        return token.renews().equals(Optional.of(TokenScope.INGRESS));
+    /** Returns false while a new leader cannot know yet which ingresses are silent. */
+    static boolean isConclusive(ProxyPolls polls) {
+        return polls.observedFor().compareTo(SILENCE_MAX) > 0;
+    }
+
+    private Optional<IssuedToken> ingressCredential(IssuedToken session) {
+        return session.sessionOf()
+                .map(tokens::get)
+                .filter(credential -> credential.renews().equals(Optional.of(TokenScope.INGRESS)));
     }
 
     private Optional<Problem> ofOrdinaryToken(ProxyPolls.Poll poll) {
@@ -74,7 +80,7 @@ record IngressProblems(ProxyPolls polls, Map<String, IssuedToken> tokens, Instan
         }
         return Optional.of(
                 poll.silence().compareTo(SILENCE_MAX) > 0
-                        ? stopped(name)
+                        ? stopped(name, "this problem ends after a day")
                         : problem(
                                 false,
                                 name,
@@ -84,13 +90,13 @@ record IngressProblems(ProxyPolls polls, Map<String, IssuedToken> tokens, Instan
                                 "Its routes will stop following the services at %s. %s".formatted(expiry, fix)));
     }
 
-    private static Problem stopped(String name) {
+    private static Problem stopped(String name, String ifRemoved) {
         return problem(
                 true,
                 name,
                 "has stopped polling",
-                "It is down, or its routes are outdated. Check its process and log. If it was removed, run 'moor token revoke %s'."
-                        .formatted(name));
+                "It is down, or its routes are outdated. Check its process and log. If it was removed, %s."
+                        .formatted(ifRemoved));
     }
 
     private static Problem problem(boolean critical, String name, String condition, String message) {

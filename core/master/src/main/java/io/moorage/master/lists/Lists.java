@@ -131,6 +131,7 @@ public final class Lists {
     /** Returns the problems for the operator's webhook. */
     public Future<Findings> alerts() {
         var state = sources.loop.published().state();
+        boolean knowsIngresses = IngressProblems.isConclusive(sources.proxyPolls);
         var read = new Read(Caller.OWNER, new Viewer(state, Sight.ALL), Map.of());
         var kinds = sources.plugins.listings().stream()
                 .flatMap(plugin -> plugin.description().kinds().stream())
@@ -140,7 +141,12 @@ public final class Lists {
                 .compose(found -> vertx.executeBlocking(
                         () -> AlertSelection.of(
                                 findProblems(read, found, explainer(read)::explained), state, found, kinds),
-                        false));
+                        false))
+                .map(findings -> knowsIngresses
+                        ? findings
+                        : new Findings(
+                                findings.problems(),
+                                findings.unknown().or(alert -> alert.type().equals("ingress"))));
     }
 
     public Future<ObjectNode> changes(Read read) {

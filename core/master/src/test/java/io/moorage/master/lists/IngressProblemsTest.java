@@ -53,7 +53,7 @@ class IngressProblemsTest {
         polls.reset();
 
         assertThat(after(59, credential, session)).isEmpty();
-        assertThat(after(2, credential, session)).contains("moor token revoke edge");
+        assertThat(after(2, credential, session)).contains("moor token revoke -- c");
     }
 
     @Test
