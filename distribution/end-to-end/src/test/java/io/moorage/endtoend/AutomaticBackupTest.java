@@ -52,13 +52,17 @@ class AutomaticBackupTest {
         Files.writeString(home.resolve("key"), moor.output("cluster recovery-key --cluster-secret ~/secret"));
         Files.writeString(home.resolve("acls"), "{}");
         var flags =
-                "master --cluster-secret ~/secret --data ~/old --backups ~/mount/store --acls file://~/acls --no-root-submissions --roles a --roles b --cluster a#\\b --http ";
+                "master --cluster-secret ~/secret --data ~/old --backups ~/mount/store --acls ~/acls --no-root-submissions --trust a --trust b --cluster a#\\b --http ";
         var master = new MoorProcess(
                 home,
                 home.resolve("plugins"),
                 "master",
                 moor.words(flags + address).toArray(String[]::new));
         try {
+            Await.until("the master listens", () -> {
+                assertThat(master.alive()).as(master::output).isTrue();
+                return master.output().contains("Master listening");
+            });
             moor.outputOnceReady("token create operator --save --secret ~/secret");
             backUpThroughFaults();
         } finally {
@@ -120,7 +124,7 @@ class AutomaticBackupTest {
                         home + "/new/restored/acls",
                         "root-submissions",
                         "false",
-                        "roles",
+                        "trust",
                         "a,b",
                         "cluster",
                         "a#\\b"));

@@ -22,8 +22,8 @@ final class BackupOptions {
     private static final Duration INTERVAL_MAX = Duration.ofDays(365);
 
     /** The flags that would be wrong on the host of a restore. */
-    private static final Set<String> HOST_SPECIFIC =
-            Set.of("http", "hostname", "masters", "quorum", "join", "data", "config", "cluster-secret", "output");
+    private static final Set<String> HOST_SPECIFIC = Set.of(
+            "http", "hostname", "masters", "quorum", "join", "add-self", "data", "config", "cluster-secret", "output");
 
     @Option(
             names = "--backups",
