@@ -43,6 +43,9 @@ record HostPlan(List<ServiceSetup> services, Optional<MasterSetup> master, Insta
                                 && !invitations.keySet().containsAll(chosen))
                 ? Optional.of(new MasterSetup(options, surroundings, invitation.apply(HostService.master)))
                 : Optional.<MasterSetup>empty();
+        if (chosen.contains(HostService.master)) {
+            master.orElseThrow().requireSharedStore();
+        }
         var installation = Installation.ofThisProcess();
         boolean systemd = layout.isSystem() && SystemdUnit.systemdRuns();
         var services = new ArrayList<ServiceSetup>();

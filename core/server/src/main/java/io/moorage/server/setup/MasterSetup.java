@@ -38,6 +38,7 @@ final class MasterSetup extends ServiceSetup {
     final ClusterSecret secret;
     final ClusterStore store;
     private final PinnedCluster self;
+    private final boolean usesDefaultStore;
 
     MasterSetup(SetupOptions options, Surroundings surroundings, Optional<Invitation> invitation)
             throws IOException, InterruptedException {
@@ -57,6 +58,8 @@ final class MasterSetup extends ServiceSetup {
         }
         chooseAddress(hasRun);
         config.setIfAbsent("renew-expired-certificates", "true");
+        usesDefaultStore =
+                config.get("archive").isEmpty() && config.get("backups").isEmpty();
         config.setIfAbsent(
                 "archive", config.get("backups").orElse(layout.localStore().toString()));
         config.setIfAbsent("backups", config.get("archive").orElseThrow());
@@ -70,6 +73,15 @@ final class MasterSetup extends ServiceSetup {
         }
         store = new ClusterStore(this, self.fingerprint());
         store.check(hasRun, joins());
+    }
+
+    /** With a directory on each host, uploads and archived logs would be missing after a failover. */
+    void requireSharedStore() {
+        if (usesDefaultStore && (joins() || config.get("masters").isPresent())) {
+            throw rejection(
+                    "The cluster has several masters, which must share one store.",
+                    "Pass --store with a shared directory or s3://BUCKET/PREFIX, the same on every master.");
+        }
     }
 
     private ClusterSecret chooseSecret(Optional<Invitation> invitation, boolean hasData)

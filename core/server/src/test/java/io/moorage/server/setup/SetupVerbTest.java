@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SetupVerbTest {
     @TempDir
@@ -217,5 +218,17 @@ class SetupVerbTest {
         assertThat(host.config("master"))
                 .containsEntry("history-days", "7")
                 .doesNotContainKeys("dns", "protect-services");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"masters=127.0.0.1:1,127.0.0.1:11,127.0.0.1:21", "join=127.0.0.1:11"})
+    void shouldNotGiveEachOfSeveralMastersItsOwnStore(String group) throws IOException {
+        markAsRun();
+        host.write("etc/moor/master.properties", group + "\n");
+        ClusterSecret.create(host.root.resolve("etc/moor/cluster.secret"));
+
+        assertRejected("must share one store", "master", "--dry-run");
+        ok(host.setup("master", "--dry-run", "--store=" + directory.resolve("shared")));
+        ok(host.setup("agent", "--dry-run"));
     }
 }
