@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 /** A cluster that is known only by its masters' addresses and the fingerprint of its CA, as a token or a team's line gives them. */
 public record PinnedCluster(List<MasterAddress> masters, String fingerprint) {
     public PinnedCluster {
-        masters = masters.stream().map(MasterAddress::withTls).toList();
+        masters = masters.stream().map(MasterAddress::withTls).distinct().toList();
     }
 
     public static PinnedCluster of(List<String> masters, String fingerprint) {

@@ -42,7 +42,9 @@ final class AgentSetup extends ServiceSetup {
         var cluster = invitation.map(Invitation::cluster).or(() -> master.map(MasterSetup::cluster));
         checkCluster(cluster);
         if (config.get("master").isPresent() || (invitation.isEmpty() && !Files.exists(identity()))) {
-            cluster.ifPresent(known -> config.set("master", known.urls()));
+            invitation.ifPresentOrElse(
+                    known -> config.set("master", known.cluster().urls()),
+                    () -> cluster.ifPresent(this::useLocalMaster));
         }
         var masters = cluster.map(PinnedCluster::masters).orElseGet(() -> new AgentCertificate(data()).masters());
         if (config.get("ip").orElse("").startsWith("127.") && !masters.stream().allMatch(MasterAddress::isLocal)) {

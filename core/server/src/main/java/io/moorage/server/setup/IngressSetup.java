@@ -43,7 +43,9 @@ final class IngressSetup extends ServiceSetup {
         rejoins = given.filter(
                         token -> token.expires().isAfter(surroundings.clock().instant()))
                 .isPresent();
-        invitation.ifPresent(known -> config.set("master", known.cluster().urls()));
+        given.ifPresentOrElse(
+                known -> config.set("master", known.cluster().urls()),
+                () -> master.map(MasterSetup::cluster).ifPresent(this::useLocalMaster));
         config.setIfAbsent("http", "0.0.0.0:80");
         config.setIfAbsent("https", "0.0.0.0:443");
         // The proxy would otherwise publish every port of the services in the older syntax. Traefik opens none by

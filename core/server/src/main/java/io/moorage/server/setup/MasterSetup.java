@@ -152,7 +152,7 @@ final class MasterSetup extends ServiceSetup {
     }
 
     private String hostAddress() throws IOException {
-        var chosen = options.ip.or(() -> HostAddress.towards(joined()));
+        var chosen = options.ip.or(() -> HostAddress.towards(listed("join")));
         var candidates = chosen.isPresent() ? List.of(chosen.get()) : HostAddress.candidates();
         if (candidates.size() != 1) {
             throw rejection(
@@ -168,9 +168,9 @@ final class MasterSetup extends ServiceSetup {
         return Certificates.fingerprint(Authority.of(secret).certificate());
     }
 
-    private List<MasterAddress> joined() {
-        return config.get("join")
-                .map(list -> MasterAddress.parseAll(list, "master.join"))
+    private List<MasterAddress> listed(String flag) {
+        return config.get(flag)
+                .map(list -> MasterAddress.parseAll(list, "master." + flag))
                 .orElse(List.of());
     }
 
@@ -178,10 +178,13 @@ final class MasterSetup extends ServiceSetup {
         return config.get("join").isPresent();
     }
 
-    /** Returns this master, and those through which it joined. */
+    /** Returns this master, and the others that its settings name. */
     PinnedCluster cluster() {
         return new PinnedCluster(
-                Stream.concat(self.masters().stream(), joined().stream()).toList(), self.fingerprint());
+                Stream.of(self.masters(), listed("join"), listed("masters"))
+                        .flatMap(List::stream)
+                        .toList(),
+                self.fingerprint());
     }
 
     Invitation invite(HostService other) {

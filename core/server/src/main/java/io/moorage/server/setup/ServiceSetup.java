@@ -3,6 +3,7 @@ package io.moorage.server.setup;
 import io.moorage.api.Blob;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterAddress;
+import io.moorage.cli.client.PinnedCluster;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.client.UserFile;
 import io.moorage.hosting.PluginFolder;
@@ -12,6 +13,7 @@ import io.moorage.server.plugins.InstallableZip;
 import io.moorage.server.setup.host.HostFile;
 import io.moorage.server.setup.host.HostLayout;
 import io.moorage.server.setup.host.HostService;
+import io.moorage.zookeeper.ZooKeeperAddress;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -114,6 +116,19 @@ abstract class ServiceSetup {
                 Blob.of(Files.readAllBytes(
                         InstallableZip.shipped(id, surroundings).file())),
                 HostFile.Access.PUBLIC));
+    }
+
+    /** Points the service at this host's master, unless its setting already leads there or comes from the command line. */
+    final void useLocalMaster(PinnedCluster cluster) {
+        var own = cluster.masters().getFirst().url();
+        boolean keeps = config.get("master")
+                .filter(value -> options.settingsOf(service).containsKey("master")
+                        || ZooKeeperAddress.matches(value)
+                        || List.of(value.split("\\s*,\\s*", -1)).contains(own))
+                .isPresent();
+        if (!keeps) {
+            config.set("master", cluster.urls());
+        }
     }
 
     final MasterAddress address(String flag) {

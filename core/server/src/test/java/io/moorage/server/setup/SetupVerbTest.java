@@ -231,4 +231,22 @@ class SetupVerbTest {
         ok(host.setup("master", "--dry-run", "--store=" + directory.resolve("shared")));
         ok(host.setup("agent", "--dry-run"));
     }
+
+    @Test
+    void shouldKeepTheMastersOfAnAgentAndAnIngressBesideAMaster() throws IOException {
+        var both = "https://127.0.0.1:1,https://127.0.0.1:" + host.masterPort;
+        ok(host.setup("master", "agent", "ingress", "--set=agent.master=" + both, "--set=ingress.master=" + both));
+
+        ok(host.setup());
+
+        assertThat(host.config("agent")).containsEntry("master", both);
+        assertThat(host.config("ingress")).containsEntry("master", both);
+        assertThat(ok(host.setup(
+                                "--dry-run",
+                                "--set=master.http=127.0.0.1:21",
+                                "--set=master.masters=127.0.0.1:11,127.0.0.1:21,127.0.0.1:31"))
+                        .output())
+                .contains("master=https://127.0.0.1:21,https://127.0.0.1:11,https://127.0.0.1:31\n")
+                .doesNotContain(both);
+    }
 }
