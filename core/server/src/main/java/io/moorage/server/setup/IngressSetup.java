@@ -43,6 +43,10 @@ final class IngressSetup extends ServiceSetup {
         rejoins = given.filter(
                         token -> token.expires().isAfter(surroundings.clock().instant()))
                 .isPresent();
+        if (options.ip.isPresent() && hasJoined() && !rejoins) {
+            warnings.add(
+                    "The ingress keeps the address with which it joined. If that has changed, protected services reject it: repeat this command with a new token for an ingress in --join.");
+        }
         given.ifPresentOrElse(
                 known -> config.set("master", known.cluster().urls()),
                 () -> master.map(MasterSetup::cluster).ifPresent(this::useLocalMaster));

@@ -249,4 +249,13 @@ class SetupVerbTest {
                 .contains("master=https://127.0.0.1:21,https://127.0.0.1:11,https://127.0.0.1:31\n")
                 .doesNotContain(both);
     }
+
+    @Test
+    void shouldSayThatANewAddressOfAnIngressNeedsAToken() throws IOException {
+        host.write("etc/moor/ingress.credential", "");
+        host.write("var/lib/moorage/ingress/.moor/authorities/cluster.pem", "");
+
+        assertThat(ok(host.setup("ingress")).errors()).isEmpty();
+        assertThat(ok(host.setup("--ip=127.0.0.2")).errors()).contains("keeps the address", "--join");
+    }
 }
