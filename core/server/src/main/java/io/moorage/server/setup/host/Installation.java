@@ -90,14 +90,17 @@ public record Installation(Path source) {
 
     /** Deletes earlier copies that no process uses. A task that has not started Java yet has its copy in {@code JAVA_HOME}. */
     public void deleteUnusedCopies() throws IOException {
-        if (isPackage()) {
-            return;
+        if (!isPackage()) {
+            deleteUnusedSiblings(target(), Path.of("/proc"));
         }
-        var current = target();
-        try (var builds = Files.list(COPIES.resolve("builds"));
-                var all = Files.list(Path.of("/proc"))) {
-            var files = all.filter(path -> path.toString().matches("/proc/\\d+"))
-                    .flatMap(process -> Stream.of(process.resolve("maps"), process.resolve("environ")))
+    }
+
+    /** Java does not map its jars, so with {@code MOOR_JAVA_HOME} only the command line names the copy. */
+    static void deleteUnusedSiblings(Path current, Path processes) throws IOException {
+        try (var builds = Files.list(current.resolveSibling(""));
+                var all = Files.list(processes)) {
+            var files = all.filter(path -> path.toString().matches(".*/\\d+"))
+                    .flatMap(process -> Stream.of("maps", "environ", "cmdline").map(process::resolve))
                     .toList();
             for (var build : builds.toList()) {
                 if (!build.equals(current) && files.stream().noneMatch(file -> mentions(file, build))) {
