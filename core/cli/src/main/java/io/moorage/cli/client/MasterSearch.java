@@ -43,6 +43,13 @@ public final class MasterSearch {
                 .toList();
     }
 
+    /** Returns whether a variable or a saved connection takes precedence over the last {@code moor up}. */
+    public static boolean overridesUp(Surroundings surroundings) {
+        return surroundings.variable(VARIABLE).isPresent()
+                || surroundings.variable(FILE_VARIABLE).isPresent()
+                || SavedConnection.read(surroundings).isPresent();
+    }
+
     private static List<MasterClient> configured(Optional<String> option, Surroundings surroundings) {
         if (option.isPresent()) {
             return listed(option.get(), "--master", surroundings);

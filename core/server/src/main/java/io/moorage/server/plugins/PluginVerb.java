@@ -4,6 +4,7 @@ import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
+import io.moorage.cli.client.MasterSearch;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Table;
@@ -106,8 +107,7 @@ public final class PluginVerb extends AskingVerb {
     @Override
     protected ExitCode run() throws InterruptedException {
         checkArguments();
-        boolean masterNamed = !sameMaster().isEmpty()
-                || surroundings().variable("MOOR_MASTER").isPresent();
+        boolean masterNamed = !sameMaster().isEmpty() || MasterSearch.overridesUp(surroundings());
         var changes = new PluginChanges(surroundings(), this::master, data, masterNamed, this::say);
         var settings = new SettingChanges(set, unset);
         switch (action) {

@@ -10,9 +10,11 @@ import io.moorage.cli.FakeMaster;
 import io.moorage.cli.Terminal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -266,5 +268,26 @@ class PluginVerbTest {
         assertThat(terminal.run("plugin", "remove", "mine").output()).isEqualTo("Removed plugin 'mine'.\n");
         assertThat(terminal.run("plugin", "restart", "mine").output()).isEqualTo("Restarted mine 1.0.\n");
         assertThat(terminal.run("plugin", "remove").exitCode()).isEqualTo(2);
+    }
+
+    @Test
+    void shouldLeaveTheLocalClusterAloneAfterConnectingToAnother(@TempDir Path laptop) throws IOException {
+        var store = Files.createDirectories(laptop.resolve(".moor/data/master/stores"))
+                .resolve("own.zip");
+        try (var zip = FileSystems.newFileSystem(store, Map.of("create", "true"))) {
+            Files.writeString(zip.getPath("plugin.properties"), "plugin.id=own\nplugin.version=1");
+        }
+        try (var local = new FakeMaster();
+                var remote = new FakeMaster()) {
+            Files.writeString(
+                    laptop.resolve(".moor/current"),
+                    "version=1\nmaster=" + local.address() + "\ndata=" + laptop.resolve(".moor/data"));
+            Files.writeString(laptop.resolve(".moor/connection"), "moorage-connection 1\n" + remote.address());
+
+            new Terminal(laptop, Map.of()).run("plugin", "remove", "own");
+
+            assertThat(store).exists();
+            assertThat(remote.requests()).contains("DELETE /moorage/v1/plugins/own");
+        }
     }
 }
