@@ -60,6 +60,7 @@ class ProcessLogTest {
             LOG.warn("not an SSL/TLS record: 68756e74657232");
             LOG.warn("Failed to parse body into JSON: syntax error at line 1 near: hunter2}");
             LOG.warn("Got moor1.id.hunter2, moorowner1.17.hunter2 and moor-join-1.e30.hunter2.");
+            LOG.warn("Got moor-master-1.e30.hunter2 and moor-ingress-1.e30.hunter2.");
             LOG.warn("Authorization: Basic hunter2 for https://ann:hunter2@host/x?a=1&access_token=hunter2&b=2");
             LOG.warn("Kept.", new IOException("No space left on device"));
         }

@@ -23,7 +23,7 @@ public final class LogRedaction {
             Pattern.compile("(not an SSL/TLS record: |Hex dump for [\\w ]{1,30}: |Unexpected HTTP/1\\.x request: ).*"),
             Pattern.compile("(Unrecognized token |\\[Source: |invalid hex byte |unterminated escape sequence ).*"),
             Pattern.compile("(Failed to parse (?:body into JSON|field '\\w+'): ).*"),
-            Pattern.compile("(moor(?:1|owner1|cred1|renewed1|login1|-join-1)\\.)[\\w-]+\\.[\\w-]+"),
+            Pattern.compile("(moor(?:1|owner1|cred1|renewed1|login1|-(?:join|master|ingress)-1)\\.)[\\w-]+\\.[\\w-]+"),
             Pattern.compile("(?i)(authorization\"?[:=] ?\"?(?:bearer|basic) )[\\w.+/=~-]+"),
             Pattern.compile("(://)[^\\s/@:]*:[^\\s/@]*(?=@)"),
             Pattern.compile("(?i)([?&][\\w-]{0,30}(?:token|ticket|secret|password|signature|key)=)[^\\s&'\"]+"));
