@@ -17,6 +17,7 @@ import io.moorage.trust.SetupToken;
 import io.vertx.core.json.JsonObject;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -31,6 +32,9 @@ public record SetupRoutes(
         TokenIssuer issuer,
         InstantSource clock)
         implements Feature {
+    /** The flags whose files are not copied, because a copy would name another host and never be renewed. */
+    public static final List<String> RENEWED_FILES = List.of("tls-cert", "tls-key");
+
     @Override
     public void mount(Routes routes) {
         if (secret.isEmpty()) {
@@ -75,7 +79,9 @@ public record SetupRoutes(
                         () -> {
                             var files = new HashMap<String, String>();
                             for (var file : shared.files().entrySet()) {
-                                files.put(file.getKey(), UserText.read(file.getValue()));
+                                if (!RENEWED_FILES.contains(file.getKey())) {
+                                    files.put(file.getKey(), UserText.read(file.getValue()));
+                                }
                             }
                             return new SetupApi.MasterSetup(secret.orElseThrow().encoded(), shared.flags(), files);
                         },

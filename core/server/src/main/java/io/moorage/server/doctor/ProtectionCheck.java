@@ -86,6 +86,12 @@ final class ProtectionCheck {
 
     private void agents() {
         onAgents(
+                "agents",
+                agent -> agent.path("version").asText().matches("0\\.[1-4]\\..*"),
+                "remove no images until you install 0.5",
+                "",
+                "--manage-disk");
+        onAgents(
                 "logs",
                 agent -> agent.has("disk") && !agent.path("disk").has("taskLogMaxBytes"),
                 "have no size limit",

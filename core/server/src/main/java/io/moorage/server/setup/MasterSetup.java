@@ -6,6 +6,7 @@ import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.PinnedCluster;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.master.setup.SetupRoutes;
 import io.moorage.protocol.api.SetupApi;
 import io.moorage.server.master.MasterVerb;
 import io.moorage.server.options.HostAddress;
@@ -77,9 +78,10 @@ final class MasterSetup extends ServiceSetup {
 
     /** With a directory on each host, uploads and archived logs would be missing after a failover. */
     void requireSharedStore() {
-        if (usesDefaultStore && (joins() || config.get("masters").isPresent())) {
+        if (usesDefaultStore
+                && (joins() || config.get("masters").isPresent() || Files.exists(data().resolve("ports.json")))) {
             throw rejection(
-                    "The cluster has several masters, which must share one store.",
+                    "The cluster has no store yet. If it has several masters, they must share one store.",
                     "Pass --store with a shared directory or s3://BUCKET/PREFIX, the same on every master.");
         }
     }
@@ -116,6 +118,13 @@ final class MasterSetup extends ServiceSetup {
             }
         });
         inherit(shared.settings());
+        for (var flag : SetupRoutes.RENEWED_FILES) {
+            config.get(flag).filter(path -> !Files.exists(Path.of(path))).ifPresent(path -> {
+                throw rejection(
+                        "The masters have --%s, but '%s' does not exist on this host.".formatted(flag, path),
+                        "Put this host's file there, or pass --set master.%s=FILE.".formatted(flag));
+            });
+        }
         config.set("masters", "");
         config.set("quorum", "");
         config.set(

@@ -71,7 +71,7 @@ final class SetupOptions {
     @Option(
             names = "--root",
             paramLabel = "DIR",
-            description = "for a trial: put all files below DIR, and create no users or units")
+            description = "for a trial: put the services' files below DIR, and create no users or units")
     private Path root = Path.of("/");
 
     HostLayout layout() {

@@ -185,7 +185,9 @@ class SetupVerbTest {
         ClusterSecret.create(host.root.resolve("etc/moor/cluster.secret"));
 
         assertRejected("knows this master as 192.0.2.1:5050", "--ip=192.0.2.2");
-        assertThat(ok(host.setup("--dry-run")).output())
+        assertRejected("no store yet");
+        assertThat(ok(host.setup("--dry-run", "--store=" + directory.resolve("store")))
+                        .output())
                 .contains("http=192.0.2.1:5050", "backups=")
                 .doesNotContain("protect-services");
     }
