@@ -51,6 +51,9 @@ public final class DiskRelief {
         this.workDirectory = workDirectory;
         this.sandboxes = sandboxes;
         sandboxes.spare(this::hasRecentOutputs);
+        if (managed) {
+            sandboxes.freeFirst(enough -> removeImagesAndCaches(host, workDirectory, enough));
+        }
     }
 
     /** Makes room for a process that is about to start this agent. Does nothing if the agent is running. */

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
  * is not the agent's own, it also relieves pressure, for which sandboxes and their logs are of no use. Used by one thread.
  */
 final class DockerDiskCheck {
-    private static final double USAGE_MAX = 0.8;
+    static final double USAGE_MAX = 0.8;
 
     /** A task that restarts or rolls back should find its image. */
     private static final Duration UNUSED_MIN = Duration.ofMinutes(2);

@@ -25,6 +25,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -50,6 +51,7 @@ final class OldSandboxes implements AutoCloseable {
     private final AtomicLong failed = new AtomicLong();
     private volatile Look last;
     private volatile Predicate<Path> valuable = run -> false;
+    private volatile Consumer<BooleanSupplier> freeOtherFiles = enough -> {};
 
     /** Finished sandboxes, oldest first. Listing them again for every launch would take too long on a large disk. */
     private final Deque<Path> removable = new ArrayDeque<>();
@@ -102,6 +104,10 @@ final class OldSandboxes implements AutoCloseable {
         double usage = 1; // An unreadable disk counts as full, which gives the shortest pause.
         try {
             usage = diskUsage.getAsDouble();
+            if (usage >= 1 - retention.diskHeadroom()) {
+                freeOtherFiles.accept(() -> diskUsage.getAsDouble() <= DockerDiskCheck.USAGE_MAX);
+                usage = diskUsage.getAsDouble();
+            }
             look(usage);
         } catch (IOException | RuntimeException e) {
             LOG.warn("Failed to clean up old sandboxes in '{}'.", workDirectory, e);
@@ -150,6 +156,11 @@ final class OldSandboxes implements AutoCloseable {
             }
         }
         return true;
+    }
+
+    /** Sets what frees space, until its argument is true, before a full disk makes all sandboxes expire. */
+    void freeFirst(Consumer<BooleanSupplier> removal) {
+        freeOtherFiles = removal;
     }
 
     /** Keeps these sandboxes for the whole delay, although it shrinks for others as the disk fills. */

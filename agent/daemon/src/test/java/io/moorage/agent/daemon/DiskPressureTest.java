@@ -9,14 +9,22 @@ import io.moorage.agent.daemon.disk.HostDisk;
 import io.moorage.agent.engine.AgentImage;
 import io.moorage.api.RuntimeStatus;
 import io.moorage.endpoints.Inodes;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DiskPressureTest {
     private static final long BYTES = 2L << 30;
@@ -77,6 +85,37 @@ class DiskPressureTest {
         }
 
         assertThat(cached).hasValue(3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldRemoveCachesBeforeAllSandboxesExpireOnlyOnAManagedDisk(boolean managed, @TempDir Path directory)
+            throws IOException {
+        var sandbox = finishedSandbox(directory, 1);
+        var percent = new AtomicInteger(95);
+        var host = new HostDisk() {
+            @Override
+            public List<DiskCache> caches() {
+                return List.of(new DiskCache(() -> 0, disk -> percent.addAndGet(-10) > 0));
+            }
+        };
+        try (var old =
+                new OldSandboxes(directory, SandboxRetention.DEFAULT, () -> AgentImage.EMPTY, InstantSource.system())) {
+            var unused = new DiskRelief(directory, old, host, managed);
+            old.check(() -> percent.get() / 100.0, System::nanoTime);
+        }
+
+        assertThat(Files.exists(sandbox)).isEqualTo(managed);
+        assertThat(percent).hasValue(managed ? 75 : 95);
+    }
+
+    private static Path finishedSandbox(Path workDirectory, int hoursAgo) throws IOException {
+        var run = Files.createDirectories(
+                workDirectory.resolve("slaves/a/frameworks/f/executors/t/runs/" + UUID.randomUUID()));
+        Files.setLastModifiedTime(
+                Files.createFile(Path.of(run + OldSandboxes.OVER)),
+                FileTime.from(Instant.now().minus(Duration.ofHours(hoursAgo))));
+        return run;
     }
 
     private static DiskSpace withFreeInodes(long free) {
