@@ -59,9 +59,9 @@ class PurgeTest {
             })
     void shouldKeepAFileThatWasThereBeforeTheFirstStart(String own) throws IOException {
         create(own, "master/stores/s3.zip");
-        Up.prepareStart(new UpFiles(project), 3, 1);
+        Up.prepareStart(new UpFiles(project), 3, 1, false);
         create("agent/agent.lock", "agent/plugins/state", "master/master.pid", "master-2/log/master.log");
-        Up.prepareStart(new UpFiles(project), 1, 1);
+        Up.prepareStart(new UpFiles(project), 1, 1, false);
 
         assertThat(purge()).contains("kept the other files");
         assertThat(files()).containsExactly(own);
@@ -70,7 +70,7 @@ class PurgeTest {
     @Test
     void shouldKeepAFileInTheDirectoryOfAnAgentThatIsGone() throws IOException {
         create("agent/main.py");
-        Up.prepareStart(new UpFiles(project), 1, 1);
+        Up.prepareStart(new UpFiles(project), 1, 1, false);
         create("agent/agent.lock");
         Files.move(project.resolve("agent"), project.resolve("gone-agent-A0"));
 
@@ -81,9 +81,9 @@ class PurgeTest {
 
     @Test
     void shouldDeleteWhatAFailedStartLeft() throws IOException {
-        Up.prepareStart(new UpFiles(project), 1, 1);
+        Up.prepareStart(new UpFiles(project), 1, 1, false);
         create("agent/docker.owner");
-        Up.prepareStart(new UpFiles(project), 1, 1);
+        Up.prepareStart(new UpFiles(project), 1, 1, false);
 
         purge();
 

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,12 +59,13 @@ public final class DiskRelief {
 
     /** Makes room for a process that is about to start this agent. Does nothing if the agent is running. */
     public static void beforeStart(Path dataDirectory, Path workDirectory, boolean managed) {
-        var space = DiskSpace.read(workDirectory);
-        // Images cannot be removed yet, so a managed agent keeps its logs if it can start within the reserve.
-        boolean canStart = space.freeBytes() >= Math.min(START_BYTES, space.reserveBytes() / 2)
-                && (!space.inodes().limited()
-                        || space.inodes().free() >= (long) START_LAUNCHES * DiskSpace.INODES_PER_LAUNCH);
-        if (space.hasRoomFor(START_LAUNCHES) || (managed && canStart)) {
+        beforeStart(dataDirectory, workDirectory, managed, () -> DiskSpace.read(workDirectory));
+    }
+
+    static void beforeStart(Path dataDirectory, Path workDirectory, boolean managed, Supplier<DiskSpace> space) {
+        // Images cannot be removed yet, so a managed agent frees only what its start needs.
+        BooleanSupplier enough = () -> space.get().hasRoomFor(START_LAUNCHES) || (managed && canStart(space.get()));
+        if (enough.getAsBoolean()) {
             return;
         }
         try {
@@ -72,12 +74,20 @@ public final class DiskRelief {
                 var image = Recovery.read(dataDirectory.resolve("journal")).image();
                 try (var old = new OldSandboxes(
                         workDirectory, SandboxRetention.DEFAULT, () -> image, InstantSource.system())) {
-                    new DiskRelief(workDirectory, old, HostDisk.NONE, false).free(() -> START_LAUNCHES);
+                    if (!old.removeOldestUntil(enough, sandbox -> false)) {
+                        new DiskRelief(workDirectory, old, HostDisk.NONE, false).trimLogs(enough);
+                    }
                 }
             }
         } catch (IOException e) {
             LOG.warn("Cannot free disk space in '{}': {}", workDirectory, e.toString());
         }
+    }
+
+    private static boolean canStart(DiskSpace space) {
+        return space.freeBytes() >= Math.min(START_BYTES, space.reserveBytes() / 2)
+                && (!space.inodes().limited()
+                        || space.inodes().free() >= (long) START_LAUNCHES * DiskSpace.INODES_PER_LAUNCH);
     }
 
     /** Frees space for the reserve and the starting tasks, and returns whether the reserve is restored. */
@@ -89,7 +99,8 @@ public final class DiskRelief {
                 || (!managed && shrinkCaches(host, workDirectory, enough))) {
             return true;
         }
-        return (!lacksBytes() || trimLogs()) && DiskSpace.read(workDirectory).missingInodes() <= 0;
+        return (!lacksBytes() || trimLogs(enough))
+                && DiskSpace.read(workDirectory).missingInodes() <= 0;
     }
 
     /** Removes unused images and then cached files from a disk, and returns whether that was enough. */
@@ -154,13 +165,13 @@ public final class DiskRelief {
     }
 
     /** Halves the largest log until there is enough space. */
-    private boolean trimLogs() throws IOException {
+    private boolean trimLogs(BooleanSupplier enough) throws IOException {
         var sizes = new HashMap<TaskLog, Long>();
         for (var sandbox : sandboxes.all()) {
             TaskLog.of(sandbox).forEach(log -> sizes.put(log, log.keptBytes()));
         }
         reported.retainAll(sizes.keySet());
-        while (lacksBytes()) {
+        while (lacksBytes() && !enough.getAsBoolean()) {
             var largest = sizes.entrySet().stream()
                     .filter(log -> log.getValue() > LOG_BYTES_MIN + 2 * TaskLog.TRIM_UNIT_BYTES)
                     .max(Map.Entry.comparingByValue());

@@ -109,6 +109,23 @@ class DiskPressureTest {
         assertThat(percent).hasValue(managed ? 75 : 95);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldDeleteOnlyWhatTheStartNeedsFromAFullManagedDisk(boolean managed, @TempDir Path data) throws IOException {
+        Files.createDirectory(data.resolve("journal"));
+        var older = finishedSandbox(data.resolve("work"), 2);
+        var newer = finishedSandbox(data.resolve("work"), 1);
+
+        DiskRelief.beforeStart(
+                data,
+                data.resolve("work"),
+                managed,
+                () -> new DiskSpace(BYTES, Files.exists(older) ? 0 : 150L << 20, Inodes.UNLIMITED));
+
+        assertThat(older).doesNotExist();
+        assertThat(Files.exists(newer)).isEqualTo(managed);
+    }
+
     private static Path finishedSandbox(Path workDirectory, int hoursAgo) throws IOException {
         var run = Files.createDirectories(
                 workDirectory.resolve("slaves/a/frameworks/f/executors/t/runs/" + UUID.randomUUID()));

@@ -234,4 +234,8 @@ public final class AgentOptions {
                     "Example: --gc-delay 86400 --gc-disk-headroom 0.2 --disk-watch-interval 60");
         }
     }
+
+    public boolean managesDisk() {
+        return manageDisk;
+    }
 }

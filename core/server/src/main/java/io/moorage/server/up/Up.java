@@ -94,14 +94,18 @@ public final class Up implements AutoCloseable {
 
     /** Starts all of it; returns when it is ready. */
     public static Up start(Surroundings surroundings, UpFlags flags) throws InterruptedException {
-        prepareStart(new UpFiles(flags.data()), flags.masters().orElse(1), flags.agents());
+        prepareStart(
+                new UpFiles(flags.data()),
+                flags.masters().orElse(1),
+                flags.agents(),
+                flags.agent().retention().limits().manageDisk());
         return new Up(surroundings, flags);
     }
 
     /** Rejects a second start, deletes old sandboxes if the disk is full, and claims the servers' directories. */
-    public static void prepareStart(UpFiles files, int masters, int agents) {
+    public static void prepareStart(UpFiles files, int masters, int agents, boolean manageDisk) {
         refuseTwice(files);
-        files.agentDirectories().forEach(data -> DiskRelief.beforeStart(data, data.resolve("work"), false));
+        files.agentDirectories().forEach(data -> DiskRelief.beforeStart(data, data.resolve("work"), manageDisk));
         try {
             Files.createDirectories(files.data());
             new DataOwnership(files).claim(masters, agents);

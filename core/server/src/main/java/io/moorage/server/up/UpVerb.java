@@ -181,7 +181,7 @@ public final class UpVerb extends HostVerb {
 
     private ExitCode inBackground(long startedAt) throws InterruptedException {
         var files = new UpFiles(data());
-        Up.prepareStart(files, masters.orElse(1), agents);
+        Up.prepareStart(files, masters.orElse(1), agents, options.managesDisk());
         long logBefore = Background.size(files.log());
         Process process = Background.start(surroundings(), arguments(), files.log());
         Optional<UpFiles.Record> ready = awaitReady(files, process);
@@ -199,7 +199,7 @@ public final class UpVerb extends HostVerb {
     /** As {@link #inBackground}, but this process is the server. */
     private ExitCode detached(long startedAt) throws InterruptedException {
         var files = new UpFiles(data());
-        Up.prepareStart(files, masters.orElse(1), agents);
+        Up.prepareStart(files, masters.orElse(1), agents, options.managesDisk());
         long logBefore = Background.size(files.log());
         var detaching = new Detaching(surroundings(), files.log());
         var logging = detaching.logging();
