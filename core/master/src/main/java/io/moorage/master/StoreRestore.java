@@ -36,6 +36,7 @@ public final class StoreRestore {
     private final BackupName name;
     private final boolean skipDamaged;
     private final List<String> warnings = new ArrayList<>();
+    private long damagedRecords;
 
     /** The backup that was restored, the ID of the new cluster, and what is missing. */
     public record Restored(BackupIndex backup, ClusterId clusterId, List<String> warnings) {}
@@ -71,6 +72,9 @@ public final class StoreRestore {
             var secret = secretToWrite(staging.resolve(BackupIndex.CLUSTER_SECRET), secretFile);
             var restored = DataRestore.restore(staging.resolve(BackupIndex.STATE), data, now);
             restoreFiles(files, data);
+            if (damagedRecords > 0) {
+                warnings.add("Unreadable records were left out of the task history: %d.".formatted(damagedRecords));
+            }
             checkBundles(index);
             Files.writeString(createFile(data, CONFIG), config.apply(index));
             DiskFiles.syncTree(data);
@@ -116,7 +120,7 @@ public final class StoreRestore {
                     if (entry.path().startsWith(BackupIndex.HISTORY)) {
                         var batch = new ByteArrayOutputStream();
                         repository.copy(name, entry, batch);
-                        history.add(HistoryExport.decode(batch.toByteArray()));
+                        history.add(HistoryExport.decode(batch.toByteArray(), () -> damagedRecords++));
                     } else {
                         download(entry, data);
                     }

@@ -1,5 +1,6 @@
 package io.moorage.master.taskhistory;
 
+import io.moorage.codec.CodecException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -54,13 +55,17 @@ public final class HistoryExport {
         return Optional.empty();
     }
 
-    /** Reads a batch, in which each record follows its length. */
-    public static List<HistoryEntry> decode(byte[] batch) throws IOException {
+    /** Reads a batch, in which each record follows its length. It omits records that were damaged before the export. */
+    public static List<HistoryEntry> decode(byte[] batch, Runnable onDamagedRecord) {
         var entries = new ArrayList<HistoryEntry>();
         for (var in = ByteBuffer.wrap(batch); in.hasRemaining(); ) {
             var body = new byte[in.getInt()];
             in.get(body);
-            entries.add(HistoryDatabase.CODEC.decode(body));
+            try {
+                entries.add(HistoryDatabase.CODEC.decode(body));
+            } catch (CodecException damaged) {
+                onDamagedRecord.run();
+            }
         }
         return entries;
     }

@@ -564,11 +564,25 @@ class TaskHistoryTest {
         assertThat(second.get(1)).isEqualTo(first.get(1));
         try (var restored = new TaskHistory(directory.resolve("restored"), HistoryConfig.DEFAULT, false, scene::now)) {
             for (var batch : second) {
-                restored.add(HistoryExport.decode(batch));
+                restored.add(HistoryExport.decode(batch, () -> {}));
             }
             long tasks = restored.read(db -> db.number("SELECT sum(tasks) FROM tenants"));
             assertThat(tasks).isEqualTo(count + 2);
         }
+    }
+
+    @Test
+    void shouldRestoreTheOtherRecordsIfOneWasDamagedBeforeTheBackup() throws IOException {
+        addTasks(openSmall(), 0, 5, number -> "shop", 1);
+        history.read(db -> db.update("UPDATE entries SET body = x'ff' WHERE seq = (SELECT max(seq) - 2 FROM entries)"));
+        long stored = history.read(db -> db.number("SELECT count(*) FROM entries"));
+        var restored = new ArrayList<HistoryEntry>();
+        var damaged = new AtomicInteger();
+
+        history.export((number, batch) -> restored.addAll(HistoryExport.decode(batch, damaged::incrementAndGet)));
+
+        assertThat(damaged).hasValue(1);
+        assertThat(restored).hasSize((int) stored - 1);
     }
 
     @Test
