@@ -1,6 +1,7 @@
 package io.moorage.master.backup;
 
 import io.moorage.api.store.ObjectStore;
+import io.moorage.codec.CodecException;
 import io.moorage.codec.Sha256;
 import io.moorage.trust.RecoveryKey;
 import java.io.ByteArrayInputStream;
@@ -47,7 +48,11 @@ public record BackupRepository(ObjectStore store, RecoveryKey key) {
     }
 
     public BackupIndex index(BackupName name) throws IOException {
-        return BackupIndex.CODEC.decode(read(indexKey(name)));
+        try {
+            return BackupIndex.CODEC.decode(read(indexKey(name)));
+        } catch (CodecException e) {
+            throw new DamagedBackupException(indexKey(name), "needs a newer version of Moorage", e);
+        }
     }
 
     /** Decrypts a file. Only authenticated bytes reach the stream. */

@@ -202,6 +202,19 @@ class BackupCatalogTest {
     }
 
     @Test
+    void shouldContinueAfterAnIndexThatOnlyANewerVersionCanDecode() throws IOException {
+        backUp(2);
+        var chunk = newestChunk(1);
+        repository.write(repository.indexKey(repository.names().getFirst()), new byte[] {'[', ']'});
+
+        elect(CLUSTER);
+        backUp();
+
+        assertThat(numbers()).containsExactly(3L, 2L, 1L);
+        assertThat(store.objects).containsKey(chunk);
+    }
+
+    @Test
     void shouldRepairASharedChunkThatIsMissingOrHasDecayed() throws IOException {
         backUp();
         store.objects.remove(newestChunk(0));
