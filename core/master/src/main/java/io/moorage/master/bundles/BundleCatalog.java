@@ -37,6 +37,8 @@ final class BundleCatalog {
     static final Duration KEPT_AT_LEAST = Duration.ofMinutes(5);
 
     private static final int PAYLOAD_TOO_LARGE = 413;
+    private static final String SPARED_ADVICE =
+            " Unused bundles also count if a backup needs them, or if they predate a restore or --backups.";
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<Role, RoleBundles> roles = new HashMap<>();
@@ -235,12 +237,13 @@ final class BundleCatalog {
         if (used(account) + bytes > config.quotaBytes()) {
             throw new HttpException(
                     PAYLOAD_TOO_LARGE,
-                    "The bundles of role '%s' use %s of their quota of %s, and this one needs %s more."
+                    "The bundles of role '%s' use %s of their quota of %s, and this one needs %s more.%s"
                             .formatted(
                                     account.role().value(),
                                     size(used(account)),
                                     size(config.quotaBytes()),
-                                    size(bytes)));
+                                    size(bytes),
+                                    heir.isPresent() ? SPARED_ADVICE : ""));
         }
     }
 

@@ -199,7 +199,7 @@ class BundleCatalogTest {
 
         sweepAfter(Duration.ofDays(400));
 
-        assertRejected(413, "quota", () -> upload(TEAM, 5, 6));
+        assertRejected(413, "predate a restore", () -> upload(TEAM, 5, 6));
         assertThat(storedParts()).containsExactlyInAnyOrder(2, 3);
         catalog.remove(newer, false, TEAM::equals);
         assertThat(listed()).isEmpty();
