@@ -67,11 +67,12 @@ record RestoreFromStore(Verb verb, StoreRestoreOptions options, Map<PluginId, Ma
                 .toAbsolutePath()
                 .normalize();
         var config = data.resolve(StoreRestore.CONFIG);
-        var next = data.equals(SERVICE_DATA) && secret.equals(SERVICE_SECRET)
+        var result = restore(repository, data, secret);
+        // 'moor setup' rejects a cluster without a cluster secret.
+        var next = data.equals(SERVICE_DATA) && secret.equals(SERVICE_SECRET) && Files.exists(secret)
                 ? "moor setup master"
                 : "moor master --data %s --config %s --http ADDRESS:5050".formatted(data, config);
-        verb.answer(restore(repository, data, secret)
-                .put("data", data.toString())
+        verb.answer(result.put("data", data.toString())
                 .put("config", config.toString())
                 .put("next", next));
         verb.say("Restored into '%s'. The old flags are in '%s'.".formatted(data, config));
