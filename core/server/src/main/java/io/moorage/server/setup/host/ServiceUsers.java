@@ -3,6 +3,7 @@ package io.moorage.server.setup.host;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
@@ -50,7 +51,11 @@ public final class ServiceUsers {
 
     /** Gives a directory that root has created or restored to a user, with its content. */
     public static void giveTo(String user, Path directory) throws IOException, InterruptedException {
-        if (!user.equals("root") && ownerId(directory) == 0) {
+        // Root may have restored into an emptied directory that the user still owns.
+        var registry = directory.resolve("registry");
+        if (!user.equals("root")
+                && (ownerId(directory) == 0
+                        || (Files.isDirectory(registry, LinkOption.NOFOLLOW_LINKS) && ownerId(registry) == 0))) {
             Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
             HostCommands.run("chown", "-R", user + ":", directory.toRealPath().toString());
         }
