@@ -70,7 +70,7 @@ final class MasterSetup extends ServiceSetup {
                 List.of((host == null ? hostAddress() : host) + ":" + http.port()), fingerprint(secret));
         if (Stream.of("archive", "backups", "bundles")
                 .anyMatch(flag -> config.get(flag).orElse("").startsWith("s3://"))) {
-            addPlugin("s3", data().resolve("plugins"));
+            addPlugin("s3", data().resolve("stores"));
         }
         store = new ClusterStore(this, self.fingerprint());
         store.check(hasRun, joins());

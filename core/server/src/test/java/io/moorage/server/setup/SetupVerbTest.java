@@ -210,6 +210,15 @@ class SetupVerbTest {
     }
 
     @Test
+    void shouldInstallTheS3PluginWhereTheMasterLooksForStores() throws IOException {
+        host.shipS3Plugin();
+
+        ok(host.setup("master", "--store", host.root + "/store", "--set=master.bundles=s3://bucket/prefix"));
+
+        assertThat(host.root.resolve("var/lib/moorage/master/stores/s3.zip")).exists();
+    }
+
+    @Test
     void shouldTakeTheSettingsOfARestoredBackup() throws IOException {
         host.write("var/lib/moorage/master/registry/log", "");
         host.write("var/lib/moorage/master/restored/master.properties", "history-days=7\ndns=192.0.2.1:53\n");

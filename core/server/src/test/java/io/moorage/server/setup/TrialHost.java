@@ -10,6 +10,7 @@ import io.moorage.server.options.ConfigText;
 import io.moorage.testing.MoorProcess;
 import io.moorage.testing.Ports;
 import java.io.IOException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -40,6 +41,13 @@ final class TrialHost {
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         terminal = new Terminal(
                 directory.resolve("home"), Map.of("MOOR_PLUGINS", plugins.toString(), "PATH", tools.toString()));
+    }
+
+    void shipS3Plugin() throws IOException {
+        var file = Files.createDirectories(plugins.resolve("optional")).resolve("s3.zip");
+        try (var zip = FileSystems.newFileSystem(file, Map.of("create", "true"))) {
+            Files.writeString(zip.getPath("plugin.properties"), "plugin.id=s3\nplugin.version=1");
+        }
     }
 
     private static void copyZips(String module, Path target) throws IOException {
