@@ -3,6 +3,15 @@ package io.moorage.agent.runtime.docker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.moorage.api.AgentId;
+import io.moorage.api.CommandInfo;
+import io.moorage.api.ContainerId;
+import io.moorage.api.ContainerInfo;
+import io.moorage.api.FrameworkId;
+import io.moorage.api.Resources;
+import io.moorage.api.TaskId;
+import io.moorage.api.TaskInfo;
+import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.testing.SmallDocker;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -130,6 +140,22 @@ class ImageCollectorTest {
 
         assertThat(removeOne()).isFalse();
         assertThat(disk(true).imageBytes()).hasValue(Long.valueOf(docker.run("docker inspect -f '{{.Size}}' child:1")));
+    }
+
+    @Test
+    void shouldKeepTheImageOfATaskThatHasNoContainerYet() throws Exception {
+        pull(first, second);
+        var info = new ContainerInfo(first, ContainerInfo.Network.NONE, List.of(), List.of(), List.of(), false, false);
+        var task = TaskInfo.process(
+                        new TaskId("t"), "t", new AgentId("a"), Resources.NONE, CommandInfo.shell("true", Map.of()))
+                .toBuilder()
+                .container(Optional.of(info))
+                .build();
+        collector.keepImagesOf(() -> List.of(new ContainerConfig(
+                new ContainerId("c"), new FrameworkId("f"), task, state.toString(), new TreeMap<>(), "token")));
+
+        assertThat(List.of(removeOne(), removeOne())).containsExactly(true, false);
+        assertThat(docker.images()).containsExactly(first);
     }
 
     @Test
