@@ -23,8 +23,9 @@ import picocli.CommandLine.Parameters;
             "A message is JSON with id, event (problems or test), cluster, time, text and alerts.",
             "Each alert has id, event (started, escalated or ended), severity, type, subjectType,",
             "subject, title, message and since. Beyond 50, alerts are only counted, in omitted.",
-            "Up to 2,000 alerts are open, and 1,000 of one type. While 20 messages wait for the",
-            "receiver, further changes are combined, and a problem that ends meanwhile is not sent."
+            "Up to 1,000 alerts are open about agents, 500 about workloads, and 100 about each",
+            "other type of subject. While 20 messages wait for the receiver, further changes are",
+            "combined, and a problem that ends meanwhile is not sent."
         })
 public final class AlertsVerb extends AskingVerb {
     enum Action {
@@ -71,7 +72,7 @@ public final class AlertsVerb extends AskingVerb {
         var table = new Table("SEVERITY", "SINCE", "PROBLEM");
         status.open()
                 .forEach(alert -> table.row(alert.severity(), ago(TextNode.valueOf(alert.since())), alert.title()));
-        say(status.open().isEmpty() ? "No alert is open." : table);
+        say(status.open().isEmpty() ? "No alert is open.\n" : table);
     }
 
     private void test() {

@@ -1,5 +1,6 @@
 package io.moorage.master.alerts;
 
+import io.moorage.engine.notice.Subject;
 import io.moorage.master.alerts.Findings.Finding;
 import io.moorage.protocol.api.AlertApi.ClusterAlert;
 import java.time.Duration;
@@ -18,10 +19,11 @@ import java.util.Map;
  * and a new leader relies only on what it has seen itself.
  */
 final class AlertTracker {
-    /** Further problems are announced when others have ended. */
-    static final int OPEN_MAX = 2_000;
+    /** Each type of subject has its own limit, so that teams' workloads displace no other alert. Further problems wait for room. */
+    private static final Map<String, Integer> OPEN_MAX =
+            Map.of(Subject.Type.AGENT.label(), 1_000, Subject.Type.WORKLOAD.label(), 500);
 
-    static final int OPEN_PER_TYPE_MAX = 1_000;
+    private static final int OTHER_OPEN_MAX = 100;
 
     // These are multiples of the delay.
     private static final int WARNING_DELAYS = 4;
@@ -87,7 +89,7 @@ final class AlertTracker {
         var unannounced = new LinkedHashMap<>(current);
         var perType = new HashMap<String, Integer>();
         for (var alert : open) {
-            perType.merge(alert.type(), 1, Integer::sum);
+            perType.merge(alert.subjectType(), 1, Integer::sum);
             var history = history(alert.id());
             var problem = unannounced.remove(alert.id());
             if (lasted(history.absent, history.inherited ? INHERITED_END_DELAYS : history.endDelays)) {
@@ -99,12 +101,11 @@ final class AlertTracker {
                 changes.add(change(AlertChange.Event.ESCALATED, problem, alert.since()));
             }
         }
-        int room = OPEN_MAX - open.size();
         for (var problem : unannounced.values()) {
             var history = history(problem.id());
             boolean due = isCritical(problem, history) || lasted(history.present, WARNING_DELAYS);
-            if (due && room > 0 && perType.merge(problem.type(), 1, Integer::sum) <= OPEN_PER_TYPE_MAX) {
-                room--;
+            var type = problem.subject().type().label();
+            if (due && perType.merge(type, 1, Integer::sum) <= OPEN_MAX.getOrDefault(type, OTHER_OPEN_MAX)) {
                 changes.add(change(
                         AlertChange.Event.STARTED,
                         problem,

@@ -110,18 +110,25 @@ class AlertQueueTest {
         assertThat(body.path("text").asText())
                 .contains("1000 critical, 1 warning", "Full disk")
                 .hasSizeLessThan(4_000);
-        assertThat(body.path("omitted").asInt()).isEqualTo(AlertTracker.OPEN_PER_TYPE_MAX + 1 - AlertBody.ALERTS_MAX);
+        assertThat(body.path("omitted").asInt()).isEqualTo(1_001 - AlertBody.ALERTS_MAX);
     }
 
     @Test
     void shouldLimitTheStoredState() {
         run(
                 40,
-                IntStream.range(0, 2_500)
-                        .mapToObj(i -> new Finding("k" + i, true, "t" + i % 5, LOST.subject(), "x".repeat(500), ""))
+                Stream.of(Subject.Type.values())
+                        .flatMap(AlertQueueTest::thousands)
                         .toArray(Finding[]::new));
-        assertThat(AlertState.decode(stored).open()).hasSize(AlertTracker.OPEN_MAX);
+        assertThat(AlertState.decode(stored).open()).hasSize(1_500 + 100 * (Subject.Type.values().length - 2));
         assertThat(stored.length()).isLessThan(1 << 20);
+    }
+
+    @Test
+    void shouldSendALostAgentWhileThousandsOfServicesAreDown() {
+        run(40, thousands(Subject.Type.WORKLOAD).toArray(Finding[]::new));
+        run(40, Stream.concat(thousands(Subject.Type.WORKLOAD), Stream.of(LOST)).toArray(Finding[]::new));
+        assertThat(events()).endsWith("started a");
     }
 
     @Test
@@ -189,6 +196,11 @@ class AlertQueueTest {
         assertThat(AlertState.decode(Blob.utf8(text)).encode().toUtf8()).isEqualTo(text);
         assertThatThrownBy(() -> AlertState.decode(Blob.utf8(text.replace(":1", ":2"))))
                 .hasMessageContaining("newer release");
+    }
+
+    private static Stream<Finding> thousands(Subject.Type type) {
+        return IntStream.range(0, 2_000)
+                .mapToObj(i -> new Finding("key", true, "t" + i % 5, new Subject(type, "s" + i), "x".repeat(500), ""));
     }
 
     private static Finding agent(String name, boolean critical) {
