@@ -81,7 +81,7 @@ public final class RebalanceVerb extends AskingVerb {
         var started = require(client.post(path(false), Optional.of(JsonNodeFactory.instance.objectNode())));
         if (detach) {
             answer(started);
-            say("Started. Follow the moves with 'moor rebalance'.");
+            say("Started. To follow the moves, repeat this command without --detach.");
         } else {
             follow(client, started);
         }
@@ -137,7 +137,7 @@ public final class RebalanceVerb extends AskingVerb {
                 row.path("host").asText(),
                 row.path("to").asText("(stays)"),
                 row.path("message").asText()));
-        say(rows.isEmpty() ? "No instance needs to move." : table);
+        say(rows.isEmpty() ? "No instance needs to move.\n" : table);
         if (plan.path("truncated").asBoolean()) {
             warn("The plan is too large to show in full. Name services to see theirs.");
         }
