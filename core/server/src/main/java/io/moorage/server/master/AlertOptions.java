@@ -2,10 +2,11 @@ package io.moorage.server.master;
 
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.text.Words;
+import io.moorage.codec.text.InvalidTextException;
+import io.moorage.codec.text.UserText;
 import io.moorage.master.alerts.AlertConfig;
 import io.moorage.master.outbound.OperatorWebhook;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -42,11 +43,23 @@ final class AlertOptions {
                 .map(url -> new AlertConfig(url, delay));
     }
 
+    /** Fails for an invalid URL, unless that is in a file. */
+    void checkWithoutFiles() {
+        if (webhook.filter(AlertOptions::namesFile).isEmpty()) {
+            config();
+        }
+    }
+
+    /** A restored or joining master gets the plain path of its copy. */
+    static boolean namesFile(String webhook) {
+        return webhook.startsWith(FILE) || webhook.startsWith("/");
+    }
+
     private static String resolve(String text) {
         try {
-            return text.startsWith(FILE) ? Files.readString(Path.of(text.substring(FILE.length()))) : text;
-        } catch (IOException e) {
-            throw invalid("Cannot read '%s': %s.".formatted(text, e.getClass().getSimpleName()));
+            return namesFile(text) ? UserText.read(Path.of(text.replaceFirst("^" + FILE, ""))) : text;
+        } catch (IOException | InvalidTextException e) {
+            throw invalid("Cannot read its file: %s.".formatted(e.getClass().getSimpleName()));
         }
     }
 

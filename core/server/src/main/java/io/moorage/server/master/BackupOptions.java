@@ -70,8 +70,7 @@ final class BackupOptions {
                     .ifPresent(value -> {
                         flags.put(
                                 key, option.paramLabel().startsWith("DIR") ? StoreLocations.normalized(value) : value);
-                        if (option.paramLabel().startsWith("FILE")
-                                && !value.stripLeading().startsWith("{")) {
+                        if (namesFile(option, value)) {
                             files.put(
                                     key,
                                     Path.of(value.replaceFirst("^file://", "")).toAbsolutePath());
@@ -81,6 +80,13 @@ final class BackupOptions {
         flags.putAll(ConfigFile.pluginKeys(verb.pluginSettings()));
         return Optional.of(
                 new BackupConfig(RetentionOptions.absolute("--backups", location.get()), pause, keep, flags, files));
+    }
+
+    private static boolean namesFile(OptionSpec option, String value) {
+        return option.longestName().equals("--alert-webhook")
+                ? AlertOptions.namesFile(value)
+                : option.paramLabel().startsWith("FILE")
+                        && !value.stripLeading().startsWith("{");
     }
 
     /** {@code moor up} also has the options of agents. */

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Surroundings;
 import io.moorage.master.alerts.AlertConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,11 +26,30 @@ class AlertOptionsTest {
                 .doesNotContain("k4711");
     }
 
+    @Test
+    void shouldPassTheFileOnToRestoredAndJoiningMasters(@TempDir Path directory) throws IOException {
+        var file = Files.writeString(directory.resolve("url"), "\uFEFFhttps://example.org/k4711\r\n");
+        assertThat(backedUpFiles("file://" + file)).containsEntry("alert-webhook", file);
+        assertThat(backedUpFiles(file.toString())).containsEntry("alert-webhook", file);
+        assertThat(backedUpFiles("https://example.org/k4711")).isEmpty();
+        assertThat(config("--alert-webhook=" + file)).isPresent();
+    }
+
+    private static Map<String, Path> backedUpFiles(String webhook) {
+        var verb =
+                CommandLine.populateCommand(new MasterVerb(Surroundings.ofThisProcess()), "--alert-webhook=" + webhook);
+        return CommandLine.populateCommand(new BackupOptions(), "--backups=/store")
+                .config(verb)
+                .orElseThrow()
+                .files();
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
                 "--alert-webhook=example.org/k4711",
                 "--alert-webhook=file:///absent",
+                "--alert-webhook=/hooks/k4711",
                 "--alert-after=0s",
                 "--alert-after=2h"
             })
