@@ -32,13 +32,18 @@ final class AcmeOptions {
             description = "PEM certificates to trust for connections to the ACME service (default: those of the host)")
     private Optional<Path> authorities = Optional.empty();
 
-    Optional<AcmeConfig> config() {
+    void checkWithoutFiles() {
         if (directory.isEmpty() && (email.isPresent() || authorities.isPresent())) {
             throw invalid("--acme-email and --acme-ca need an ACME service.", "Add --acme-directory URL.");
         }
         if (email.isPresent() && !email.get().matches("[\\w.+'=-]+@[\\w.-]+")) {
             throw invalid("--acme-email '%s' is not one address.".formatted(email.get()), "Example: ops@example.org");
         }
+        directory.ifPresent(AcmeOptions::url);
+    }
+
+    Optional<AcmeConfig> config() {
+        checkWithoutFiles();
         return directory.map(text -> new AcmeConfig(
                 url(text), email, authorities.map(AcmeOptions::read).orElse(List.of())));
     }

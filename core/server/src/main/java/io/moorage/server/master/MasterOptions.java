@@ -195,6 +195,12 @@ public final class MasterOptions {
         }
     }
 
+    void checkWithoutFiles(HostVerb verb) {
+        alerts.checkWithoutFiles();
+        acme.checkWithoutFiles();
+        retention.config(backups.config(verb));
+    }
+
     public MasterFlags flags(HostVerb verb, Path data, Optional<FaultDomain> domain, AgentPatience patience) {
         var pluginSettings = verb.pluginSettings();
         var address = MasterAddress.parse(http, "--http");

@@ -124,6 +124,11 @@ public final class MasterVerb extends HostVerb {
         super(surroundings);
     }
 
+    /** Fails for invalid flags of alerts, ACME and the store. It reads no file, because {@code moor setup} may have yet to write it. */
+    public void checkWithoutFiles() {
+        options.checkWithoutFiles(this);
+    }
+
     private Map<Role, Double> firstWeights() {
         var first = new LinkedHashMap<Role, Double>();
         try {

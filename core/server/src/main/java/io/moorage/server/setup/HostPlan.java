@@ -2,6 +2,7 @@ package io.moorage.server.setup;
 
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.server.master.MasterVerb;
 import io.moorage.server.options.ConfigFile;
 import io.moorage.server.setup.host.HostService;
 import io.moorage.server.setup.host.Installation;
@@ -55,7 +56,11 @@ record HostPlan(List<ServiceSetup> services, Optional<MasterSetup> master, Insta
                 case agent -> new AgentSetup(options, surroundings, invitation.apply(service), master);
                 case ingress -> new IngressSetup(options, surroundings, invitation.apply(service), master);
             };
-            ConfigFile.check(setup.command(), layout.config(service), setup.config.text());
+            var command = setup.command();
+            ConfigFile.check(command, layout.config(service), setup.config.text());
+            if (command.getCommand() instanceof MasterVerb verb) {
+                verb.checkWithoutFiles();
+            }
             if (systemd) {
                 new SystemdUnit(service).file(installation, setup.arguments()).ifPresent(setup.otherFiles::add);
             }

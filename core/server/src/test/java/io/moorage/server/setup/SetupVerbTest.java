@@ -123,6 +123,10 @@ class SetupVerbTest {
         "--ip=0.0.0.0,one IPv4 address",
         "--ip=10.0.0.256,one IPv4 address",
         "--store=,is empty",
+        "--alert-webhook=chat.example.org/hook,http or https URL",
+        "--acme-directory=letsencrypt,https:// URL",
+        "--acme-email=ops@example.org,Add --acme-directory",
+        "--set=master.backup-interval=soon,Expected a time",
         "--join=moor-master-1.abc,incomplete"
     })
     void shouldRejectBadInputBeforeWriting(String argument, String message) throws IOException {
