@@ -25,7 +25,7 @@ const BY_TYPE: Record<Problem['type'], string> = {
 
 export function guideFor({ type, subject }: Problem): string {
   if (type === 'master' && subject.type === 'cluster') return '#/manual/operate/setup?section=zookeeper';
-  if (type === 'agent' && subject.type === 'cluster') return '#/manual/operate/setup?section=4-add-agents';
+  if (type === 'agent' && subject.type === 'cluster') return '#/manual/operate/setup?section=add-hosts';
   if (type === 'plugin' && subject.type === 'agent') return '#/manual/operate/monitoring?section=moorageagentpluginfailed';
   if (type === 'notification' && subject.type === 'cluster') return ALERTS_GUIDE;
   if (subject.kind === 'pool') return '#/manual/operate/node-pools?section=failures-and-restores';
