@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
         name = "metrics",
         description = "Print the Prometheus metrics of your tasks that have run for at least 10 seconds.")
 public final class MetricsVerb extends AskingVerb {
-    @Parameters(arity = "0..1", paramLabel = "ID", description = "only this workload")
+    @Parameters(arity = "0..1", paramLabel = "ID", description = "only this workload or task")
     private Optional<String> id = Optional.empty();
 
     @Option(names = "--role", paramLabel = "ROLE", description = "only this role and its sub-roles")

@@ -111,6 +111,7 @@ final class BackupCatalog {
             repository.write(repository.indexKey(name), BackupIndex.CODEC.encode(index));
         } catch (IOException | RuntimeException e) {
             writer.abandon(e);
+            pruneExcess(e);
             throw e;
         }
         listed = Stream.concat(Stream.of(new Listed(name, Optional.of(index.summary()))), listed.stream())
@@ -149,6 +150,26 @@ final class BackupCatalog {
         for (var id : unused) {
             requireWritable();
             repository.store().delete(repository.chunkKey(series, id));
+        }
+    }
+
+    /** Applies a lowered {@code --backup-keep} after a failed backup, because a full store takes no new one until then. */
+    private void pruneExcess(Exception failure) {
+        try {
+            var chunks = new HashSet<String>();
+            for (var name : listed.stream()
+                    .map(Listed::name)
+                    .filter(this::owns)
+                    .skip(config.keep())
+                    .toList()) {
+                read(name).ifPresent(index -> index.entries().forEach(entry -> chunks.addAll(entry.chunks())));
+            }
+            if (!chunks.isEmpty()) {
+                olderChunks = chunks;
+                prune();
+            }
+        } catch (IOException e) {
+            failure.addSuppressed(e);
         }
     }
 

@@ -77,9 +77,9 @@ final class TaskMetricsRoute implements Feature {
                 }
             }
         }
-        var series = new TaskSeries(labels ->
-                owners.contains(List.of(labels.getOrDefault("framework_id", ""), labels.getOrDefault("role", "")))
-                        && selects(workload, labels.getOrDefault("workload", "")));
+        var series = new TaskSeries(labels -> owners.contains(
+                        List.of(labels.getOrDefault("framework_id", ""), labels.getOrDefault("role", "")))
+                && (selects(workload, labels.getOrDefault("workload", "")) || workload.equals(labels.get("task_id"))));
         var status = scrape(List.copyOf(hosts.values()), series);
         var bytes = new ByteArrayOutputStream();
         try (var out = Gzip.wanted(call.context().request()) ? Gzip.into(bytes) : bytes) {

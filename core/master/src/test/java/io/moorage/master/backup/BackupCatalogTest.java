@@ -110,6 +110,24 @@ class BackupCatalogTest {
     }
 
     @Test
+    void shouldFreeAFullStoreWhenFewerBackupsAreToBeKept() throws IOException {
+        backUp();
+        history[0]++;
+        backUp();
+        var fewer = new BackupConfig("/store", CONFIG.interval(), 1, Map.of(), Map.of());
+        catalog = new BackupCatalog(repository, fewer, CLUSTER, commit, () -> true);
+
+        assertThatThrownBy(() -> catalog.add(commit, now, writer -> {
+                    throw new IOException("No space left on device");
+                }))
+                .hasMessageContaining("No space");
+
+        assertThat(numbers()).containsExactly(2L);
+        assertThat(store.objects).hasSize(3);
+        assertThat(readAll()).hasSize(2);
+    }
+
+    @Test
     void shouldLeaveNothingOfABackupDuringWhichTheLeadershipEnds() {
         assertThatThrownBy(() -> catalog.add(commit, now, writer -> {
                     writer.add(BackupIndex.STATE, history);
