@@ -101,7 +101,7 @@ public record LogMarks(List<Mark> marks) {
 
     /** Returns when a log reached a size. The first mark dates nothing, because earlier ones may be missing. */
     public Optional<Time> timeOf(String log, long size) {
-        int index = -1 - Collections.binarySearch(marks, Mark.START, (mark, key) -> mark.size(log) < size ? -1 : 1);
+        int index = -1 - Collections.binarySearch(marks, Mark.START, (mark, unused) -> mark.size(log) < size ? -1 : 1);
         if (index == 0 || index == marks.size() || marks.get(index).spanMillis < 0) {
             return Optional.empty();
         }

@@ -1,6 +1,7 @@
 package io.moorage.engine.state;
 
 import com.google.re2j.Pattern;
+import java.util.Objects;
 
 /**
  * The name in an agent's certificate. A readmission can raise its generation, which is written as {@code BASE.N}. Once
@@ -12,7 +13,7 @@ public record CertificateName(String base, int generation) {
     public static CertificateName parse(String name) {
         var parts = NUMBERED.matcher(name);
         return parts.matches()
-                ? new CertificateName(parts.group(1), Integer.parseInt(parts.group(2)))
+                ? new CertificateName(Objects.requireNonNull(parts.group(1)), Integer.parseInt(parts.group(2)))
                 : new CertificateName(name, 0);
     }
 

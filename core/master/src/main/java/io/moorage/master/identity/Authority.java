@@ -152,7 +152,7 @@ public final class Authority {
 
     /** Whether lists let them read one of the few endpoints that lists speak of by their path. */
     public boolean reads(Caller caller, String path) {
-        return path.equals("/metrics") || path.equals(MetricsApi.GET_TASK_METRICS.path())
+        return (path.equals("/metrics") || path.equals(MetricsApi.GET_TASK_METRICS.path()))
                 ? readsOwn(caller, "/metrics")
                 : allows(caller, Action.GET_ENDPOINT, Optional.of(path));
     }

@@ -47,6 +47,7 @@ abstract class BalancerVerb extends AskingVerb implements FlagSources {
             names = "--config",
             paramLabel = "FILE",
             description = "read flags from a properties file, with lines such as http=0.0.0.0:80")
+    @SuppressWarnings("UnusedVariable") // ConfigFile reads the flag before picocli does.
     private Optional<Path> config = Optional.empty();
 
     @Option(
