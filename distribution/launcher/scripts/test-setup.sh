@@ -29,6 +29,10 @@ traefik    | pebble_there     | pebble openssl     | -             | Pebble (a t
 pebble     | pebble_there     | pebble openssl     | -             | Pebble (a test server for ACME)
 prometheus | find_prometheus  | -                  | -             | prometheus with promtool (for the monitoring examples)
 TABLE
+  [ "${suite:-soak}" != soak ] || cat <<'TABLE'
+pebble     | pebble_there     | pebble openssl     | -             | Pebble (a test server for ACME)
+faketime   | faketime_there   | libfaketime e2fsprogs | -          | libfaketime with mkfs.ext4 (for stepped clocks and small disks)
+TABLE
   [ "${suite:-faults}" != faults ] || cat <<'TABLE'
 wirefilter | wirefilter_there | vde-wirefilter vdeplug iproute2 iputils-ping | - | wirefilter with ping (for slow links)
 porcupine  | go_there         | golang-go          | -             | Go (to build the linearizability checker)
@@ -112,6 +116,8 @@ find_traefik() {
 }
 
 pebble_there() { hash pebble pebble-challtestsrv openssl 2>/dev/null; }
+
+faketime_there() { compgen -G '/usr/lib/*/faketime/libfaketimeMT.so.1' >/dev/null && hash mkfs.ext4 2>/dev/null; }
 
 is_x86_64() { [ "$(uname -m)" = x86_64 ]; }
 

@@ -11,13 +11,18 @@ final class HostDocker {
 
     /** Listens on the host's {@code DOCKER_HOST}. */
     HostDocker(TestHost host) throws IOException {
+        this(host, "{\"storage-driver\": \"vfs\"}");
+    }
+
+    /** Uses the given content of {@code daemon.json}. */
+    HostDocker(TestHost host, String config) throws IOException {
         this.host = host;
-        Files.writeString(host.home().resolve("daemon.json"), "{}");
+        Files.writeString(host.home().resolve("daemon.json"), config);
         // With /run/containerd hidden, the engine starts its own containerd in the same network namespace.
         engine = host.start("dockerd", """
                 unshare --mount --propagation slave sh -ec '
                   mkdir -p /run/containerd && mount -t tmpfs none /run/containerd
-                  exec dockerd --host $DOCKER_HOST --config-file daemon.json --storage-driver vfs \\
+                  exec dockerd --host $DOCKER_HOST --config-file daemon.json \\
                     --data-root $HOME/docker --exec-root $HOME/run --pidfile $HOME/docker.pid'""");
     }
 

@@ -10,12 +10,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Pebble, a test server for ACME, with a DNS server that resolves every name to one ingress. Give the masters
  * {@link #masterFlags}, and use host names such as {@code shop.test}. Tests need the tag {@code pebble}.
  */
 final class Pebble implements AutoCloseable {
+    private final List<String> inside;
     private final Path directory;
     private final String address;
     private final int ingressPort;
@@ -34,6 +36,13 @@ final class Pebble implements AutoCloseable {
      * @param lifetime that of the certificates that it issues
      */
     Pebble(Path directory, String address, InetSocketAddress ingress, Duration lifetime) throws IOException {
+        this(List.of(), directory, address, ingress, lifetime);
+    }
+
+    /** Starts both servers through a command such as {@code nsenter}. */
+    Pebble(List<String> inside, Path directory, String address, InetSocketAddress ingress, Duration lifetime)
+            throws IOException {
+        this.inside = inside;
         this.directory = Files.createDirectories(directory);
         this.address = address;
         ingressPort = ingress.getPort();
@@ -113,7 +122,12 @@ final class Pebble implements AutoCloseable {
     }
 
     private MoorProcess launch(String name, String command) throws IOException {
-        return new MoorProcess(directory, directory, name, List.of("sh", "-c", "cd && exec " + command));
+        return new MoorProcess(
+                directory,
+                directory,
+                name,
+                Stream.concat(inside.stream(), Stream.of("sh", "-c", "cd && exec " + command))
+                        .toList());
     }
 
     @Override
