@@ -65,9 +65,9 @@ public final class DirectoryStore implements ObjectStore {
         }
         var incoming = root.resolve(INCOMING);
         createDirectory(incoming);
-        deleteAbandoned(incoming);
         var temporary = Files.createTempFile(incoming, "", "");
         try {
+            deleteAbandoned(incoming, Files.getLastModifiedTime(temporary).toInstant());
             write(temporary, content, length);
             rename(temporary, file, directories(key));
         } finally {
@@ -171,8 +171,9 @@ public final class DirectoryStore implements ObjectStore {
         }
     }
 
-    private static void deleteAbandoned(Path incoming) throws IOException {
-        var limit = Instant.now().minus(ABANDONED_AFTER);
+    /** The time comes from the file system, because a file server's clock may be behind this host's. */
+    private static void deleteAbandoned(Path incoming, Instant now) throws IOException {
+        var limit = now.minus(ABANDONED_AFTER);
         for (var file : files(incoming).entrySet()) {
             if (file.getValue().lastModifiedTime().toInstant().isBefore(limit)) {
                 Files.deleteIfExists(file.getKey());
