@@ -48,6 +48,8 @@ record YearClockSteps(YearSite site, YearCluster cluster, YearTeam team) {
                 .hasSize(1);
         team.deployNewImage();
         Outages.AWAIT_LONG.until("backups continue", cluster::backups, numbers -> numbers.getLast() > backup);
+        // Files keep the real time, as on a file server with a wrong clock.
+        site.masters.forEach(master -> assertThat(cluster.log(master)).doesNotContain("NoSuchFileException"));
     }
 
     private Set<String> agentIds() {

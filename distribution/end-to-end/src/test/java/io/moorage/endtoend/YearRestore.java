@@ -44,10 +44,9 @@ record YearRestore(YearSite site, YearCluster cluster, YearTeam team) {
                         .findValuesAsText("archive"),
                 states -> !states.isEmpty() && !states.contains("pending"));
         site.laptop.output("moor rm report");
-        assertThat(
-                        site.outside.output(
-                                "find ../node?/root/var -name stdout -exec grep -qx 'total 42' {} ';' -printf '%h\\n' | xargs rm -rv"))
-                .contains("stdout");
+        // The agent may have deleted the sandbox already, because files keep the real time.
+        site.outside.output(
+                "find ../node?/root/var -name stdout -size 1 -exec grep -qx 'total 42' {} ';' -printf '%h\\n' | xargs rm -rf");
     }
 
     private void restore() throws IOException {

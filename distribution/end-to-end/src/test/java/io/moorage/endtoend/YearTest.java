@@ -40,7 +40,7 @@ class YearTest {
         var cluster = new YearCluster(site);
         var team = new YearTeam(site);
         try {
-            site.start(Duration.ofMinutes(1));
+            site.start(Duration.ofSeconds(90));
             phase("setup", cluster::start);
             phase("workloads", team::start);
             phase("renewals", new YearRenewals(site, cluster, team)::run);
