@@ -139,6 +139,24 @@ class BackupRestoreTest {
         moor("restore ~/backup --data ~/restored");
         startMaster("restored", address, "");
         awaitOutput("restore --status", "2 agents connected", "REPEAT: 1", "batch  array", "not deleted: 3");
+        var proxy = new MoorProcess(
+                home,
+                "proxy",
+                "proxy",
+                "--master",
+                "https://" + address,
+                "--http",
+                "127.0.0.1:0",
+                "--service-ports",
+                "none",
+                "--credential",
+                Files.writeString(home.resolve("credential"), moor("token create edge --renewing ingress"))
+                        .toString());
+        processes.add(proxy);
+        await(
+                "a proxy starts during the hold",
+                () -> Optional.of(proxy.output()).filter(text -> text.contains("Proxy listening")));
+        proxy.stop();
         moor("restore --allow-edits");
         startOnVolume("repeated", "red", " --detach");
         awaitOutput("restore --status", "returns to '/repeated'");
