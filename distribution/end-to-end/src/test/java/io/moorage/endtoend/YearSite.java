@@ -117,6 +117,7 @@ final class YearSite {
             engine.stop();
         }
         namespaces.close();
+        clock.close();
         for (var agent : agents) {
             CabledHosts.run("sh", "-c", "! mountpoint -q $0 || umount -l $0", agent.home() + "/root");
         }

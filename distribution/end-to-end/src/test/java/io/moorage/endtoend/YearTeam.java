@@ -19,7 +19,7 @@ final class YearTeam {
         cp -r $FILES/code $FILES/client.yaml .
         cp ../authority.pem code/
         echo https://%s >code/master
-        env | grep -E '^(%s)=' | xargs >code/clock.env
+        env | grep -E '^(%s)=' | grep -v _SHARED | xargs >code/clock.env
         printf hunter2 | moor secret set password --role shop
         moor run --timeout 200 client.yaml
         moor run --timeout 200 $FILES/chatty.yaml
