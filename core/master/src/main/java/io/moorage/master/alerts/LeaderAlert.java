@@ -7,20 +7,38 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The alert that there is no leader. The registry cannot be written then, so each master keeps this alert's state in a file. */
-record LeaderAlert(Membership membership, Path file) {
+final class LeaderAlert {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderAlert.class);
+
+    /** A master that starts is usually about to end an outage that another one has reported. */
+    private static final Duration START_GRACE = Duration.ofMinutes(2);
+
+    private final Membership membership;
+    private final Path file;
+    private final long startNanos = System.nanoTime();
+    private volatile boolean hadLeader;
+
+    LeaderAlert(Membership membership, Path file) {
+        this.membership = membership;
+        this.file = file;
+    }
 
     /** Of the masters that reach each other, only the first reports the problem. */
     Findings check() {
         var peers = membership.peers();
         boolean missing = peers.leader().isEmpty();
+        if (!missing) {
+            hadLeader = true;
+        }
+        boolean starting = !hadLeader && System.nanoTime() - startNanos < START_GRACE.toNanos();
         var reachable = membership.reachable();
-        if (!missing || !peers.isMember() || reachable.indexOf(peers.self()) != 0) {
+        if (!missing || starting || !peers.isMember() || reachable.indexOf(peers.self()) != 0) {
             return new Findings(List.of(), alert -> missing);
         }
         int count = peers.members().size();
