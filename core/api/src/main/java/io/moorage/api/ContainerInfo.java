@@ -2,6 +2,7 @@ package io.moorage.api;
 
 import io.moorage.api.format.Requires;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The container settings of a task.
@@ -10,6 +11,9 @@ import java.util.List;
  * @param networks the named networks to join; if there are any, {@code network} is ignored
  * @param mesosImage whether the image belongs to a container of type MESOS. Docker then runs it with the entry point,
  *     working directory and user that Mesos' own containerizer would choose. Since 0.3.
+ * @param imageUser present for a tenant's confined container that runs as a user of its image, which may be root: that
+ *     user's name or IDs, or an empty string for the image's default. The parameter {@code user} then holds the role's
+ *     user, which stands for the tenant on the host. The container must have its own network. Since 0.5.
  */
 public record ContainerInfo(
         String image,
@@ -20,7 +24,10 @@ public record ContainerInfo(
         boolean forcePullImage,
         boolean privileged,
         @Requires("networks") List<NamedNetwork> networks,
-        @Requires("mesos-images") Boolean mesosImage) {
+        @Requires("mesos-images") Boolean mesosImage,
+        @Requires(ContainerInfo.IMAGE_USERS_CAPABILITY) Optional<String> imageUser) {
+    /** The capability of agents that confine a container with an {@link #imageUser}; since 0.5. */
+    public static final String IMAGE_USERS_CAPABILITY = "image-users";
 
     public ContainerInfo {
         portMappings = List.copyOf(portMappings);
@@ -28,6 +35,31 @@ public record ContainerInfo(
         parameters = List.copyOf(parameters);
         networks = networks == null ? List.of() : List.copyOf(networks);
         mesosImage = mesosImage != null && mesosImage;
+        imageUser = imageUser == null ? Optional.empty() : imageUser;
+    }
+
+    /** Creates settings without an {@link #imageUser}. */
+    public ContainerInfo(
+            String image,
+            Network network,
+            List<PortMapping> portMappings,
+            List<Volume> volumes,
+            List<Parameter> parameters,
+            boolean forcePullImage,
+            boolean privileged,
+            List<NamedNetwork> networks,
+            Boolean mesosImage) {
+        this(
+                image,
+                network,
+                portMappings,
+                volumes,
+                parameters,
+                forcePullImage,
+                privileged,
+                networks,
+                mesosImage,
+                Optional.empty());
     }
 
     /** Creates the settings of a process or of a container of type DOCKER. */
@@ -64,13 +96,31 @@ public record ContainerInfo(
     /** Returns a copy that joins the given networks. */
     public ContainerInfo withNetworks(List<NamedNetwork> others) {
         return new ContainerInfo(
-                image, network, portMappings, volumes, parameters, forcePullImage, privileged, others, mesosImage);
+                image,
+                network,
+                portMappings,
+                volumes,
+                parameters,
+                forcePullImage,
+                privileged,
+                others,
+                mesosImage,
+                imageUser);
     }
 
     /** Returns a copy with the given volumes. */
     public ContainerInfo withVolumes(List<Volume> others) {
         return new ContainerInfo(
-                image, network, portMappings, others, parameters, forcePullImage, privileged, networks, mesosImage);
+                image,
+                network,
+                portMappings,
+                others,
+                parameters,
+                forcePullImage,
+                privileged,
+                networks,
+                mesosImage,
+                imageUser);
     }
 
     /**
@@ -80,7 +130,35 @@ public record ContainerInfo(
      */
     public ContainerInfo withParameters(List<Parameter> others) {
         return new ContainerInfo(
-                image, network, portMappings, volumes, others, forcePullImage, privileged, networks, mesosImage);
+                image,
+                network,
+                portMappings,
+                volumes,
+                others,
+                forcePullImage,
+                privileged,
+                networks,
+                mesosImage,
+                imageUser);
+    }
+
+    /**
+     * Returns a copy with the given {@link #imageUser}.
+     *
+     * @since 0.5
+     */
+    public ContainerInfo withImageUser(Optional<String> other) {
+        return new ContainerInfo(
+                image,
+                network,
+                portMappings,
+                volumes,
+                parameters,
+                forcePullImage,
+                privileged,
+                networks,
+                mesosImage,
+                other);
     }
 
     /** Returns whether the task runs in Docker. */

@@ -1,6 +1,7 @@
 package io.moorage.link;
 
 import io.moorage.api.ConfigFile;
+import io.moorage.api.ContainerInfo;
 import io.moorage.api.Devices;
 import io.moorage.api.GroupMemberKind;
 import io.moorage.api.SecretReference;
@@ -72,6 +73,7 @@ public final class Capabilities {
             "drain-moves",
             "executors",
             "health-checks",
+            ContainerInfo.IMAGE_USERS_CAPABILITY,
             "key-rotation",
             "membership",
             "mesos-images",

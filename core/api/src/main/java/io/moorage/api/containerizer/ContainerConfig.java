@@ -100,6 +100,16 @@ public record ContainerConfig(
         return task.container().filter(ContainerInfo::hasImage).isPresent();
     }
 
+    /**
+     * Returns whether this is a tenant's confined container that runs as a user of its image. Its processes can have any
+     * user, including root, so only its own network identifies them.
+     *
+     * @since 0.5
+     */
+    public boolean hasImageUser() {
+        return task.container().flatMap(ContainerInfo::imageUser).isPresent();
+    }
+
     /** Returns the named networks to join: the executor's, if it has any, or else the task's own. */
     public List<NamedNetwork> networks() {
         return executorNetworking()

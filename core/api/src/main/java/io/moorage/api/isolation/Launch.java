@@ -13,7 +13,8 @@ import java.util.TreeMap;
  * A container that is about to start.
  *
  * <p>The image of a Docker task is pulled first if it determines the user. {@code uid} and {@code gid} do not follow an
- * isolator's Docker option {@code user}.
+ * isolator's Docker option {@code user}. If {@link ContainerConfig#hasImageUser} is true, they are the role's user, which
+ * stands for the tenant on the host, while the container's processes can have any user.
  *
  * @param limits the limits derived from the container's resources and tightened by earlier extensions
  * @param uid the user that a process task switches to after the exec prefixes; empty if it keeps the agent's user.
