@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * @param configFiles the files that the agent writes before the task starts, by path; since 0.3
  * @param submission what the task history records beside the fields above; since 0.4
  * @param restartsAlone see {@link TaskInfoBuilder#restartsAlone}; since 0.5
+ * @param volumes the named volumes that the task mounts; since 0.5
  */
 public record TaskInfo(
         TaskId taskId,
@@ -56,7 +57,9 @@ public record TaskInfo(
         @Compatible("Only the task history reads it.") Optional<TaskSubmission> submission,
 
         @Compatible("An older agent stops the group when the sidecar fails, and the scheduler replaces the group.")
-        Boolean restartsAlone) {
+        Boolean restartsAlone,
+
+        @Requires(VolumeMount.CAPABILITY) List<VolumeMount> volumes) {
     private static final CommandInfo NO_COMMAND = new CommandInfo(false, "", List.of(), new TreeMap<>());
 
     public TaskInfo {
@@ -80,6 +83,7 @@ public record TaskInfo(
                 : Collections.unmodifiableSortedMap(new TreeMap<>(secretFiles));
         pullSecret = pullSecret == null ? Optional.empty() : pullSecret;
         submission = submission == null ? Optional.empty() : submission;
+        volumes = volumes == null ? List.of() : List.copyOf(volumes);
         restartsAlone = Boolean.TRUE.equals(restartsAlone);
         files = files == null ? Optional.empty() : files;
         devices = devices == null || devices.isEmpty() ? Collections.emptySortedMap() : SortedArrayMap.copyOf(devices);
@@ -143,7 +147,8 @@ public record TaskInfo(
                 devices,
                 configFiles,
                 submission,
-                false);
+                false,
+                List.of());
     }
 
     /** Creates a task without a submission. */

@@ -34,6 +34,7 @@ public final class TaskInfoBuilder {
     private SortedMap<String, ConfigFile> configFiles;
     private Optional<TaskSubmission> submission;
     private boolean restartsAlone;
+    private List<VolumeMount> volumes;
 
     TaskInfoBuilder(TaskInfo task) {
         taskId = task.taskId();
@@ -63,6 +64,7 @@ public final class TaskInfoBuilder {
         configFiles = task.configFiles();
         submission = task.submission();
         restartsAlone = task.restartsAlone();
+        volumes = task.volumes();
     }
 
     public TaskInfoBuilder taskId(TaskId value) {
@@ -226,6 +228,16 @@ public final class TaskInfoBuilder {
         return this;
     }
 
+    /**
+     * Sets the named volumes to mount.
+     *
+     * @since 0.5
+     */
+    public TaskInfoBuilder volumes(List<VolumeMount> value) {
+        volumes = value;
+        return this;
+    }
+
     public TaskInfo build() {
         return new TaskInfo(
                 taskId,
@@ -254,6 +266,7 @@ public final class TaskInfoBuilder {
                 devices,
                 configFiles,
                 submission,
-                restartsAlone);
+                restartsAlone,
+                volumes);
     }
 }

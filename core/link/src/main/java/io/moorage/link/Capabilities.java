@@ -7,6 +7,7 @@ import io.moorage.api.GroupMemberKind;
 import io.moorage.api.SecretReference;
 import io.moorage.api.TaskMailbox;
 import io.moorage.api.TokenScope;
+import io.moorage.api.VolumeMount;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.ServiceProtection;
 import java.util.Collection;
@@ -92,6 +93,7 @@ public final class Capabilities {
             "task-usage",
             TokenScope.CAPABILITY,
             UNMASKED_FRAMES,
+            VolumeMount.CAPABILITY,
             WITHDRAWALS));
 
     /** The capabilities of every agent, whatever its host and configuration. */
@@ -123,6 +125,7 @@ public final class Capabilities {
             TaskMailbox.CAPABILITY,
             TokenScope.CAPABILITY,
             VOLUME_PATHS,
+            VolumeMount.CAPABILITY,
             WITHDRAWALS));
 
     static final int COUNT_MAX = 256;

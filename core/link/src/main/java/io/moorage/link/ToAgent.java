@@ -13,11 +13,13 @@ import io.moorage.api.StatusUuid;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskKey;
+import io.moorage.api.VolumeMount;
 import io.moorage.api.containerizer.ExecRequest;
 import io.moorage.api.format.Compatible;
 import io.moorage.api.format.Requires;
 import io.moorage.api.format.TypeName;
 import io.moorage.api.tenancy.ServiceProtection;
+import io.moorage.link.volume.NamedVolume;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -410,6 +412,19 @@ public sealed interface ToAgent extends LinkMessage {
             var kept = known.filter(any -> !complete).stream().flatMap(old -> old.members().stream());
             return new Protection(
                     setting, Stream.concat(members.stream(), kept).distinct().toList(), complete);
+        }
+    }
+
+    /**
+     * The volumes that the agent holds, receives or has reported. The master does not know a reported volume that is absent.
+     *
+     * @param report the number of the report that this responds to, or 0. Leases count from the time when that was sent.
+     */
+    @TypeName("VolumeOrders")
+    @Requires(VolumeMount.CAPABILITY)
+    record VolumeOrders(long report, List<NamedVolume> volumes) implements ToAgent {
+        public VolumeOrders {
+            volumes = List.copyOf(volumes);
         }
     }
 }

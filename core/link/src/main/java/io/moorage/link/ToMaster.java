@@ -17,9 +17,11 @@ import io.moorage.api.TaskKey;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.TaskUsage;
+import io.moorage.api.VolumeMount;
 import io.moorage.api.format.Compatible;
 import io.moorage.api.format.Requires;
 import io.moorage.api.format.TypeName;
+import io.moorage.link.volume.AgentVolumes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -320,4 +322,17 @@ public sealed interface ToMaster extends LinkMessage {
     @TypeName("ArchiveLog")
     @Requires(Capabilities.ARCHIVE)
     record ArchiveLog(long requestId, TaskKey task, String log) implements ToMaster {}
+
+    /**
+     * The agent's named volumes. It is sent after each registration, after each change, and to renew leases.
+     *
+     * @param number rises with each report
+     */
+    @TypeName("VolumeReport")
+    @Requires(VolumeMount.CAPABILITY)
+    record VolumeReport(long number, AgentVolumes volumes) implements ToMaster {
+        public VolumeReport {
+            Objects.requireNonNull(volumes);
+        }
+    }
 }

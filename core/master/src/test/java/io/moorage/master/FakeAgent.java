@@ -238,6 +238,7 @@ final class FakeAgent implements AutoCloseable {
             case ToAgent.Addresses addresses -> {}
             case ToAgent.Protection protection -> {}
             case ToAgent.LogArchived archived -> {}
+            case ToAgent.VolumeOrders orders -> {}
             case ToAgent.CheckWithdrawals check -> say(check.response(withdrawal -> false));
             case ToAgent.SignalTask signal -> {}
             case ToAgent.OpenExec exec -> {}

@@ -188,6 +188,8 @@ final class SimAgentLinks implements SimLink.End {
             case ToMaster.FrameworkShutDown done ->
                 fromAgent(agentId, id -> new Command.AgentShutDownFramework(id, link.id(), done.frameworkId()));
             case ToMaster.Unregister leaving -> fromAgent(agentId, id -> new Command.UnregisterAgent(id, link.id()));
+            case ToMaster.VolumeReport report ->
+                fromAgent(agentId, id -> new Command.AgentReportedVolumes(id, link.id(), report));
             case ToMaster.DiskReport report -> {
                 if (agentId != null) {
                     fromAgent(agentId, id -> new Command.AgentMeasuredDisk(id, link.id(), report.account()));

@@ -83,6 +83,8 @@ record GoldenRecord(String hex, List<String> values) {
     /** An event leaves out the content of the rules, and the agents' estimates and disk accounts. */
     private static boolean isInEvents(AnnotatedElement element) {
         return !element.equals(LiveChange.ReclaimEstimated.class)
+                && !element.equals(LiveChange.VolumesReported.class)
+                && !element.equals(LiveChange.VolumeDiskReserved.class)
                 && !element.equals(LiveChange.DiskMeasured.class)
                 && !(element instanceof Field field
                         && field.getDeclaringClass() == ClusterRules.class

@@ -262,6 +262,7 @@ public final class AgentEngine {
             case ToAgent.Addresses addresses -> {}
             case ToAgent.Protection protection -> {}
             case ToAgent.LogArchived archived -> {}
+            case ToAgent.VolumeOrders orders -> {}
             case ToAgent.CheckWithdrawals check -> {}
             case ToAgent.OpenPort port -> {}
             case ToAgent.OpenExec exec -> {} // The daemon runs sessions; they are not journalled.

@@ -122,6 +122,8 @@ final class FollowedChanges {
                 before.agent(c.agentId()).filter(LiveAgent::connected).ifPresent(this::agentDisconnected);
             case AgentResourcesChanged c ->
                 before.agent(c.agentId()).ifPresent(agent -> resourcesChanged(agent, after));
+            case LiveChange.VolumesReported c -> {}
+            case LiveChange.VolumeDiskReserved c -> {}
             case LiveChange.DiskMeasured c -> {}
             case LiveChange.ReclaimEstimated c ->
                 before.agent(c.agentId()).ifPresent(agent -> agents.tasksChanged(agent.slot()));

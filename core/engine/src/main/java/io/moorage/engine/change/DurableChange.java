@@ -15,9 +15,11 @@ import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.RolePriority;
 import io.moorage.api.TaskKey;
+import io.moorage.api.VolumeMount;
 import io.moorage.api.format.Compatible;
 import io.moorage.api.format.Requires;
 import io.moorage.api.format.TypeName;
+import io.moorage.link.volume.NamedVolume;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -330,4 +332,14 @@ public sealed interface DurableChange extends Change {
     @TypeName("RestoreConfirmed")
     @Requires("restore")
     record RestoreConfirmed(Instant at) implements DurableChange {}
+
+    /** A named volume was created or changed. */
+    @TypeName("VolumeSet")
+    @Requires(VolumeMount.CAPABILITY)
+    record VolumeSet(NamedVolume volume) implements DurableChange {}
+
+    /** The record of a destroyed volume was removed. */
+    @TypeName("VolumeForgotten")
+    @Requires(VolumeMount.CAPABILITY)
+    record VolumeForgotten(String volumeId) implements DurableChange {}
 }

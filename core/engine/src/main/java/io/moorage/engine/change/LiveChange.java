@@ -21,6 +21,7 @@ import io.moorage.link.DiskAccount;
 import io.moorage.link.ReclaimEstimate;
 import io.moorage.link.RunningExecutor;
 import io.moorage.link.ToMaster.ReportedTask;
+import io.moorage.link.volume.AgentVolumes;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -264,4 +265,12 @@ public sealed interface LiveChange extends Change {
     /** An executor no longer holds resources. */
     @TypeName("ExecutorRemoved")
     record ExecutorRemoved(AgentId agentId, ExecutorKey executor) implements LiveChange {}
+
+    /** An agent's copies of named volumes changed. */
+    @TypeName("VolumesReported")
+    record VolumesReported(AgentId agentId, AgentVolumes volumes) implements LiveChange {}
+
+    /** The disk that an agent's named volumes take from its offers changed. */
+    @TypeName("VolumeDiskReserved")
+    record VolumeDiskReserved(AgentId agentId, long mib) implements LiveChange {}
 }

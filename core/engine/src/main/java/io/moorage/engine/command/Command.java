@@ -338,4 +338,10 @@ public sealed interface Command {
 
     /** An operator allows changes to workload definitions during the hold. */
     record AllowRestoreEdits(Ticket ticket) implements Command {}
+
+    /** An agent reported its named volumes. */
+    record AgentReportedVolumes(AgentId agentId, long session, ToMaster.VolumeReport report) implements Command {}
+
+    /** A change to a named volume. */
+    record ChangeVolume(Ticket ticket, VolumeChange change) implements Command {}
 }

@@ -106,6 +106,8 @@ public record ChangeText(Function<AgentId, String> hostname, Function<FrameworkI
                                 .formatted(c.token().id(), c.token().principal()));
             case DurableChange.TokenRevoked c ->
                 info(Subject.Type.TOKEN, c.id(), "Token '%s' was revoked.".formatted(c.id()));
+            case DurableChange.VolumeSet c -> List.of();
+            case DurableChange.VolumeForgotten c -> List.of();
             case DurableChange.SecretSet c ->
                 info(
                         Subject.Type.SECRET,

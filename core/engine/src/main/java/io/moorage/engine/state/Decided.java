@@ -37,7 +37,8 @@ public record Decided(
         Optional<RestoreHold> hold,
         PMap<SecretId, StoredSecret> secrets,
         ClusterRules rules,
-        Optional<RotatedKey> secretKey) {
+        Optional<RotatedKey> secretKey,
+        NamedVolumes volumes) {
     /** Frameworks that are over and still known, the last ones; as many as Mesos' {@code --max_completed_frameworks}. */
     public static final int TORN_DOWN_MAX = 50;
 
@@ -57,7 +58,8 @@ public record Decided(
             Optional.empty(),
             HashTreePMap.empty(),
             ClusterRules.NONE,
-            Optional.empty());
+            Optional.empty(),
+            NamedVolumes.NONE);
 
     public Optional<AdmittedAgent> agent(AgentId id) {
         return Optional.ofNullable(agents.get(id));
@@ -176,6 +178,10 @@ public record Decided(
 
     Decided with(RotatedKey key) {
         return copy(next -> next.secretKey = Optional.of(key));
+    }
+
+    Decided with(NamedVolumes changed) {
+        return copy(next -> next.volumes = changed);
     }
 
     private Decided copy(Consumer<DecidedDraft> change) {

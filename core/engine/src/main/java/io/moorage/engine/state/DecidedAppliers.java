@@ -132,6 +132,9 @@ public final class DecidedAppliers {
             case DurableChange.RestoreConfirmed confirmed -> decided.withHold(Optional.empty());
             case TokenIssued issued -> decided.with(issued.token());
             case TokenRevoked revoked -> decided.withTokens(decided.tokens().minus(revoked.id()));
+            case DurableChange.VolumeSet set -> decided.with(decided.volumes().with(set.volume()));
+            case DurableChange.VolumeForgotten forgotten ->
+                decided.with(decided.volumes().without(forgotten.volumeId()));
             case DurableChange.SecretSet set -> decided.with(set.secret());
             case DurableChange.RulesChanged changed -> decided.with(changed.rules());
             case DurableChange.SecretKeyRotated rotated -> decided.with(rotated.key());

@@ -28,6 +28,7 @@ final class DecidedDraft {
     PMap<SecretId, StoredSecret> secrets;
     ClusterRules rules;
     Optional<RotatedKey> secretKey;
+    NamedVolumes volumes;
 
     DecidedDraft(Decided decided) {
         nextAgentNumber = decided.nextAgentNumber();
@@ -43,6 +44,7 @@ final class DecidedDraft {
         secrets = decided.secrets();
         rules = decided.rules();
         secretKey = decided.secretKey();
+        volumes = decided.volumes();
     }
 
     Decided build() {
@@ -59,6 +61,7 @@ final class DecidedDraft {
                 hold,
                 secrets,
                 rules,
-                secretKey);
+                secretKey,
+                volumes);
     }
 }

@@ -11,6 +11,7 @@ import io.moorage.link.Capabilities;
 import io.moorage.link.DiskAccount;
 import io.moorage.link.ReclaimEstimate;
 import io.moorage.link.RunningExecutor;
+import io.moorage.link.volume.AgentVolumes;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,8 @@ import org.pcollections.PMap;
  * @param used the sum of its tasks that are not terminal
  * @param estimate the latest one that the agent sent to this leader
  * @param disk the latest account; absent for an agent before 0.5
+ * @param volumes the latest report of its named volumes
+ * @param volumeDiskMib the unreserved disk that those take
  */
 public record LiveAgent(
         AgentId id,
@@ -41,7 +44,9 @@ public record LiveAgent(
         PMap<ExecutorKey, RunningExecutor> executors,
         Resources used,
         ReclaimEstimate estimate,
-        Optional<DiskAccount> disk) {
+        Optional<DiskAccount> disk,
+        Optional<AgentVolumes> volumes,
+        long volumeDiskMib) {
     public boolean connected() {
         return disconnectedAt.isEmpty();
     }
@@ -50,7 +55,8 @@ public record LiveAgent(
      * What its tasks leave, with all that is shared; nothing where they hold more than it has, as when it came back smaller.
      */
     public Resources unused() {
-        return info.resources().beside(used);
+        var left = info.resources().beside(used);
+        return volumeDiskMib == 0 ? left : left.minusUpTo(Resources.of(0, 0, (double) volumeDiskMib));
     }
 
     /** Returns the plain amounts that regular tasks requested and are predicted not to use. */

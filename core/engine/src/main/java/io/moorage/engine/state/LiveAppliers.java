@@ -57,6 +57,10 @@ public final class LiveAppliers {
             case AgentDisconnected disconnected -> agentDisconnected(draft, disconnected);
             case AgentResourcesChanged changed ->
                 draft.agent(changed.agentId(), agent -> agent.info = agent.info.with(changed.resources()));
+            case LiveChange.VolumesReported reported ->
+                draft.agent(reported.agentId(), agent -> agent.volumes = Optional.of(reported.volumes()));
+            case LiveChange.VolumeDiskReserved reserved ->
+                draft.agent(reserved.agentId(), agent -> agent.volumeDiskMib = reserved.mib());
             case LiveChange.DiskMeasured measured ->
                 draft.agent(measured.agentId(), agent -> agent.disk = Optional.of(measured.account()));
             case LiveChange.ReclaimEstimated estimated ->

@@ -15,6 +15,7 @@ import io.moorage.engine.change.LiveChange.AgentConnected;
 import io.moorage.link.DiskAccount;
 import io.moorage.link.ReclaimEstimate;
 import io.moorage.link.RunningExecutor;
+import io.moorage.link.volume.AgentVolumes;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -69,7 +70,9 @@ final class LiveDraft {
                 HashTreePMap.empty(),
                 Resources.NONE,
                 ReclaimEstimate.UNREPORTED,
-                disk));
+                disk,
+                Optional.empty(),
+                0));
     }
 
     void dropAgent(LiveAgent agent) {
@@ -174,6 +177,8 @@ final class LiveDraft {
         Resources used;
         ReclaimEstimate estimate;
         Optional<DiskAccount> disk;
+        Optional<AgentVolumes> volumes;
+        long volumeDiskMib;
 
         AgentDraft(LiveAgent agent) {
             this.agent = agent;
@@ -184,6 +189,8 @@ final class LiveDraft {
             used = agent.used();
             estimate = agent.estimate();
             disk = agent.disk();
+            volumes = agent.volumes();
+            volumeDiskMib = agent.volumeDiskMib();
         }
 
         LiveAgent build() {
@@ -198,7 +205,9 @@ final class LiveDraft {
                     executors,
                     used,
                     estimate,
-                    disk);
+                    disk,
+                    volumes,
+                    volumeDiskMib);
         }
     }
 

@@ -66,6 +66,7 @@ public final class PageAppliers {
         if (!maintenance.equals(Maintenance.NONE)) {
             add(pages, new StatePage.Planned(maintenance.schedule(), List.copyOf(maintenance.down())));
         }
+        decided.volumes().all().forEach(volume -> add(pages, new StatePage.OfVolume(volume)));
         decided.secrets().values().forEach(secret -> add(pages, new StatePage.OfSecret(secret)));
         if (decided.rules().version() > 0) {
             add(pages, new StatePage.Rules(decided.rules()));
@@ -132,7 +133,9 @@ public final class PageAppliers {
                         List.copyOf(agent.executors().values()),
                         agent.used(),
                         Optional.of(agent.estimate()),
-                        agent.disk()))
+                        agent.disk(),
+                        agent.volumes(),
+                        agent.volumeDiskMib()))
                 .toList();
     }
 
@@ -188,6 +191,9 @@ public final class PageAppliers {
                 case StatePage.Plugin plugin -> withPlugin(state, plugin);
                 case StatePage.Entries some -> withEntries(state, some);
                 case StatePage.OfRole role -> new ClusterState(state.decided().with(role.role()), state.live());
+                case StatePage.OfVolume stored ->
+                    new ClusterState(
+                            state.decided().with(state.decided().volumes().with(stored.volume())), state.live());
                 case StatePage.OfSecret stored ->
                     new ClusterState(state.decided().with(stored.secret()), state.live());
                 case StatePage.Rules stored -> new ClusterState(state.decided().with(stored.rules()), state.live());
@@ -293,7 +299,9 @@ public final class PageAppliers {
                         .collect(Collectors.toMap(RunningExecutor::key, executor -> executor))),
                 agent.used(),
                 agent.estimate().orElse(ReclaimEstimate.UNREPORTED),
-                agent.disk());
+                agent.disk(),
+                agent.volumes(),
+                agent.volumeDiskMib());
     }
 
     private static ClusterState withFramework(ClusterState state, StatePage.Framework page) {

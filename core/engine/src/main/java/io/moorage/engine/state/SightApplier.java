@@ -9,6 +9,7 @@ import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskKey;
 import io.moorage.engine.change.ClusterRules;
+import io.moorage.link.volume.AgentVolumes;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -93,7 +94,8 @@ public final class SightApplier {
                 all.hold().map(RestoreHold::withoutDetails),
                 HashTreePMap.empty(),
                 ClusterRules.NONE,
-                Optional.empty());
+                Optional.empty(),
+                all.volumes().filter(sight::role));
     }
 
     private <T> PMap<FrameworkId, T> seen(PMap<FrameworkId, T> all) {
@@ -194,7 +196,14 @@ public final class SightApplier {
                                 .toList()),
                 seen(agent.used()),
                 agent.estimate(),
-                agent.disk());
+                agent.disk(),
+                agent.volumes()
+                        .map(all -> new AgentVolumes(
+                                all.copies().stream()
+                                        .filter(copy -> sight.role(copy.volume().role()))
+                                        .toList(),
+                                all.clones())),
+                agent.volumeDiskMib());
     }
 
     /** Without what is reserved to a role that may not be seen. */

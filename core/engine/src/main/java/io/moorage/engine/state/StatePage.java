@@ -23,6 +23,8 @@ import io.moorage.engine.change.StoredSecret;
 import io.moorage.link.DiskAccount;
 import io.moorage.link.ReclaimEstimate;
 import io.moorage.link.RunningExecutor;
+import io.moorage.link.volume.AgentVolumes;
+import io.moorage.link.volume.NamedVolume;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -84,9 +86,13 @@ public sealed interface StatePage {
                 List<RunningExecutor> executors,
                 Resources used,
                 Optional<ReclaimEstimate> estimate,
-                Optional<DiskAccount> disk) {
+                Optional<DiskAccount> disk,
+                Optional<AgentVolumes> volumes,
+                Long volumeDiskMib) {
             Registered {
                 estimate = estimate == null ? Optional.empty() : estimate;
+                volumeDiskMib = volumeDiskMib == null ? 0L : volumeDiskMib;
+                volumes = volumes == null ? Optional.empty() : volumes;
                 disk = disk == null ? Optional.empty() : disk;
                 tasks = List.copyOf(tasks);
                 executors = executors == null ? List.of() : List.copyOf(executors);
@@ -228,6 +234,15 @@ public sealed interface StatePage {
         @Override
         public String name() {
             return "hold";
+        }
+    }
+
+    /** One named volume. */
+    @TypeName("OfVolume")
+    record OfVolume(NamedVolume volume) implements StatePage {
+        @Override
+        public String name() {
+            return "volume/" + volume.id();
         }
     }
 }

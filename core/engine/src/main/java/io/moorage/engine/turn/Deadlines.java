@@ -187,6 +187,8 @@ final class Deadlines {
             }
             case TokenIssued c -> {}
             case TokenRevoked c -> {}
+            case DurableChange.VolumeSet c -> {}
+            case DurableChange.VolumeForgotten c -> {}
             case DurableChange.SecretSet c -> {}
             case DurableChange.RulesChanged c -> {}
             case DurableChange.SecretKeyRotated c -> {}
@@ -208,6 +210,8 @@ final class Deadlines {
             case RecoverySettled c -> {}
             case AgentConnected c -> {}
             case AgentResourcesChanged c -> {}
+            case LiveChange.VolumesReported c -> {}
+            case LiveChange.VolumeDiskReserved c -> {}
             case LiveChange.DiskMeasured c -> {}
             case LiveChange.ReclaimEstimated c -> {}
             case AgentRemoved c -> {}

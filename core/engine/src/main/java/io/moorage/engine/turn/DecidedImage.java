@@ -181,6 +181,7 @@ public final class DecidedImage implements CommittedImage {
         decided.tokens().values().stream()
                 .sorted(Comparator.comparing(IssuedToken::issuedAt).reversed())
                 .forEach(token -> changes.add(new DurableChange.TokenIssued(token)));
+        decided.volumes().all().forEach(volume -> changes.add(new DurableChange.VolumeSet(volume)));
         decided.secrets().values().forEach(secret -> changes.add(new DurableChange.SecretSet(secret)));
         if (decided.rules().version() > 0) {
             changes.add(new DurableChange.RulesChanged(decided.rules()));

@@ -19,7 +19,9 @@ final class SnapshotChunks {
         for (var change : changes) {
             if (change instanceof PluginEntriesChanged entries) {
                 add(entries, chunks);
-            } else if (change instanceof DurableChange.SecretSet || change instanceof DurableChange.RulesChanged) {
+            } else if (change instanceof DurableChange.VolumeSet
+                    || change instanceof DurableChange.SecretSet
+                    || change instanceof DurableChange.RulesChanged) {
                 chunks.add(new ArrayList<>(List.of(change)));
             } else {
                 chunks.getLast().add(change);

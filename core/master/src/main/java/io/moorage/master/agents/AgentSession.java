@@ -372,6 +372,8 @@ final class AgentSession implements FrameSender.Port<ToAgent> {
             case ToMaster.UsageReport report ->
                 agentId.flatMap(links.loop().published().state()::agent)
                         .ifPresent(agent -> links.usage().received(agent, report));
+            case ToMaster.VolumeReport report ->
+                agentId.ifPresent(id -> submit(new Command.AgentReportedVolumes(id, number, report)));
             case ToMaster.DiskReport report ->
                 agentId.ifPresent(id -> submit(new Command.AgentMeasuredDisk(id, number, report.account())));
             case ToMaster.ReclaimReport report ->

@@ -36,6 +36,7 @@ public final class EventRing {
             // Estimates and disk accounts arrive all the time, and would push the other events out of the ring.
             changes = changes.stream()
                     .filter(change -> !(change instanceof LiveChange.ReclaimEstimated
+                            || change instanceof LiveChange.VolumesReported
                             || change instanceof LiveChange.DiskMeasured))
                     .map(change -> change instanceof DurableChange.RulesChanged changed
                             ? new DurableChange.RulesChanged(changed.rules().versionOnly())

@@ -63,6 +63,8 @@ record SeenChanges(Supplier<ClusterState> state, Sight sight) implements Predica
             case DurableChange.RestoreConfirmed c -> true;
             case DurableChange.TokenIssued c -> false;
             case DurableChange.TokenRevoked c -> false;
+            case DurableChange.VolumeSet c -> false;
+            case DurableChange.VolumeForgotten c -> false;
             case DurableChange.SecretSet c -> false;
             case DurableChange.RulesChanged c -> false;
             case DurableChange.SecretKeyRotated c -> false;
@@ -80,6 +82,8 @@ record SeenChanges(Supplier<ClusterState> state, Sight sight) implements Predica
             // With what it has it tells to whom some is reserved, and with its tasks whose they are.
             case LiveChange.AgentConnected c -> false;
             case LiveChange.AgentResourcesChanged c -> false;
+            case LiveChange.VolumesReported c -> false;
+            case LiveChange.VolumeDiskReserved c -> false;
             case LiveChange.DiskMeasured c -> false;
             case LiveChange.ReclaimEstimated c -> false;
             case LiveChange.ResourcesWithheld c -> false;

@@ -1,6 +1,7 @@
 package io.moorage.master.identity;
 
 import io.moorage.engine.command.Command;
+import io.moorage.engine.command.VolumeChange;
 import io.moorage.engine.explain.Question.Subject;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.Sight;
@@ -84,6 +85,8 @@ record CommandPolicy(Authority authority, ClusterState state) {
             case Command.AllowRestoreEdits c -> authority.managesBackups(caller);
             case Command.SetSecret c ->
                 authority.managesSecrets(caller, c.secret().id().role());
+            case Command.ChangeVolume c ->
+                c.change() instanceof VolumeChange.ByClient change && authority.managesSecrets(caller, change.role());
             case Command.StoreAlerts c -> false;
             case Command.RotateSecretKey c -> authority.managesBackups(caller);
             case Command.RemoveSecret c -> authority.managesSecrets(caller, c.id().role());
@@ -111,6 +114,7 @@ record CommandPolicy(Authority authority, ClusterState state) {
             case Command.ExecutorMessage c -> never(command);
             case Command.AgentAcceptedLaunch c -> never(command);
             case Command.ArchiveProgress c -> never(command);
+            case Command.AgentReportedVolumes c -> never(command);
             case Command.AgentMeasuredDisk c -> never(command);
             case Command.AgentEstimated c -> never(command);
             case Command.AgentIsAhead c -> never(command);

@@ -39,6 +39,8 @@ public enum Lane {
             case Command.ExecutorExited c -> CALLS;
             case Command.ExecutorMessage c -> CALLS;
             case Command.AgentAcceptedLaunch c -> CALLS;
+            case Command.AgentReportedVolumes c -> CALLS;
+            case Command.ChangeVolume c -> CALLS;
             case Command.AgentMeasuredDisk c -> CALLS;
             case Command.AgentEstimated c -> CALLS;
             case Command.AgentIsAhead c -> CALLS;

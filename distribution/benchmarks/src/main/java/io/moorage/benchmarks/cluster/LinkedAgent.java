@@ -191,6 +191,7 @@ public final class LinkedAgent implements AutoCloseable, WebSocket.Listener {
             case ToAgent.Addresses addresses -> {}
             case ToAgent.Protection protection -> {}
             case ToAgent.LogArchived archived -> {}
+            case ToAgent.VolumeOrders orders -> {}
             case ToAgent.CheckWithdrawals check -> say(check.response(withdrawal -> false));
             case ToAgent.SignalTask signal -> {}
             case ToAgent.OpenExec exec -> {}

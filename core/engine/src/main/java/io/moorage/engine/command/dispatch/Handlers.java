@@ -207,6 +207,8 @@ public final class Handlers {
             case AgentUpdates c -> accept(parts, agentUpdates.handle(view, c, now));
             case Command.ExecutorExited c -> accept(parts, ExecutorHandler.exited(view, c));
             case Command.ExecutorMessage c -> accept(parts, ExecutorHandler.message(view, c));
+            case Command.AgentReportedVolumes c -> {}
+            case Command.ChangeVolume c -> {}
             case Command.AgentMeasuredDisk c -> accept(parts, new AgentMeasuredDiskHandler().handle(view, c, now));
             case Command.AgentEstimated c -> accept(parts, new AgentEstimatedHandler().handle(view, c, now));
             case Command.ArchiveProgress c -> uploads.report(c).forEach(agentId -> settleDrain(parts, agentId, now));

@@ -1,0 +1,59 @@
+package io.moorage.engine.command;
+
+import io.moorage.api.AgentId;
+import io.moorage.api.Role;
+import io.moorage.api.VolumeSettings;
+import io.moorage.link.volume.NamedVolume;
+import io.moorage.link.volume.VolumeSource;
+import java.util.Optional;
+import java.util.Set;
+
+/** What a client or the store asks of a named volume. */
+public sealed interface VolumeChange {
+    /** A request that needs the right to manage the volumes of a role. */
+    sealed interface ByClient extends VolumeChange {
+        Role role();
+
+        String name();
+    }
+
+    /** Creates a volume. Without an agent, the first task places an empty one, and the master any other. */
+    record Create(
+            Role role, String name, long sizeMib, VolumeSettings settings, VolumeSource source, Optional<AgentId> agent)
+            implements ByClient {}
+
+    record Update(Role role, String name, long sizeMib, VolumeSettings settings) implements ByClient {}
+
+    /** Requests a snapshot of the volume and of those that are mounted with it. */
+    record Snapshot(Role role, String name) implements ByClient {}
+
+    /** Starts a move. Naming the holder as the target cancels one. */
+    record Move(Role role, String name, Optional<AgentId> target) implements ByClient {}
+
+    /**
+     * Starts a new generation.
+     *
+     * @param source absent for the newest snapshot
+     * @param force required if the holder is connected and has the data
+     */
+    record Recover(Role role, String name, Optional<VolumeSource> source, Optional<AgentId> target, boolean force)
+            implements ByClient {}
+
+    /** Frees the name of a volume that no task mounts. Its data is kept for the retention period. */
+    record Destroy(Role role, String name) implements ByClient {}
+
+    /** Brings back the last destroyed volume of that name. */
+    record Undestroy(Role role, String name) implements ByClient {}
+
+    /** Removes snapshots from the record, before they are deleted in the store. Those in use and the newest one stay. */
+    record ForgetSnapshots(String volumeId, Set<String> snapshotIds) implements VolumeChange {}
+
+    /** Records the result of a verification. */
+    record Verified(String volumeId, Set<String> intact, Set<String> damaged, String cause) implements VolumeChange {}
+
+    /** Removes the record of a destroyed volume whose repository was deleted. */
+    record Forget(String volumeId) implements VolumeChange {}
+
+    /** Merges the store's newest record, if it has one, into a registry that was restored from a backup. */
+    record Confirm(String volumeId, Optional<NamedVolume> stored) implements VolumeChange {}
+}
