@@ -127,6 +127,7 @@ function Details({ task }: { task: TaskDetail }) {
           items={[
             ['Command', code(task.command)],
             ['Image', code(task.image)],
+            ['User', task.imageUser !== undefined && `${task.imageUser || "The image's default"}, with limited rights`],
             ['Resources', describeResources({ resources: task.resources, revocable: task.revocable })],
             ['Ports', task.ports?.replace(/\b(\d+)-\1\b/g, '$1').replace(/[[\]]/g, '')],
             ['Labels', pairs(task.labels)],

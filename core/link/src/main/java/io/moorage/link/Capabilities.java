@@ -111,6 +111,7 @@ public final class Capabilities {
             "exec",
             "executors",
             "health-checks",
+            ContainerInfo.IMAGE_USERS_CAPABILITY,
             "mesos-images",
             "metrics",
             "networks",

@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -57,10 +59,10 @@ final class VolumeFolders {
             for (var volume : list(role)) {
                 if (destroyed.contains(volume)) {
                     LOG.info("Volume '{}' was destroyed; deleting its data.", volume);
-                    Files.createDirectories(wiped);
+                    createLike(role, wiped);
                     Files.move(volume, wiped.resolve(UUID.randomUUID().toString()));
                 } else if (!wanted.contains(volume)) {
-                    var target = Files.createDirectories(orphaned.resolve(role.getFileName()))
+                    var target = createLike(role, orphaned.resolve(role.getFileName()))
                             .resolve(volume.getFileName());
                     Files.move(volume, target);
                     LOG.warn(
@@ -73,6 +75,14 @@ final class VolumeFolders {
         if (Files.isDirectory(wiped)) {
             background.execute(() -> wipe(wiped));
         }
+    }
+
+    /** A volume that was closed to the host's users stays so, because it may hold a container's setuid files. */
+    private static Path createLike(Path role, Path directory) throws IOException {
+        Files.createDirectories(directory);
+        return Files.getPosixFilePermissions(role).contains(PosixFilePermission.OTHERS_EXECUTE)
+                ? directory
+                : Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
     }
 
     private static List<Path> list(Path folder) throws IOException {

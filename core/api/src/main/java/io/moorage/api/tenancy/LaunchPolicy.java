@@ -1,5 +1,6 @@
 package io.moorage.api.tenancy;
 
+import io.moorage.api.ContainerInfo;
 import io.moorage.api.Experimental;
 import io.moorage.api.Role;
 import io.moorage.api.TokenScope;
@@ -20,6 +21,7 @@ import java.util.TreeMap;
  * @param idPrefixes the reserved names; since 0.3
  * @param notifyUrls the {@link UrlPattern}s that a role and its descendants may notify, or all roles under {@code *}; since 0.4
  * @param serviceProtection present if only those who may see a tenant's service can connect to it; since 0.4
+ * @param imageUsers the roles that may have an {@link ImageUser}, with their descendants, or {@code *} for all; since 0.5
  */
 @Experimental(since = "0.2")
 public record LaunchPolicy(
@@ -31,7 +33,8 @@ public record LaunchPolicy(
         List<IdPrefix> idPrefixes,
 
         @Requires(LaunchPolicy.NOTIFY_CAPABILITY) Map<Role, List<String>> notifyUrls,
-        @Requires(ServiceProtection.CAPABILITY) Optional<ServiceProtection> serviceProtection) {
+        @Requires(ServiceProtection.CAPABILITY) Optional<ServiceProtection> serviceProtection,
+        @Requires(ContainerInfo.IMAGE_USERS_CAPABILITY) List<Role> imageUsers) {
 
     /** The capability of masters that store {@link #notifyUrls}; since 0.4. */
     public static final String NOTIFY_CAPABILITY = "notify";
@@ -43,6 +46,18 @@ public record LaunchPolicy(
         idPrefixes = idPrefixes == null ? List.of() : List.copyOf(idPrefixes);
         notifyUrls = notifyUrls == null ? Map.of() : Map.copyOf(notifyUrls);
         serviceProtection = serviceProtection == null ? Optional.empty() : serviceProtection;
+        imageUsers = imageUsers == null ? List.of() : List.copyOf(imageUsers);
+    }
+
+    /** Creates a policy under which a role's user replaces the image's. */
+    public LaunchPolicy(
+            Map<Role, LaunchRules> roles,
+            Optional<LaunchRules> fallback,
+            boolean enforceStored,
+            List<IdPrefix> idPrefixes,
+            Map<Role, List<String>> notifyUrls,
+            Optional<ServiceProtection> serviceProtection) {
+        this(roles, fallback, enforceStored, idPrefixes, notifyUrls, serviceProtection, List.of());
     }
 
     /** Creates a policy that leaves the ports of services open. */
@@ -136,11 +151,21 @@ public record LaunchPolicy(
                 .isPresent();
     }
 
+    /**
+     * Returns whether the role's containers may have an {@link ImageUser}.
+     *
+     * @since 0.5
+     */
+    public boolean allowsImageUsers(Role role) {
+        return ServiceProtection.covers(role)
+                && imageUsers.stream().anyMatch(listed -> listed.equals(Role.DEFAULT) || role.within(listed));
+    }
+
     /** Returns a value that is the same on every master and changes with the rules. */
     public String fingerprint() {
         var entries = new TreeMap<String, String>();
         roles.forEach((role, rules) -> entries.put(role.value(), rules.canonical()));
-        return HostAccess.digest(
-                entries + " " + fallback.map(LaunchRules::canonical).orElse(""));
+        return HostAccess.digest(entries + " "
+                + fallback.map(LaunchRules::canonical).orElse("") + (imageUsers.isEmpty() ? "" : " " + imageUsers));
     }
 }

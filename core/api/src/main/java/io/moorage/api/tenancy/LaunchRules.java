@@ -102,8 +102,11 @@ public record LaunchRules(
     /** A rule and the setting that it forbids. */
     record Violation(String rule, String subject) {}
 
-    List<Violation> violations(ProcessAccess process, Predicate<String> ownUser) {
+    List<Violation> violations(ProcessAccess process, Predicate<String> ownUser, boolean imageUsers) {
         var found = new ArrayList<Violation>();
+        if (process.imageUser().isPresent() && !imageUsers) {
+            found.add(new Violation(ImageUser.RULE, "the users of an image"));
+        }
         var user = process.account().equals(ProcessAccess.ROOT) ? ProcessAccess.ROOT : process.user();
         if (!ownUser.test(user) && !allowsUser(user)) {
             found.add(new Violation("users", "user '%s'".formatted(user)));

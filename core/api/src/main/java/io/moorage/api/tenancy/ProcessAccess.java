@@ -60,7 +60,31 @@ record ProcessAccess(CommandInfo command, Optional<ContainerInfo> container, Res
 
     /** Returns the user without its group. No user and UID 0 count as root. */
     String account() {
-        var name = user().split(":", 2)[0];
+        return account(user());
+    }
+
+    /** Returns the account on the host, and that in a confined container. */
+    Stream<String> accounts() {
+        return Stream.concat(Stream.of(user()), imageUser().stream()).map(ProcessAccess::account);
+    }
+
+    Optional<String> imageUser() {
+        return container.flatMap(ContainerInfo::imageUser);
+    }
+
+    /** Returns a setting that a container with an image user must not have. Root could read any file of a host path. */
+    Optional<String> imageUserConflict() {
+        return container
+                .filter(info -> info.imageUser().isPresent())
+                .flatMap(info -> ImageUser.conflict(info)
+                        .or(() -> info.volumes().stream()
+                                .filter(volume -> !owns(volume))
+                                .findFirst()
+                                .map(volume -> "the host path '%s'".formatted(volume.hostPath()))));
+    }
+
+    private static String account(String user) {
+        var name = user.split(":", 2)[0];
         return ROOT_ID.matcher(name).matches() ? ROOT : name;
     }
 

@@ -91,9 +91,19 @@ public record Requester(Optional<String> principal, List<Role> roles, LaunchPoli
         return violation(role)
                 .or(() -> TaskToken.scopeOf(task).flatMap(scope -> tokenViolation(role, scope)))
                 .or(() -> rules(role).flatMap(rules -> policyViolation(role, rules, task)))
+                .or(() -> confinementViolation(role, task))
                 .or(() -> ProcessAccess.all(task)
                         .flatMap(process -> users.violation(process).stream())
                         .findFirst());
+    }
+
+    private static Optional<String> confinementViolation(Role role, TaskInfo task) {
+        return ProcessAccess.all(task)
+                .flatMap(process -> process.imageUserConflict().stream())
+                .findFirst()
+                .map(setting ->
+                        "Launch policy rule '%s' of role '%s' does not allow a user of the image together with %s. Remove that setting or 'user', or ask an operator to add the user to 'users'."
+                                .formatted(ImageUser.RULE, role.value(), setting));
     }
 
     /** A task's token must not allow more than its submitter's. */
@@ -117,7 +127,10 @@ public record Requester(Optional<String> principal, List<Role> roles, LaunchPoli
 
     private Optional<String> policyViolation(Role role, LaunchRules rules, TaskInfo task) {
         return ProcessAccess.all(task)
-                .flatMap(process -> rules.violations(process, user -> isRoleUser(role, user)).stream())
+                .flatMap(process ->
+                        rules
+                                .violations(process, user -> isRoleUser(role, user), policy.allowsImageUsers(role))
+                                .stream())
                 .findFirst()
                 .map(found ->
                         "Launch policy rule '%s' of role '%s' does not allow %s. Remove the setting, or ask an operator to grant it."

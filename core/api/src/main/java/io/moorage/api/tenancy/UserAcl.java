@@ -32,13 +32,18 @@ public record UserAcl(
     }
 
     Optional<String> violation(ProcessAccess process) {
-        if (!root && process.account().equals(ProcessAccess.ROOT)) {
+        return process.accounts()
+                .flatMap(account -> violation(account).stream())
+                .findFirst();
+    }
+
+    private Optional<String> violation(String account) {
+        if (!root && account.equals(ProcessAccess.ROOT)) {
             return Optional.of(
                     "--no-root-submissions forbids tasks that run as root or name no user. Specify another user.");
         }
-        return named.getOrDefault(process.account(), others)
+        return named.getOrDefault(account, others)
                 ? Optional.empty()
-                : Optional.of("The 'run_tasks' ACLs do not allow user '%s'. Specify another user."
-                        .formatted(process.account()));
+                : Optional.of("The 'run_tasks' ACLs do not allow user '%s'. Specify another user.".formatted(account));
     }
 }

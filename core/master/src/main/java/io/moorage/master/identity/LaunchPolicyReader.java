@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
 import io.moorage.api.tenancy.IdPrefix;
+import io.moorage.api.tenancy.ImageUser;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.LaunchRules;
 import io.moorage.api.tenancy.ServiceProtection;
@@ -43,7 +44,15 @@ public final class LaunchPolicyReader {
 
     private LaunchPolicy policy(JsonNode file) {
         requireKnown(
-                file, Stream.of("roles", "default", "enforce_stored", "id_prefixes", "notify", "protect_services"));
+                file,
+                Stream.of(
+                        "roles",
+                        "default",
+                        "enforce_stored",
+                        "id_prefixes",
+                        "notify",
+                        "protect_services",
+                        ImageUser.RULE));
         var entries = field(file, "roles", JsonNode::isObject, "an object");
         var roles = new HashMap<Role, LaunchRules>();
         entries.fieldNames().forEachRemaining(name -> roles.put(role(entries, name), rules(entries, name)));
@@ -53,7 +62,23 @@ public final class LaunchPolicyReader {
                 flag(file, "enforce_stored", false),
                 prefixes(field(file, "id_prefixes", JsonNode::isObject, "an object that maps roles to lists of names")),
                 notifyUrls(field(file, "notify", JsonNode::isObject, "an object that maps roles to lists of URLs")),
-                file.has("protect_services") ? Optional.of(protection(file)) : Optional.empty());
+                file.has("protect_services") ? Optional.of(protection(file)) : Optional.empty(),
+                imageUsers(file));
+    }
+
+    private List<Role> imageUsers(JsonNode file) {
+        var names = values(file, ImageUser.RULE);
+        if (!names.isEmpty() && !file.has("protect_services")) {
+            throw new InvalidTextException(
+                    source.line(file, ImageUser.RULE),
+                    "'image_users' needs 'protect_services', because such containers start only behind the firewall");
+        }
+        try {
+            return names.stream().map(Role::new).toList();
+        } catch (IllegalArgumentException e) {
+            throw new InvalidTextException(
+                    source.line(file, ImageUser.RULE), "'image_users' must be a list of role names");
+        }
     }
 
     private ServiceProtection protection(JsonNode file) {

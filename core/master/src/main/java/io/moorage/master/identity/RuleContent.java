@@ -13,8 +13,11 @@ import java.util.Optional;
  */
 public record RuleContent(RuleKind kind, String text, Credentials credentials, Optional<Path> file) {
     /** The launch policy of {@code --protect-services}. Unlike a flag's file, it never replaces a stored policy. */
-    public static final RuleContent PROTECT_SERVICES =
-            new RuleContent(RuleKind.LAUNCH_POLICY, "{\"protect_services\": {}}", Credentials.NONE, Optional.empty());
+    public static final RuleContent PROTECT_SERVICES = new RuleContent(
+            RuleKind.LAUNCH_POLICY,
+            "{\"protect_services\": {}, \"image_users\": [\"*\"]}",
+            Credentials.NONE,
+            Optional.empty());
 
     /** Throws {@link IllegalArgumentException} with the line and cause if the text is not valid. */
     public static RuleContent parse(RuleKind kind, String text, Optional<Path> file) {

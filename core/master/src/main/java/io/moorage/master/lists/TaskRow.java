@@ -143,6 +143,7 @@ record TaskRow(
         var info = task.info();
         info.labels().forEach(json.putObject("labels")::put);
         info.container().filter(ContainerInfo::hasImage).ifPresent(container -> json.put("image", container.image()));
+        info.container().flatMap(ContainerInfo::imageUser).ifPresent(user -> json.put("imageUser", user));
         info.executor()
                 .ifPresent(
                         executor -> json.put("executorId", executor.executorId().value()));

@@ -2,8 +2,10 @@ package io.moorage.master.rules;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
+import io.moorage.api.tenancy.ImageUser;
 import io.moorage.codec.text.SourceMap;
 import io.moorage.codec.text.UserJson;
+import io.moorage.master.identity.LaunchPolicyReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +38,15 @@ public final class LaunchPolicyEdits {
         });
     }
 
+    /** Lets a role's images keep their users. That needs the firewall, so a policy that protects no services stays as it is. */
+    public static Optional<String> allowImageUsers(String text, Role role) {
+        return edit(text, policy -> {
+            if (policy.has("protect_services") && !LaunchPolicyReader.read(text).allowsImageUsers(role)) {
+                addAll(policy, ImageUser.RULE, List.of(role.value()));
+            }
+        });
+    }
+
     /** Returns what a replacement drops of the entries that {@code moor setup} and {@code moor team add} write. */
     public static List<String> dropped(String current, String replacement) {
         var kept = entries(replacement);
@@ -47,6 +58,9 @@ public final class LaunchPolicyEdits {
         var entries = new ArrayList<String>();
         if (policy.has("protect_services")) {
             entries.add("'protect_services'");
+        }
+        if (policy.has(ImageUser.RULE)) {
+            entries.add("'image_users'");
         }
         policy.at("/protect_services/ingress_addresses")
                 .forEach(address -> entries.add("the ingress " + address.asText()));

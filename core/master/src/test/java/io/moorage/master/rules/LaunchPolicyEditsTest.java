@@ -1,8 +1,10 @@
 package io.moorage.master.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.api.Role;
+import io.moorage.master.identity.LaunchPolicyReader;
 import io.moorage.master.identity.RuleContent;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -16,12 +18,28 @@ class LaunchPolicyEditsTest {
     }
 
     @Test
+    void shouldAllowImageUsersOnlyForTheTeamAndBehindTheFirewall() {
+        var red = new Role("red");
+        var policy = LaunchPolicyReader.read(LaunchPolicyEdits.allowImageUsers("{\"protect_services\": {}}", red)
+                .orElseThrow());
+
+        assertThat(policy.imageUsers()).containsExactly(red);
+        assertThat(LaunchPolicyEdits.allowImageUsers("{}", red)).isEmpty();
+        assertThat(LaunchPolicyEdits.allowImageUsers(RuleContent.PROTECT_SERVICES.text(), red))
+                .isEmpty();
+        assertThatThrownBy(() -> LaunchPolicyReader.read("{\"image_users\": [\"red\"]}"))
+                .hasMessageContaining("needs 'protect_services'");
+        assertThatThrownBy(() -> LaunchPolicyReader.read("{\"protect_services\": {}, \"image_users\": [\"a b\"]}"))
+                .hasMessageContaining("a list of role names");
+    }
+
+    @Test
     void shouldNameWhatAReplacementDrops() {
         var policy = LaunchPolicyEdits.admitIngress(RuleContent.PROTECT_SERVICES.text(), "10.0.0.1")
                 .orElseThrow();
 
         assertThat(LaunchPolicyEdits.dropped(policy, "{}"))
-                .containsExactly("'protect_services'", "the ingress 10.0.0.1");
+                .containsExactly("'protect_services'", "'image_users'", "the ingress 10.0.0.1");
         assertThat(LaunchPolicyEdits.dropped(policy, policy)).isEmpty();
     }
 

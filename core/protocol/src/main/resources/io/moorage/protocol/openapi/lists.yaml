@@ -146,6 +146,7 @@ components:
             image: {type: string}
             command: {type: string}
             ports: {type: string}
+            imageUser: {type: string, description: "Present for a team's confined container: its user in the image, or empty for the image's default."}
             executorId: {type: string}
             events: {type: array, items: {$ref: '#/components/schemas/TaskEvent'}}
     TaskEvent:

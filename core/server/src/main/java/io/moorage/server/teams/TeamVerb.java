@@ -57,6 +57,9 @@ public final class TeamVerb extends OwnerVerb {
             description = "let the team send notifications to URLs at or below this one")
     private List<String> webhooks = List.of();
 
+    @Option(names = "--no-image-users", description = "do not add the team to the launch policy's 'image_users'")
+    private boolean noImageUsers;
+
     @Option(names = "--ttl", paramLabel = "TIME", description = "token lifetime (default and limit: ${DEFAULT-VALUE})")
     private String ttl = "90d";
 
@@ -129,11 +132,14 @@ public final class TeamVerb extends OwnerVerb {
     }
 
     private void grant(Role role) {
-        if (hosts.isEmpty() && webhooks.isEmpty()) {
+        if (hosts.isEmpty() && webhooks.isEmpty() && noImageUsers) {
             return;
         }
         var rules = require(ApiRequest.of(RulesApi.GET_RULES));
-        var edited = LaunchPolicyEdits.grant(rules.launchPolicyText(), role, hosts, webhooks);
+        var withUsers = LaunchPolicyEdits.allowImageUsers(rules.launchPolicyText(), role)
+                .filter(any -> !noImageUsers);
+        var edited = LaunchPolicyEdits.grant(withUsers.orElse(rules.launchPolicyText()), role, hosts, webhooks)
+                .or(() -> withUsers);
         if (edited.isPresent()) {
             require(ApiRequest.of(RulesApi.APPLY_RULES)
                     .with(new RulesApi.RuleTexts(
@@ -143,6 +149,10 @@ public final class TeamVerb extends OwnerVerb {
                             Optional.empty(),
                             Optional.of(rules.version()),
                             Optional.empty())));
+        }
+        if (withUsers.isPresent() && !json()) {
+            note("Added '%s' to the launch policy's 'image_users': its images keep their users from their next update."
+                    .formatted(name));
         }
     }
 

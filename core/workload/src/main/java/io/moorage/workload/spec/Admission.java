@@ -8,7 +8,6 @@ import io.moorage.api.TaskInfo;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.tenancy.HostAccess;
 import io.moorage.api.tenancy.Requester;
-import io.moorage.api.tenancy.RoleUser;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -29,23 +28,8 @@ public record Admission(TaskSpec spec, Optional<String> rejection) {
         var role = named.equals(Role.DEFAULT) && !caller.owns(named)
                 ? stored.map(old -> old.claim().role()).orElseGet(caller::defaultRole)
                 : named;
-        var spec = given.withIdentity(role, user(caller, role, given, stored));
+        var spec = given.withIdentity(role, TaskUsers.choose(caller, role, given, stored.flatMap(TaskSpec::user)));
         return new Admission(spec, violation(caller, spec));
-    }
-
-    /** Keeps the role's user through an update, unless the workload moves to another tenant. */
-    private static Optional<String> user(Requester caller, Role role, TaskSpec given, Optional<TaskSpec> stored) {
-        var assigned =
-                stored.flatMap(TaskSpec::user).filter(user -> RoleUser.id(user).isPresent());
-        boolean parameter = given.image().isPresent()
-                && given.container().orElseThrow().parameters().stream()
-                        .anyMatch(option -> option.key().equals("user"));
-        if (given.user().isPresent() ? !given.user().equals(assigned) : parameter) {
-            return given.user();
-        }
-        return assigned.filter(user -> caller.isRoleUser(role, user))
-                .or(() -> caller.defaultUser(role))
-                .or(() -> assigned.map(user -> RoleUser.of(role)));
     }
 
     /** Returns the first rule that the specification's tasks violate as they are. */

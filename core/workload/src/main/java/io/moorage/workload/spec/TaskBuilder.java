@@ -13,6 +13,7 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskSubmission;
 import io.moorage.api.Value;
+import io.moorage.api.tenancy.ImageUser;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -84,7 +85,7 @@ public final class TaskBuilder {
 
     /** Returns a shell command with the task's environment and user, for a health check. */
     public CommandInfo checkCommand(String line) {
-        return CommandInfo.shell(line, env).as(spec.user());
+        return CommandInfo.shell(line, env).as(hostUser());
     }
 
     /** Returns the task. A custom executor gets the task's ID and no resources of its own. */
@@ -128,14 +129,18 @@ public final class TaskBuilder {
 
     private CommandInfo commandInfo(TaskCommand given) {
         if (given.usesShell()) {
-            return new CommandInfo(true, given.line(), List.of(), env, spec.fetch(), spec.user());
+            return new CommandInfo(true, given.line(), List.of(), env, spec.fetch(), hostUser());
         }
         // The program of an image is its entry point.
         var program = spec.image().isPresent() ? "" : given.argv().getFirst();
-        return new CommandInfo(false, program, given.argv(), env, spec.fetch(), spec.user());
+        return new CommandInfo(false, program, given.argv(), env, spec.fetch(), hostUser());
     }
 
-    private Optional<ContainerInfo> container() {
+    private Optional<String> hostUser() {
+        return spec.user().map(ImageUser::onHost);
+    }
+
+    Optional<ContainerInfo> container() {
         var container = spec.container().orElse(ContainerSpec.PROCESS);
         var networks = spec.network().named();
         if (container.image().isEmpty()) {
@@ -146,7 +151,7 @@ public final class TaskBuilder {
         var parameters = new ArrayList<>(container.parameters());
         container.driverVolumes().forEach(volume -> parameters.add(volume.parameter()));
         // As in Mesos, Docker ignores the user of a command.
-        spec.user().ifPresent(user -> {
+        hostUser().ifPresent(user -> {
             parameters.removeIf(parameter -> parameter.key().equals("user"));
             parameters.add(new ContainerInfo.Parameter("user", user));
         });
@@ -160,6 +165,8 @@ public final class TaskBuilder {
                 parameters,
                 container.forcePullImage(),
                 container.privileged(),
-                networks));
+                networks,
+                false,
+                spec.user().flatMap(ImageUser::parse).map(ImageUser::name)));
     }
 }

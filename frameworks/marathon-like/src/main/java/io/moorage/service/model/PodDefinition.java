@@ -9,6 +9,7 @@ import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.offer.Sizes;
 import io.moorage.workload.spec.SpecWriter;
+import io.moorage.workload.spec.TaskUsers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -92,7 +93,9 @@ public record PodDefinition(ObjectNode json, List<Container> containers, Sizes e
         AppDefinition within(AppDefinition pod) {
             return task.withNetworking(pod.networking())
                     .withSpec(task.spec()
-                            .withIdentity(pod.roles().role(), task.spec().user().or(pod.spec()::user)));
+                            .withIdentity(
+                                    pod.roles().role(),
+                                    TaskUsers.inherit(task.spec(), pod.spec().user())));
         }
     }
 

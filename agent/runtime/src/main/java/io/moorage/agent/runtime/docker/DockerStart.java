@@ -4,6 +4,7 @@ import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.exception.NotModifiedException;
+import io.moorage.agent.runtime.ImageUserFiles;
 import io.moorage.agent.runtime.IsolatorChain;
 import io.moorage.agent.runtime.Sandbox;
 import io.moorage.agent.runtime.StartGate;
@@ -119,7 +120,9 @@ final class DockerStart {
         RequestedDirectories.createOnHost(container);
         var logs = LogDrivers.of(engine.info()).limitedTo(DockerDisk.logFileBytes(engine, config));
         creation.describe(container, isolation, logs, MesosImage.inspect(engine, info), create);
-        if (info.mesosImage()) {
+        if (container.hasImageUser()) {
+            ImageUserProfile.apply(container, create);
+        } else if (info.mesosImage()) {
             ContainerUser.useHostAccount(create);
         }
         user.addAccount(container, create);
@@ -158,7 +161,9 @@ final class DockerStart {
             throws IOException, EngineUnavailableException {
         NamedNetworks.connectOthers(engine, name, container.networks());
         var uid = ContainerUser.uid(engine, name);
-        if (uid.isPresent() && uid.get() != 0) {
+        if (container.hasImageUser()) {
+            ImageUserFiles.of(container).prepare(uid.orElse(0));
+        } else if (uid.isPresent() && uid.get() != 0) {
             SandboxAccess.grant(container, uid.get());
         }
         RequestedDirectories.createInVolumes(container);

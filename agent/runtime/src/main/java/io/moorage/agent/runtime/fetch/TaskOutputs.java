@@ -2,6 +2,7 @@ package io.moorage.agent.runtime.fetch;
 
 import io.moorage.agent.runtime.HostUser;
 import io.moorage.agent.runtime.HostUsers;
+import io.moorage.agent.runtime.ImageUserFiles;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.StatusReason;
 import io.moorage.api.TaskFiles;
@@ -41,6 +42,9 @@ record TaskOutputs(HostUsers users, long bytesMax) {
                 paths.resolve(output).ifPresent(path -> present.put(output, path));
             }
             if (!present.isEmpty()) {
+                if (container.hasImageUser()) {
+                    ImageUserFiles.of(container).returnSandbox();
+                }
                 write(sandbox, OutputPaths.tarCommand(present), users.fetching(container.task()));
             }
             boolean optional = "true".equals(container.task().labels().get(TaskFiles.OPTIONAL_LABEL));

@@ -2,6 +2,7 @@ package io.moorage.agent.runtime.process;
 
 import io.moorage.agent.runtime.HostUser;
 import io.moorage.agent.runtime.Sandbox;
+import io.moorage.agent.runtime.VolumeAccess;
 import io.moorage.api.FetchUri;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.io.IOException;
@@ -64,6 +65,7 @@ record TaskSandbox(ContainerConfig container, Optional<HostUser> user) {
                         "the volume at '%s' points outside the sandbox".formatted(volume.containerPath()));
             }
             if (user.isPresent()) {
+                VolumeAccess.admit(folder, user.get());
                 handOver(folder, user.get());
             }
             if (!mounted) {

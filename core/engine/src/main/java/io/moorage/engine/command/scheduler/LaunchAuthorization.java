@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -91,7 +92,8 @@ final class LaunchAuthorization {
                 .filter(role::within)
                 .forEach(tenant ->
                         Requester.of(List.of(tenant), policy).rules(role).ifPresent(rules -> roles.put(tenant, rules)));
-        return new LaunchPolicy(roles, Optional.empty(), false);
+        return new LaunchPolicy(
+                roles, Optional.empty(), false, List.of(), Map.of(), Optional.empty(), policy.imageUsers());
     }
 
     private boolean isExempt(TaskInfo task) {
