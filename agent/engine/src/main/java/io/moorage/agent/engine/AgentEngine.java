@@ -2,6 +2,7 @@ package io.moorage.agent.engine;
 
 import io.moorage.api.AgentInfo;
 import io.moorage.api.Blob;
+import io.moorage.api.ContainerId;
 import io.moorage.api.Resources;
 import io.moorage.api.StatusReason;
 import io.moorage.api.TaskId;
@@ -13,7 +14,9 @@ import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -27,6 +30,7 @@ public final class AgentEngine {
     private final Timers timers = new Timers();
     private final EndedTasks ended = new EndedTasks();
     private final Streams streams = new Streams(timers);
+    private final Map<ContainerId, String> displaced = new HashMap<>();
     private final Session session;
     private final Conversions conversions;
     private final Launches launches;
@@ -78,7 +82,7 @@ public final class AgentEngine {
             throw new IllegalStateException("The first input must be Started; got %s.".formatted(input));
         }
         this.entropy.add(entropy);
-        var turn = new Turn(image, now, this.entropy, config.info().ip());
+        var turn = new Turn(image, now, this.entropy, config.info().ip(), displaced);
         switch (input) {
             case AgentInput.Started started -> start(turn, started.bootId(), entropy);
             case AgentInput.LinkOpened opened -> linkOpened(turn, opened.linkId());
@@ -95,6 +99,7 @@ public final class AgentEngine {
             case AgentInput.Checked checked -> checks.checked(turn, checked);
             case AgentInput.FilesChanged changed -> files.changed(turn, changed);
             case AgentInput.DiskExceeded exceeded -> diskExceeded(turn, exceeded);
+            case AgentInput.ReleaseVolume release -> kills.release(turn, release);
             case AgentInput.Evict evict -> evictions.evict(turn, evict.eviction());
             case AgentInput.Estimated estimated -> {
                 evictions.reclaimOff(turn, estimated.estimate().offReason().isPresent());
@@ -111,6 +116,7 @@ public final class AgentEngine {
         }
         leaving.continueDrain(turn);
         image = turn.image();
+        displaced.keySet().removeIf(id -> !image.runs(id));
         return turn.outputs();
     }
 

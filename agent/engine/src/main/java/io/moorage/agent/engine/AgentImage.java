@@ -11,6 +11,7 @@ import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskKey;
+import io.moorage.api.VolumeMount;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.link.LaunchTerms;
 import io.moorage.link.RegistryPosition;
@@ -18,6 +19,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.pcollections.HashTreePMap;
 import org.pcollections.HashTreePSet;
@@ -222,5 +225,10 @@ public record AgentImage(
         return Optional.ofNullable(containers.get(id))
                 .map(HeldTask::terms)
                 .or(() -> Optional.ofNullable(executors.get(id)).map(HeldExecutor::terms));
+    }
+
+    /** Returns the copies of named volumes that tasks use, or will use when they start. */
+    public Set<VolumeMount.Binding> volumesInUse() {
+        return containers.values().stream().flatMap(HeldTask::volumeBindings).collect(Collectors.toSet());
     }
 }

@@ -8,6 +8,7 @@ import io.moorage.api.HealthResult;
 import io.moorage.api.Resources;
 import io.moorage.api.RuntimeStatus;
 import io.moorage.api.UnitLayout;
+import io.moorage.api.VolumeMount;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.reclaim.Eviction;
 import io.moorage.link.ReclaimEstimate;
@@ -110,4 +111,7 @@ public sealed interface AgentInput {
 
     /** The operator wants this agent to leave the cluster permanently. */
     record Unregister() implements AgentInput {}
+
+    /** The tasks that mount this copy of a named volume must stop. They get the status of a drain, with the cause. */
+    record ReleaseVolume(VolumeMount.Binding binding, boolean graceful, String cause) implements AgentInput {}
 }

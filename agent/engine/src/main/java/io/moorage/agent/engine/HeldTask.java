@@ -13,6 +13,7 @@ import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskKey;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
+import io.moorage.api.VolumeMount;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.link.LaunchTerms;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * All that the agent knows of one task. Immutable.
@@ -307,5 +309,9 @@ public record HeldTask(
                     staleFiles,
                     restart);
         }
+    }
+
+    Stream<VolumeMount.Binding> volumeBindings() {
+        return task().stream().flatMap(info -> info.volumes().stream()).flatMap(mount -> mount.binding().stream());
     }
 }

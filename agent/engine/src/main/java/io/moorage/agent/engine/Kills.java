@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Kills tasks: a custom executor gets a KILL event, and any other task's container is stopped. */
 record Kills(
@@ -47,6 +48,23 @@ record Kills(
                     lifecycle.find(turn, held.containerId()).ifPresent(executor -> executor.requestStop(turn));
                     lifecycle.sigkill(turn, held.containerId());
                 });
+    }
+
+    /** Kills the tasks that mount a copy of a named volume, with the other members of their groups. */
+    void release(Turn turn, AgentInput.ReleaseVolume release) {
+        var tasks = turn.image()
+                .heldTasks()
+                .filter(held -> held.live() && held.volumeBindings().anyMatch(release.binding()::equals))
+                .flatMap(held -> Stream.concat(Stream.of(held.taskId()), held.group().stream())
+                        .map(id -> new TaskKey(held.frameworkId(), id)))
+                .distinct()
+                .toList();
+        tasks.forEach(key -> turn.image()
+                .task(key)
+                .filter(HeldTask::live)
+                .ifPresent(held -> turn.displaced().putIfAbsent(held.containerId(), release.cause())));
+        var grace = release.graceful() ? Optional.<Duration>empty() : Optional.of(Duration.ZERO);
+        tasks.forEach(key -> turn.image().task(key).filter(HeldTask::live).ifPresent(held -> end(turn, held, grace)));
     }
 
     /** Kills all tasks and executors, each with its own grace period up to {@code maxGracePeriod}. */

@@ -175,6 +175,11 @@ final class Statuses {
             var why = Optional.of(StatusReason.MAX_COMPLETION_TIME_REACHED);
             return status(turn, held, TaskState.TASK_FAILED, source, why, message);
         }
+        var displaced = turn.displaced().get(held.containerId());
+        if (displaced != null) {
+            return status(
+                    turn, held, TaskState.TASK_KILLED, source, Optional.of(StatusReason.AGENT_DRAINING), displaced);
+        }
         return turn.image()
                 .drain()
                 .map(drain -> status(

@@ -1,9 +1,11 @@
 package io.moorage.agent.engine;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.ContainerId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** One input being handled: what is known so far and what is ordered so far. */
@@ -11,11 +13,13 @@ final class Turn {
     private final Instant now;
     private final Entropy entropy;
     private final String ip;
+    private final Map<ContainerId, String> displaced;
     private final List<AgentOutput> outputs = new ArrayList<>();
     private AgentImage image;
 
     /** @param ip of the agent */
-    Turn(AgentImage image, Instant now, Entropy entropy, String ip) {
+    Turn(AgentImage image, Instant now, Entropy entropy, String ip, Map<ContainerId, String> displaced) {
+        this.displaced = displaced;
         this.ip = ip;
         this.image = image;
         this.now = now;
@@ -58,5 +62,10 @@ final class Turn {
 
     List<AgentOutput> outputs() {
         return List.copyOf(outputs);
+    }
+
+    /** Returns the cause for each container that is being stopped for a named volume. The engine keeps it between turns. */
+    Map<ContainerId, String> displaced() {
+        return displaced;
     }
 }
