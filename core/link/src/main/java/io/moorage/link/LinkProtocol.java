@@ -19,6 +19,9 @@ public final class LinkProtocol {
     /** Where an agent sends or receives a file, with a {@code ticket} parameter. */
     public static final String TRANSFER_PATH = "/moorage/v1/transfer";
 
+    /** The path of the restic repository that a grant opens. */
+    public static final String REPOSITORY_PATH = "/moorage/v1/store/snapshots/";
+
     /** How many statuses one {@link ToMaster.StatusUpdates} carries at most. */
     public static final int UPDATES_MAX = 1_000;
 

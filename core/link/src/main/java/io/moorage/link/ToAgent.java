@@ -391,6 +391,17 @@ public sealed interface ToAgent extends LinkMessage {
     @Requires(Capabilities.ARCHIVE)
     record LogArchived(long requestId, long offset) implements ToAgent {}
 
+    /** The response to {@link ToMaster.OpenRepository}: a grant and restic's password, or else an error. */
+    @TypeName("RepositoryAccess")
+    @Requires(VolumeMount.CAPABILITY)
+    record RepositoryAccess(long requestId, String grant, String password, String error, boolean retry)
+            implements ToAgent {
+        @Override
+        public String toString() {
+            return "RepositoryAccess[" + requestId + "]";
+        }
+    }
+
     /**
      * The protection of services, for an agent with a port filter. It replaces what the agent knew.
      *

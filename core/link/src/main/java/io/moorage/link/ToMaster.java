@@ -323,6 +323,15 @@ public sealed interface ToMaster extends LinkMessage {
     @Requires(Capabilities.ARCHIVE)
     record ArchiveLog(long requestId, TaskKey task, String log) implements ToMaster {}
 
+    /** Requests access to write the requested snapshot of a volume, or else to read the snapshot that is its source. */
+    @TypeName("OpenRepository")
+    @Requires(VolumeMount.CAPABILITY)
+    record OpenRepository(long requestId, String volumeId, long generation, boolean write) implements ToMaster {
+        public OpenRepository {
+            Objects.requireNonNull(volumeId);
+        }
+    }
+
     /**
      * The agent's named volumes. It is sent after each registration, after each change, and to renew leases.
      *

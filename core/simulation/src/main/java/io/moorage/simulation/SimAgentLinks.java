@@ -199,6 +199,8 @@ final class SimAgentLinks implements SimLink.End {
                 fromAgent(agentId, id -> new Command.AgentEstimated(id, link.id(), report.estimate()));
             case ToMaster.WithdrawalsInUse response -> withdrawals.received(link.id(), response);
             case ToMaster.Pong pong -> {}
+            case ToMaster.OpenRepository request ->
+                throw new IllegalStateException("Simulated agents do not run restic.");
             case ToMaster.ArchiveLog request -> throw new IllegalStateException("Simulated tasks have no logs.");
             case ToMaster.UsageReport report ->
                 world.reach(agentId == null ? "usage report ignored" : "usage report accepted");

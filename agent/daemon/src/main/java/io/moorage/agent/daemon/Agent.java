@@ -579,6 +579,10 @@ public final class Agent implements AutoCloseable {
                 requests.received(data.requestId(), data);
                 return true;
             }
+            if (message instanceof ToAgent.RepositoryAccess access) {
+                requests.received(access.requestId(), access);
+                return true;
+            }
             if (message instanceof ToAgent.LogArchived archived) {
                 requests.received(archived.requestId(), archived);
                 return true;

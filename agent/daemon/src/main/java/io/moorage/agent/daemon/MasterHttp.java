@@ -111,7 +111,7 @@ final class MasterHttp {
         }
     }
 
-    private HttpURLConnection toMaster(String path) throws IOException {
+    HttpURLConnection toMaster(String path) throws IOException {
         var address = master.get().orElseThrow(() -> new IOException("no master is connected"));
         var host = address.host().contains(":") && !address.host().startsWith("[")
                 ? "[" + address.host() + "]"

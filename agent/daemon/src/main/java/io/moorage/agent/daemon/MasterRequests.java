@@ -12,6 +12,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
@@ -37,6 +38,12 @@ final class MasterRequests {
 
     void registered(Consumer<ToMaster> link) {
         master = Optional.of(link);
+    }
+
+    /** Returns a test whether the link that is open now still is. */
+    BooleanSupplier currentLink() {
+        var link = master;
+        return () -> link.isPresent() && link.equals(master);
     }
 
     void disconnected() {

@@ -267,6 +267,7 @@ public final class AgentEngine {
             case ToAgent.ReadMetrics read -> {}
             case ToAgent.Addresses addresses -> {}
             case ToAgent.Protection protection -> {}
+            case ToAgent.RepositoryAccess access -> {}
             case ToAgent.LogArchived archived -> {}
             case ToAgent.VolumeOrders orders -> {}
             case ToAgent.CheckWithdrawals check -> {}

@@ -46,6 +46,7 @@ public final class AgentLinks {
 
     private volatile Optional<LogArchive> archive = Optional.empty();
     private volatile Optional<BundleReader> bundles = Optional.empty();
+    private volatile Optional<RepositoryOpener> repositories = Optional.empty();
 
     /** Archives the logs that agents want to trim. It must not block. */
     public interface LogArchive {
@@ -83,6 +84,19 @@ public final class AgentLinks {
 
     Optional<BundleReader> bundles() {
         return bundles;
+    }
+
+    /** Responds to an agent's request for access to a volume's snapshots. */
+    public interface RepositoryOpener {
+        Future<ToAgent> open(AgentId requester, ToMaster.OpenRepository request);
+    }
+
+    public void openRepositoriesWith(RepositoryOpener opener) {
+        repositories = Optional.of(opener);
+    }
+
+    Optional<RepositoryOpener> repositories() {
+        return repositories;
     }
 
     Optional<LogArchive> archive() {

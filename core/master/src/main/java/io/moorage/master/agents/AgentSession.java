@@ -367,6 +367,9 @@ final class AgentSession implements FrameSender.Port<ToAgent> {
             case ToMaster.ReadBundle request ->
                 registered(id -> links.bundles()
                         .ifPresent(bundles -> bundles.read(id, request).onSuccess(this::send)));
+            case ToMaster.OpenRepository request ->
+                registered(id -> links.repositories()
+                        .ifPresent(opener -> opener.open(id, request).onSuccess(this::send)));
             case ToMaster.ArchiveLog request ->
                 registered(id -> links.archive().ifPresent(archive -> archive.rotate(id, request, this::send)));
             case ToMaster.UsageReport report ->

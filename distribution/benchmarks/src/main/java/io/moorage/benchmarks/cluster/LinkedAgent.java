@@ -190,6 +190,7 @@ public final class LinkedAgent implements AutoCloseable, WebSocket.Listener {
             case ToAgent.ReadMetrics read -> {}
             case ToAgent.Addresses addresses -> {}
             case ToAgent.Protection protection -> {}
+            case ToAgent.RepositoryAccess access -> {}
             case ToAgent.LogArchived archived -> {}
             case ToAgent.VolumeOrders orders -> {}
             case ToAgent.CheckWithdrawals check -> say(check.response(withdrawal -> false));
