@@ -68,6 +68,21 @@ class VolumeFoldersTest {
         assertThat(directory.resolve("volumes/roles/web")).isEmptyDirectory();
     }
 
+    @Test
+    void shouldKeepAClosedVolumeClosedWhenItIsMovedAsideOrWiped() throws IOException {
+        keep("web/one", "web/two");
+        Files.setAttribute(volume("web"), "unix:mode", 0710);
+
+        order(List.of(), List.of("web/two"));
+
+        try (var moved = Files.list(directory.resolve("volumes/orphaned"))) {
+            for (var parent :
+                    List.of(moved.findAny().orElseThrow().resolve("web"), directory.resolve("volumes/wiped"))) {
+                assertThat((int) Files.getAttribute(parent, "unix:mode") & 0777).isEqualTo(0700);
+            }
+        }
+    }
+
     private void keep(String... volumes) {
         order(List.of(volumes), List.of());
     }

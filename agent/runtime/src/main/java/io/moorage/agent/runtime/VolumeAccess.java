@@ -25,8 +25,7 @@ public final class VolumeAccess {
             Files.setAttribute(parent, GID, team.gid());
             return;
         }
-        // In Mesos' layout, all volumes of a role have one parent.
-        if (Objects.requireNonNull(parent.getParent()).endsWith("roles")) {
+        if (isShared(parent)) {
             try (var others = Files.newDirectoryStream(parent, other -> !other.equals(volume))) {
                 for (var other : others) {
                     int gid = (int) Files.getAttribute(other, GID);
@@ -53,7 +52,14 @@ public final class VolumeAccess {
                     "'%s' is open only to the team's user %d, because its containers can create setuid files there; remove 'user', or use a new named volume"
                             .formatted(parent, gid));
         }
-        openOnlyTo(parent, user);
+        if (!isShared(parent)) {
+            openOnlyTo(parent, user);
+        }
+    }
+
+    /** In Mesos' layout, all volumes of a role have one parent, whose mode an operator may have set. */
+    private static boolean isShared(Path parent) {
+        return Objects.requireNonNull(parent.getParent()).endsWith("roles");
     }
 
     private static boolean isOpenOnlyTo(Path directory, HostUser user) throws IOException {
