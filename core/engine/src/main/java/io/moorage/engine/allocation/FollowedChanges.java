@@ -123,7 +123,8 @@ final class FollowedChanges {
             case AgentResourcesChanged c ->
                 before.agent(c.agentId()).ifPresent(agent -> resourcesChanged(agent, after));
             case LiveChange.VolumesReported c -> {}
-            case LiveChange.VolumeDiskReserved c -> {}
+            case LiveChange.VolumeDiskReserved c ->
+                before.agent(c.agentId()).ifPresent(agent -> agents.tasksChanged(agent.slot()));
             case LiveChange.DiskMeasured c -> {}
             case LiveChange.ReclaimEstimated c ->
                 before.agent(c.agentId()).ifPresent(agent -> agents.tasksChanged(agent.slot()));

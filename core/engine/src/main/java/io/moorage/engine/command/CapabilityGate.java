@@ -16,10 +16,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -155,5 +157,20 @@ public record CapabilityGate(
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns a gate in which all masters count as having a capability while the condition holds. */
+    public CapabilityGate assuming(String capability, BooleanSupplier condition) {
+        return new CapabilityGate(
+                required,
+                () -> {
+                    var known = masters.get();
+                    return known.contains(capability) || !condition.getAsBoolean()
+                            ? known
+                            : Stream.concat(known.stream(), Stream.of(capability))
+                                    .collect(Collectors.toSet());
+                },
+                size,
+                batchBytes);
     }
 }

@@ -56,4 +56,7 @@ public sealed interface VolumeChange {
 
     /** Merges the store's newest record, if it has one, into a registry that was restored from a backup. */
     record Confirm(String volumeId, Optional<NamedVolume> stored) implements VolumeChange {}
+
+    /** Tells this leader that the cluster has a store, so that it schedules snapshots. */
+    record StoreAvailable() implements VolumeChange {}
 }

@@ -19,6 +19,7 @@ import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.DecidedFramework;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.LiveTask;
+import io.moorage.engine.volumes.VolumePlacement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -168,7 +169,7 @@ public final class RentedAgents {
                         machine.pool(),
                         state(admitted, live.filter(LiveAgent::connected).isPresent()),
                         live.filter(RentedAgents::isIdle).map(agent -> lastUsed.get(agent.id())),
-                        keptBy(admitted, keepers),
+                        keptBy(view, admitted, keepers),
                         live.map(RentedAgents::allocated).orElse(List.of())));
     }
 
@@ -198,7 +199,7 @@ public final class RentedAgents {
                                         .isPresent()));
     }
 
-    private List<String> keptBy(AdmittedAgent agent, List<DecidedFramework> keepers) {
+    private List<String> keptBy(View view, AdmittedAgent agent, List<DecidedFramework> keepers) {
         var reasons = new LinkedHashSet<String>();
         for (var resource : agent.converted().special()) {
             var role = resource.kind()
@@ -210,6 +211,19 @@ public final class RentedAgents {
                     .flatMap(Disk::persistence)
                     .map(volume -> "volume '%s' of role '%s'".formatted(volume.id(), role))
                     .orElse("a reservation of role '%s'".formatted(role)));
+        }
+        if (view.agent(agent.id())
+                        .filter(live -> live.connected() && isIdle(live))
+                        .isEmpty()
+                || view.decided().volumes().on(agent.id()).stream()
+                        .anyMatch(volume -> volume.source().isPresent() || volume.movingTo(agent.id()))
+                || VolumePlacement.plan(view.state(), view.config(), agent.id()).stream()
+                        .anyMatch(step -> step.target().isEmpty())) {
+            // The volumes of an idle machine keep it only while no other agent can take them.
+            view.decided().volumes().on(agent.id()).stream()
+                    .filter(volume -> !volume.lost())
+                    .forEach(volume -> reasons.add("volume '%s' of role '%s'"
+                            .formatted(volume.name(), volume.role().value())));
         }
         for (var framework : keepers) {
             var own = kept.get(framework.id());

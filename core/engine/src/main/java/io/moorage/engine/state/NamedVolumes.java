@@ -93,4 +93,9 @@ public record NamedVolumes(
         var changed = change.apply(index.getOrDefault(key, HashTreePMap.empty()));
         return changed.isEmpty() ? index.minus(key) : index.plus(key, changed);
     }
+
+    /** Returns whether an agent has the current data of a volume. */
+    public boolean anyHeldBy(AgentId agentId) {
+        return on(agentId).stream().anyMatch(volume -> volume.heldBy(agentId) && !volume.lost());
+    }
 }

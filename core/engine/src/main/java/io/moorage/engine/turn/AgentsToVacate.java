@@ -83,6 +83,12 @@ final class AgentsToVacate {
             case FrameworkRemoved c -> of(c.frameworkId(), after);
             case RolesRevived c -> of(c.frameworkId(), after);
             case LiveChange.InverseOfferAnswered c when moving.contains(c.agentId()) -> touched.add(c.agentId());
+            case DurableChange.VolumeSet c -> touched.addAll(moving);
+            case DurableChange.AgentReactivated c
+            when moving.contains(c.agentId()) -> {
+                moving.remove(c.agentId());
+                touched.add(c.agentId());
+            }
             case DurableChange.RestoreConfirmed c -> touched.addAll(moving);
             case DurableChange.AgentMarkedGone c -> moving.remove(c.agentId());
             default -> {}

@@ -3,6 +3,7 @@ package io.moorage.engine.turn;
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Role;
+import io.moorage.api.VolumeMount;
 import io.moorage.engine.EngineConfig;
 import io.moorage.engine.allocation.AllocationIndex;
 import io.moorage.engine.allocation.Plan;
@@ -37,6 +38,7 @@ import io.moorage.engine.sharing.status.SharingStatus;
 import io.moorage.engine.state.ClusterAppliers;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.Decided;
+import io.moorage.engine.volumes.VolumeController;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -61,12 +63,16 @@ final class Engine {
     private final AddressFeed addresses;
     private final ProtectionFeed protection = new ProtectionFeed();
     private final RentedAgents rented = new RentedAgents();
+    private final VolumeController volumes = new VolumeController();
     private ClusterState state;
     private long turns;
 
     Engine(EngineConfig config, Allocators allocators, Decided decided, CapabilityGate capabilities) {
         this.config = config;
-        this.capabilities = capabilities;
+        // Once the registry has a volume, a master that is down must not keep it from being mounted or recovered.
+        this.capabilities = capabilities.assuming(
+                VolumeMount.CAPABILITY,
+                () -> !state().decided().volumes().byId().isEmpty());
         allocation = new AllocationIndex(config.allocation());
         outside = new OutsidePlans(allocators.outside());
         var recent = new RecentDecisions(config.decisionsKept());
@@ -84,7 +90,8 @@ final class Engine {
                 new ExplainHandler(new Explainer(now -> planner(allocators, now), allocation, recent, starved::note)),
                 sharing,
                 addresses,
-                rented);
+                rented,
+                volumes);
         deadlines = new Deadlines(config, decided);
         vacate = new AgentsToVacate(decided);
         state = ClusterAppliers.begin(decided);
@@ -143,6 +150,7 @@ final class Engine {
                     if (!(command instanceof Command.Share) || change instanceof LiveChange.OfferEnded) {
                         sharing.follow(state, change, now);
                     }
+                    volumes.follow(state, change, now);
                     rented.follow(state, change, now);
                     rented.uploads().follow(change, turns + 1);
                     apply(change);
@@ -153,6 +161,7 @@ final class Engine {
         };
         var parts = new GatedParts(applied, capabilities);
         handlers.handle(parts, command, now);
+        volumes.settle(parts::view, parts::accept, now);
         vacate.follow(command);
         vacate.touchedMoves().forEach(agentId -> handlers.settleMoves(parts, agentId, now));
         emptied.take().forEach(agentId -> handlers.settleDrain(parts, agentId, now));
@@ -174,7 +183,7 @@ final class Engine {
         deadlines.follow(change);
         deadlines.followMoves(change, state.decided());
         allocation.follow(before, change, state);
-        emptied.follow(change, state);
+        emptied.follow(before, change, state);
         vacate.follow(change, state);
         agentSet.follow(before, change);
         addresses.follow(change);
@@ -213,10 +222,12 @@ final class Engine {
 
     void paused(Duration pause) {
         deadlines.extendReturns(pause);
+        volumes.paused(pause);
     }
 
     Turn clockStepped(Duration step, Instant now) {
         deadlines.shift(step);
+        volumes.clockStepped();
         starved.shift(step);
         sharing.clockStepped(step, now);
         rented.clockStepped(now);
@@ -228,7 +239,7 @@ final class Engine {
 
     Optional<Turn> passTime(Instant now) {
         var due = state.decided().held() ? deadlines.dueDuringHold(now) : deadlines.due(now);
-        return due.isEmpty() && nextAddresses().filter(at -> !at.isAfter(now)).isEmpty()
+        return due.isEmpty() && nextRound().filter(at -> !at.isAfter(now)).isEmpty()
                 ? Optional.empty()
                 : Optional.of(handle(new Command.PassTime(due), now));
     }
@@ -272,10 +283,13 @@ final class Engine {
                 : Deadlines.earlier(addresses.nextRound(), protection.nextRound());
     }
 
+    private Optional<Instant> nextRound() {
+        return Deadlines.earlier(nextAddresses(), volumes.nextRound());
+    }
+
     Optional<Instant> nextDeadline() {
         return Deadlines.earlier(
-                Deadlines.earlier(deadlines.next(), nextAddresses()),
-                Deadlines.earlier(nextPreemption(), nextSharing()));
+                Deadlines.earlier(deadlines.next(), nextRound()), Deadlines.earlier(nextPreemption(), nextSharing()));
     }
 
     /** When the plan that is on its way is given up; at its time {@link #makeOffers} does so. */

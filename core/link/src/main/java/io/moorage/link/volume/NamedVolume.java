@@ -83,8 +83,27 @@ public record NamedVolume(
      */
     public record Move(String id, AgentId target, Instant startedAt, boolean last) {}
 
-    /** A workload, with the resources and the runtime that one of its tasks needs. */
-    public record User(FrameworkId frameworkId, VolumeMount.Placement placement, Resources resources, String runtime) {}
+    /**
+     * A workload, with the resources and the runtime that one of its tasks needs.
+     *
+     * @param mounted the IDs of all volumes of that task or its group
+     * @param running whether it had a task when the holder was last connected
+     */
+    public record User(
+            FrameworkId frameworkId,
+            VolumeMount.Placement placement,
+            Resources resources,
+            String runtime,
+            List<String> mounted,
+            boolean running) {
+        public User {
+            mounted = List.copyOf(mounted);
+        }
+
+        public boolean is(FrameworkId framework, String workload) {
+            return frameworkId.equals(framework) && placement.workload().equals(workload);
+        }
+    }
 
     /** An order to take a snapshot. Volumes with the same request are copied during one freeze. */
     public record SnapshotRequest(String id, Instant at, boolean automatic) {}

@@ -18,6 +18,7 @@ public final class NamedVolumeBuilder {
     private static final int MESSAGE_LENGTH_MAX = 1_000;
 
     private final NamedVolume original;
+    private String name;
     private long sizeMib;
     private VolumeSettings settings;
     private long generation;
@@ -36,6 +37,7 @@ public final class NamedVolumeBuilder {
 
     NamedVolumeBuilder(NamedVolume original) {
         this.original = original;
+        name = original.name();
         sizeMib = original.sizeMib();
         settings = original.settings();
         generation = original.generation();
@@ -51,6 +53,11 @@ public final class NamedVolumeBuilder {
         snapshotRequest = original.snapshotRequest();
         events = original.events();
         destroyedAt = original.destroyedAt();
+    }
+
+    public NamedVolumeBuilder name(String value) {
+        name = value;
+        return this;
     }
 
     public NamedVolumeBuilder sizeMib(long value) {
@@ -143,7 +150,7 @@ public final class NamedVolumeBuilder {
         return new NamedVolume(
                 original.id(),
                 original.role(),
-                original.name(),
+                name,
                 original.createdAt(),
                 sizeMib,
                 settings,

@@ -66,6 +66,7 @@ public final class DrainMoves {
     private static boolean waits(View view, AgentId id, Unavailability window, Instant now) {
         var agent = view.agent(id).filter(LiveAgent::connected);
         return agent.isEmpty()
+                || view.decided().volumes().anyHeldBy(id)
                 || agent.get().tasks().values().stream()
                         .filter(task -> !task.latest().terminal())
                         .map(task -> task.key().frameworkId())

@@ -9,7 +9,7 @@ import io.moorage.engine.effect.Effect.Note;
 import java.time.Instant;
 
 /**
- * The end of draining: the agent is here and has no task, not even one whose end its framework has not acknowledged. As nothing of it
+ * The end of draining: the agent is here and has no named volume and no task, not even one whose end its framework has not acknowledged. As nothing of it
  * is offered, none can follow.
  */
 public final class Drains {
@@ -25,6 +25,7 @@ public final class Drains {
                 view.decided().agent(id).filter(admitted -> admitted.draining()).flatMap(admitted -> admitted.drain());
         if (agent.isEmpty()
                 || drain.isEmpty()
+                || view.decided().volumes().anyHeldBy(id)
                 || view.decided().held()
                 || (uploading && drain.get().config().markGone())) {
             return Result.Outcome.NOTHING;

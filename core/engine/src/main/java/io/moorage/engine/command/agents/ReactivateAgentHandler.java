@@ -23,7 +23,8 @@ public final class ReactivateAgentHandler implements Handler<ReactivateAgent> {
         if (agent.deactivatedAt().isEmpty()) {
             return refuse("Cannot reactivate agent '%s': it is not deactivated.".formatted(id));
         }
-        if (agent.draining()) {
+        // A drain whose named volumes have nowhere to go would never end.
+        if (agent.draining() && !view.decided().volumes().anyHeldBy(agent.id())) {
             return refuse(
                     "Cannot reactivate agent '%s': it is still draining. Wait for the drain to finish.".formatted(id));
         }

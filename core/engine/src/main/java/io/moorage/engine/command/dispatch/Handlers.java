@@ -103,6 +103,7 @@ import io.moorage.engine.machines.PendingUploads;
 import io.moorage.engine.machines.RentedAgents;
 import io.moorage.engine.sharing.Sharing;
 import io.moorage.engine.state.RestoreHold;
+import io.moorage.engine.volumes.VolumeController;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -148,6 +149,7 @@ public final class Handlers {
     private final Handler<Preempt> preempt;
     private final Handler<Explain> explain;
     private final Sharing sharing;
+    private final VolumeController volumes;
     private final RentedAgents rented;
     private final PendingUploads uploads;
 
@@ -158,7 +160,9 @@ public final class Handlers {
             Handler<Explain> explain,
             Sharing sharing,
             AddressFeed addresses,
-            RentedAgents rented) {
+            RentedAgents rented,
+            VolumeController volumes) {
+        this.volumes = volumes;
         this.sharing = sharing;
         this.rented = rented;
         uploads = rented.uploads();
@@ -207,8 +211,8 @@ public final class Handlers {
             case AgentUpdates c -> accept(parts, agentUpdates.handle(view, c, now));
             case Command.ExecutorExited c -> accept(parts, ExecutorHandler.exited(view, c));
             case Command.ExecutorMessage c -> accept(parts, ExecutorHandler.message(view, c));
-            case Command.AgentReportedVolumes c -> {}
-            case Command.ChangeVolume c -> {}
+            case Command.AgentReportedVolumes c -> volumes.reported(view, c, now);
+            case Command.ChangeVolume c -> answer(parts, c.ticket(), volumes.handle(view, c.change(), now));
             case Command.AgentMeasuredDisk c -> accept(parts, new AgentMeasuredDiskHandler().handle(view, c, now));
             case Command.AgentEstimated c -> accept(parts, new AgentEstimatedHandler().handle(view, c, now));
             case Command.ArchiveProgress c -> uploads.report(c).forEach(agentId -> settleDrain(parts, agentId, now));

@@ -30,6 +30,7 @@ import io.moorage.engine.command.volumes.OperationValidation;
 import io.moorage.engine.effect.Effect.SendToAgent;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.LiveFramework;
+import io.moorage.engine.volumes.VolumeLaunches;
 import io.moorage.link.LaunchTerms;
 import io.moorage.link.ToAgent;
 import java.time.Instant;
@@ -56,6 +57,7 @@ final class OfferUse {
     private final Instant now;
     private final ExecutorLaunches executors;
     private final DeviceChoice devices;
+    private final VolumeLaunches volumes;
     private final Map<TaskId, AgentId> tasks;
     private final List<TaskInfo> launched = new ArrayList<>();
     private final Set<TaskId> taken = new HashSet<>();
@@ -85,6 +87,7 @@ final class OfferUse {
         total = agent.info().resources();
         left = offered;
         devices = new DeviceChoice(agent.id(), free);
+        volumes = new VolumeLaunches(view, frameworkId, role, agent, now);
         executors = new ExecutorLaunches(agent, frameworkId, role);
     }
 
@@ -100,6 +103,7 @@ final class OfferUse {
             ConvertResourcesHandler.converted(draft, agent, total);
         }
         if (!launched.isEmpty()) {
+            volumes.store(draft);
             var held = Resources.sum(launched.stream().map(TaskInfo::resources).toList());
             executors
                     .added()
@@ -233,9 +237,21 @@ final class OfferUse {
 
     private void acceptIfRoom(List<TaskInfo> together, AlikeTasks alike) {
         var lack = devices.lack(together);
+        long volumeMib = 0;
+        if (lack.isEmpty() && mountsVolumes(together)) {
+            volumeMib = -volumes.addedMib();
+            var rejection = volumes.take(together, launched);
+            volumeMib += volumes.addedMib();
+            if (rejection.isPresent() && !rejection.get().temporary()) {
+                together.forEach(task ->
+                        reject(task, StatusReason.TASK_INVALID, rejection.get().message()));
+                return;
+            }
+            lack = rejection.map(VolumeLaunches.Rejection::message);
+        }
         for (var task : together) {
             if (lack.isEmpty()) {
-                accept(alike.of(devices.place(task, hasOwnContainer(task))));
+                accept(alike.of(devices.place(volumes.bind(task), hasOwnContainer(task))));
             } else {
                 var state = Statuses.legacy(TaskState.TASK_DROPPED, view.partitionAware(frameworkId));
                 Outbox.update(
@@ -251,6 +267,18 @@ final class OfferUse {
                                 now));
             }
         }
+        if (volumeMib > 0) {
+            left = left.minusUpTo(Resources.of(0, 0, (double) volumeMib));
+        }
+    }
+
+    private static boolean mountsVolumes(List<TaskInfo> tasks) {
+        for (var task : tasks) {
+            if (!task.volumes().isEmpty()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void accept(TaskInfo task) {

@@ -1,0 +1,118 @@
+package io.moorage.engine.volumes;
+
+import io.moorage.api.AgentId;
+import io.moorage.engine.command.View;
+import io.moorage.engine.command.VolumeChange;
+import io.moorage.engine.state.NamedVolumes;
+import io.moorage.link.volume.NamedVolume;
+import io.moorage.link.volume.NamedVolume.Event.Kind;
+import io.moorage.link.volume.VolumeCopy;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Merges what the store or an agent knows of a volume into a registry that was restored from an older backup. */
+public final class RestoredRecords {
+    private RestoredRecords() {}
+
+    /** Returns the changed records. A volume that is already confirmed may have changed since, and stays as it is. */
+    static List<NamedVolume> confirm(NamedVolumes volumes, VolumeChange.Confirm confirm, Instant now) {
+        var known = volumes.find(confirm.volumeId());
+        if (known.filter(volume -> !volume.unconfirmed()).isPresent()) {
+            return List.of();
+        }
+        return confirm
+                .stored()
+                .map(found -> merge(volumes, found, now))
+                .orElse(known.stream().toList())
+                .stream()
+                .map(volume -> volume.id().equals(confirm.volumeId())
+                        ? volume.edit().unconfirmed(false).build()
+                        : volume)
+                .toList();
+    }
+
+    private static List<NamedVolume> merge(NamedVolumes volumes, NamedVolume found, Instant now) {
+        var merged = volumes.find(found.id()).map(known -> newer(known, found)).orElse(found);
+        var volume = unconfirmed(merged, now);
+        var other = volumes.find(volume.role(), volume.name())
+                .filter(named -> volume.destroyedAt().isEmpty() && !named.id().equals(volume.id()));
+        if (other.isEmpty()) {
+            return List.of(volume);
+        }
+        return other.get().createdAt().isBefore(volume.createdAt())
+                ? List.of(renamed(other.get(), now), volume)
+                : List.of(renamed(volume, now));
+    }
+
+    /** Nothing that was in progress continues, and waits start again. */
+    public static NamedVolume unconfirmed(NamedVolume volume, Instant now) {
+        return volume.edit()
+                .unconfirmed(true)
+                .move(Optional.empty())
+                .snapshotRequest(Optional.empty())
+                .fencedUntil(volume.fencedUntil().map(until -> VolumeRecovery.expiry(volume, now)))
+                .destroyedAt(volume.destroyedAt().map(at -> now))
+                .build();
+    }
+
+    private static NamedVolume newer(NamedVolume known, NamedVolume found) {
+        boolean ahead = found.generation() > known.generation()
+                || (found.generation() == known.generation()
+                        && known.source().isPresent()
+                        && found.holder().isPresent()
+                        && known.destroyedAt().isEmpty());
+        return (ahead ? found : known)
+                .edit()
+                .sizeMib(Math.max(known.sizeMib(), found.sizeMib()))
+                .users(known.users().isEmpty() ? found.users() : known.users())
+                .events(known.events().isEmpty() ? found.events() : known.events())
+                .snapshots(lastSnapshotAt(found).isAfter(lastSnapshotAt(known)) ? found.snapshots() : known.snapshots())
+                .build();
+    }
+
+    private static Instant lastSnapshotAt(NamedVolume volume) {
+        return volume.snapshots().isEmpty()
+                ? Instant.MIN
+                : volume.snapshots().getLast().at();
+    }
+
+    private static NamedVolume renamed(NamedVolume volume, Instant now) {
+        var name = "%.90s-%.8s".formatted(volume.name(), volume.id());
+        return volume.edit()
+                .name(name)
+                .event(
+                        now,
+                        Kind.WARNING,
+                        "Volume '%s' is now named '%s', because the restore found a newer volume of the same name."
+                                .formatted(volume.name(), name))
+                .build();
+    }
+
+    /** Returns the records that an agent's current copy changes. Its word counts only until the restore is settled. */
+    static List<NamedVolume> claimed(View view, AgentId agent, VolumeCopy copy, Instant now) {
+        var volumes = view.decided().volumes();
+        var known = volumes.find(copy.volume().id());
+        boolean open =
+                view.decided().held() || known.filter(NamedVolume::unconfirmed).isPresent();
+        boolean news = known.map(volume -> volume.role().equals(copy.volume().role())
+                        && (copy.generation() > volume.generation()
+                                || (copy.generation() == volume.generation()
+                                        && volume.holder().isEmpty())))
+                .orElse(volumes.all().size() < VolumeLimits.PER_CLUSTER_MAX);
+        return open
+                        && news
+                        && copy.state() == VolumeCopy.State.CURRENT
+                        && copy.volume().heldBy(agent)
+                ? merge(
+                        volumes,
+                        copy.volume()
+                                .forAgent()
+                                .edit()
+                                .generation(copy.generation())
+                                .source(Optional.empty())
+                                .build(),
+                        now)
+                : List.of();
+    }
+}

@@ -1,0 +1,211 @@
+package io.moorage.engine.volumes;
+
+import io.moorage.api.ContainerInfo;
+import io.moorage.api.ExecutorInfo;
+import io.moorage.api.FrameworkId;
+import io.moorage.api.Resources;
+import io.moorage.api.Role;
+import io.moorage.api.RuntimeStatus;
+import io.moorage.api.TaskInfo;
+import io.moorage.api.VolumeMount;
+import io.moorage.api.VolumeSettings;
+import io.moorage.engine.command.Result;
+import io.moorage.engine.command.View;
+import io.moorage.engine.state.LiveAgent;
+import io.moorage.link.volume.NamedVolume;
+import io.moorage.link.volume.NamedVolume.Event.Kind;
+import io.moorage.link.volume.NamedVolume.State;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Binds the tasks of one accept to their named volumes, and creates those that do not exist. */
+public final class VolumeLaunches {
+    private static final int USERS_MAX = 16;
+
+    private final View view;
+    private final FrameworkId frameworkId;
+    private final Role role;
+    private final LiveAgent agent;
+    private final Instant now;
+    private Map<String, NamedVolume> changed = Map.of();
+
+    /**
+     * Why tasks cannot start.
+     *
+     * @param temporary whether the scheduler acted on outdated information, and should simply try again
+     */
+    public record Rejection(boolean temporary, String message) {}
+
+    public VolumeLaunches(View view, FrameworkId frameworkId, Role role, LiveAgent agent, Instant now) {
+        this.view = view;
+        this.frameworkId = frameworkId;
+        this.role = role;
+        this.agent = agent;
+        this.now = now;
+    }
+
+    /** Takes the volumes of a task or a group, all or none, after the tasks that this accept has already launched. */
+    public Optional<Rejection> take(List<TaskInfo> together, List<TaskInfo> earlier) {
+        var next = new LinkedHashMap<>(changed);
+        var own = resources(together);
+        var starting = resources(earlier).plus(own);
+        for (var task : together) {
+            for (var mount : task.volumes()) {
+                var rejection = invalid(task, mount)
+                        .map(cause -> reject(false, mount, cause))
+                        .or(() -> take(mount, next, starting));
+                if (rejection.isPresent()) {
+                    return rejection;
+                }
+            }
+        }
+        var mounts = together.stream().flatMap(task -> task.volumes().stream()).toList();
+        var ids = mounts.stream()
+                .map(mount -> Objects.requireNonNull(next.get(mount.name())).id())
+                .distinct()
+                .sorted()
+                .toList();
+        boolean image = together.stream()
+                .anyMatch(
+                        task -> task.container().filter(ContainerInfo::hasImage).isPresent());
+        for (var mount : mounts) {
+            var user = new NamedVolume.User(
+                    frameworkId,
+                    mount.placement(),
+                    own.nonRevocable().scalars(),
+                    image ? RuntimeStatus.DOCKER : RuntimeStatus.PROCESS,
+                    ids,
+                    true);
+            next.computeIfPresent(mount.name(), (name, volume) -> with(volume, user));
+        }
+        changed = next;
+        return Optional.empty();
+    }
+
+    private static Resources resources(List<TaskInfo> tasks) {
+        return Resources.sum(tasks.stream().map(TaskInfo::resources).toList());
+    }
+
+    private static Optional<String> invalid(TaskInfo task, VolumeMount mount) {
+        if (task.volumes().size() > VolumeMount.PER_TASK_MAX) {
+            return Optional.of("a task may mount at most %d volumes".formatted(VolumeMount.PER_TASK_MAX));
+        }
+        if (task.executor().filter(ExecutorInfo::custom).isPresent()) {
+            return Optional.of("the task has a custom executor");
+        }
+        if (Stream.of(mount.path().replaceFirst("^/", "").split("/", -1)).anyMatch(Set.of("", ".", "..")::contains)
+                || mount.path().chars().anyMatch(Character::isISOControl)) {
+            return Optional.of("its path has a control character, or an empty, '.' or '..' segment");
+        }
+        if (task.volumes().stream()
+                        .filter(other -> other.path().equals(mount.path()))
+                        .count()
+                > 1) {
+            return Optional.of("another volume has the same path");
+        }
+        return VolumeLimits.definitionProblem(
+                mount.name(),
+                mount.sizeMib() == 0 ? 1 : mount.sizeMib(),
+                mount.settings().orElse(VolumeSettings.DEFAULT));
+    }
+
+    private Optional<Rejection> take(VolumeMount mount, Map<String, NamedVolume> next, Resources starting) {
+        var volumes = view.decided().volumes();
+        var known = Optional.ofNullable(next.get(mount.name())).or(() -> volumes.find(role, mount.name()));
+        if (known.isEmpty() && mount.sizeMib() == 0) {
+            return Optional.of(reject(
+                    true, mount, "role '%s' has no such volume. Give it a size to create it".formatted(role.value())));
+        }
+        var volume = known.orElseGet(
+                () -> VolumeRequests.newVolume(view, role, mount.name(), mount.sizeMib(), VolumeSettings.DEFAULT, now));
+        boolean placed = volume.state() != State.UNPLACED;
+        if (placed && (volume.state() != State.READY || !volume.heldBy(agent.id()))) {
+            return Optional.of(reject(
+                    true,
+                    mount,
+                    volume.state() == State.READY
+                            ? "it is on another agent"
+                            : "it is " + volume.state().name().toLowerCase(Locale.ROOT)));
+        }
+        var wanted = VolumeRequests.changed(
+                        volume,
+                        Math.max(volume.sizeMib(), mount.sizeMib()),
+                        mount.settings().orElse(volume.settings()))
+                .edit()
+                .holder(Optional.of(agent.id()))
+                .build();
+        next.put(mount.name(), wanted);
+        if (wanted.equals(volume)) {
+            return Optional.empty();
+        }
+        var quota = VolumeLimits.quotaProblem(view.state(), role, next.values());
+        var problem = quota.or(() -> VolumeLimits.roomProblem(view.state(), agent, next.values(), starting));
+        if (problem.isPresent() && placed) {
+            // A volume that cannot grow must not keep its service down.
+            var message =
+                    "Volume '%s' keeps its size and settings, because %s.".formatted(volume.name(), problem.get());
+            boolean told = volume.lastEvent(Kind.WARNING)
+                    .filter(last -> last.message().equals(message))
+                    .isPresent();
+            next.put(
+                    mount.name(),
+                    told
+                            ? volume
+                            : volume.edit().event(now, Kind.WARNING, message).build());
+            return Optional.empty();
+        }
+        return problem.map(cause -> reject(quota.isEmpty(), mount, cause));
+    }
+
+    private static Rejection reject(boolean temporary, VolumeMount mount, String cause) {
+        return new Rejection(temporary, "Cannot mount volume '%.100s': %s.".formatted(mount.name(), cause));
+    }
+
+    private static NamedVolume with(NamedVolume volume, NamedVolume.User user) {
+        if (volume.users().contains(user)) {
+            return volume;
+        }
+        var users = new ArrayList<>(volume.users());
+        users.removeIf(old -> old.is(user.frameworkId(), user.placement().workload()));
+        if (users.size() >= USERS_MAX) {
+            // A burst of jobs must not displace the service that has run the longest.
+            users.remove(
+                    users.stream().filter(old -> !old.running()).findFirst().orElse(users.getLast()));
+        }
+        users.add(user);
+        return volume.edit().users(users).build();
+    }
+
+    /** Returns a task whose volumes were taken, with the copies that it may use. */
+    public TaskInfo bind(TaskInfo task) {
+        return task.volumes().isEmpty()
+                ? task
+                : task.toBuilder()
+                        .volumes(task.volumes().stream()
+                                .map(mount -> {
+                                    var volume = Objects.requireNonNull(changed.get(mount.name()));
+                                    return mount.with(new VolumeMount.Binding(volume.id(), volume.generation()));
+                                })
+                                .toList())
+                        .build();
+    }
+
+    /** Returns the disk that this accept has added to the agent's volumes. */
+    public long addedMib() {
+        return Math.max(0, VolumeLimits.addedMib(view.state(), agent, changed.values()));
+    }
+
+    public void store(Result.Draft draft) {
+        if (!changed.isEmpty()) {
+            draft.add(VolumeRequests.store(view, changed.values()));
+        }
+    }
+}

@@ -1,0 +1,191 @@
+package io.moorage.engine.volumes;
+
+import io.moorage.api.AgentId;
+import io.moorage.engine.command.View;
+import io.moorage.engine.state.AdmittedAgent;
+import io.moorage.engine.state.ClusterState;
+import io.moorage.engine.state.LiveAgent;
+import io.moorage.link.volume.AgentVolumes;
+import io.moorage.link.volume.NamedVolume;
+import io.moorage.link.volume.NamedVolume.Event.Kind;
+import io.moorage.link.volume.NamedVolume.State;
+import io.moorage.link.volume.VolumeCopy;
+import io.moorage.link.volume.VolumeSource;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Starts, advances and commits moves. Each method returns the changed records. */
+final class VolumeMoves {
+    private static final int AT_ONCE_PER_DRAIN = 2;
+    private static final Duration RETRY_FIRST = Duration.ofSeconds(5);
+    private static final Duration RETRY_LONGEST = Duration.ofMinutes(30);
+
+    private VolumeMoves() {}
+
+    static List<NamedVolume> group(ClusterState state, NamedVolume volume) {
+        return VolumeFacts.group(state, volume).stream()
+                .filter(member -> member.equals(volume) || !member.lost())
+                .toList();
+    }
+
+    static boolean canStart(ClusterState state, List<NamedVolume> group) {
+        return group.stream()
+                .allMatch(member -> member.state() == State.READY
+                        && member.move().isEmpty()
+                        && VolumeFacts.copy(state, member, VolumeCopy.State.CURRENT)
+                                .isPresent());
+    }
+
+    static List<NamedVolume> start(View view, List<NamedVolume> group, AgentId target, Instant now) {
+        var first = group.getFirst();
+        return with(
+                group,
+                new NamedVolume.Move(VolumeFacts.newId(view, now, first.id(), first.events()), target, now, false));
+    }
+
+    private static List<NamedVolume> with(List<NamedVolume> members, NamedVolume.Move move) {
+        return members.stream()
+                .map(member -> member.edit().move(Optional.of(move)).build())
+                .toList();
+    }
+
+    /** Moves a volume off a draining agent. */
+    static List<NamedVolume> evacuate(View view, NamedVolume volume, Instant now) {
+        var drain = volume.holder().flatMap(view.decided()::agent).flatMap(AdmittedAgent::drain);
+        if (drain.isEmpty()
+                || !VolumeFacts.retryDue(
+                        volume, Kind.MOVE_FAILED, drain.get().since(), RETRY_FIRST, RETRY_LONGEST, now)) {
+            return List.of();
+        }
+        var group = group(view.state(), volume);
+        long running = view.decided().volumes().on(volume.holder().orElseThrow()).stream()
+                .flatMap(other -> other.move().stream())
+                .distinct()
+                .count();
+        if (running >= AT_ONCE_PER_DRAIN || !canStart(view.state(), group)) {
+            return List.of();
+        }
+        var placement = new VolumePlacement(view.state(), view.config(), group);
+        var failure = volume.lastEvent(Kind.MOVE_FAILED)
+                .map(NamedVolume.Event::message)
+                .orElse("");
+        return placement
+                .choose(agent -> !failure.startsWith(failurePrefix(view, volume, agent.id())))
+                .target()
+                .or(() -> failure.isEmpty()
+                        ? Optional.empty()
+                        : placement.choose(agent -> true).target())
+                .map(target -> start(view, group, target, now))
+                .orElse(List.of());
+    }
+
+    static List<NamedVolume> advance(View view, NamedVolume volume, Instant now) {
+        if (volume.move().isEmpty()) {
+            return evacuate(view, volume, now);
+        }
+        var move = volume.move().get();
+        var members = members(view, volume);
+        var source = VolumeFacts.holder(view.state(), volume).flatMap(LiveAgent::volumes);
+        var target = view.agent(move.target()).filter(LiveAgent::connected).flatMap(LiveAgent::volumes);
+        if (source.isEmpty() || target.isEmpty()) {
+            return fail(view, volume, "an agent lost its connection to the leading master", now);
+        }
+        if (view.state().whyNotOffered(move.target()).isPresent()) {
+            return fail(view, volume, "that agent was taken out of service", now);
+        }
+        var sent = transfers(members, source.get(), 0, VolumeCopy.State.CURRENT, move);
+        var received = transfers(members, target.get(), 1, VolumeCopy.State.INCOMING, move);
+        if (move.last() && allAre(received, members, VolumeCopy.Phase.RECEIVED)) {
+            return members.stream()
+                    .map(member -> commit(view, member, move, now))
+                    .toList();
+        }
+        var cause = Stream.concat(received.stream(), sent.stream())
+                .filter(transfer -> transfer.phase() == VolumeCopy.Phase.FAILED)
+                .map(VolumeCopy.Transfer::error)
+                .findFirst()
+                .or(() -> members.stream().filter(NamedVolume::lost).findFirst().map(lost -> "its data is missing"));
+        if (cause.isPresent()) {
+            return fail(view, volume, cause.get(), now);
+        }
+        if (move.last() || !allAre(sent, members, VolumeCopy.Phase.COPIED_AHEAD)) {
+            return List.of();
+        }
+        // Copying ahead takes long, so check again that the tasks can start before they are stopped.
+        var obstacle = members.stream().allMatch(member -> members.containsAll(group(view.state(), member)))
+                ? new VolumePlacement(view.state(), view.config(), members).problem(move.target())
+                : Optional.of("a task now mounts it together with another volume");
+        return obstacle.isPresent()
+                ? fail(view, volume, obstacle.get(), now)
+                : with(members, new NamedVolume.Move(move.id(), move.target(), move.startedAt(), true));
+    }
+
+    private static List<NamedVolume> members(View view, NamedVolume volume) {
+        return view.decided().volumes().on(volume.holder().orElseThrow()).stream()
+                .filter(other -> other.move().equals(volume.move()))
+                .toList();
+    }
+
+    private static List<VolumeCopy.Transfer> transfers(
+            List<NamedVolume> members,
+            AgentVolumes reported,
+            int generationsAhead,
+            VolumeCopy.State state,
+            NamedVolume.Move move) {
+        return members.stream()
+                .flatMap(member -> reported
+                        .find(member.id(), member.generation() + generationsAhead, state)
+                        .flatMap(VolumeCopy::transfer)
+                        .stream())
+                .filter(transfer -> transfer.moveId().equals(move.id()))
+                .toList();
+    }
+
+    private static boolean allAre(
+            List<VolumeCopy.Transfer> transfers, List<NamedVolume> members, VolumeCopy.Phase phase) {
+        return transfers.stream().filter(transfer -> transfer.phase() == phase).count() == members.size();
+    }
+
+    private static NamedVolume commit(View view, NamedVolume volume, NamedVolume.Move move, Instant now) {
+        return volume.edit()
+                .generation(volume.generation() + 1)
+                .holder(Optional.of(move.target()))
+                .source(Optional.of(new VolumeSource.Moved(move.id())))
+                .move(Optional.empty())
+                .lost(false)
+                .enforcedLease(Duration.ZERO)
+                .event(
+                        now,
+                        Kind.MOVED,
+                        "Volume '%s' moved from agent '%s' to '%s'."
+                                .formatted(
+                                        volume.name(),
+                                        VolumeFacts.hostname(
+                                                view.state(), volume.holder().orElseThrow()),
+                                        VolumeFacts.hostname(view.state(), move.target())))
+                .build();
+    }
+
+    /** Ends the attempt for all its volumes, which lets the source run their tasks again. */
+    static List<NamedVolume> fail(View view, NamedVolume volume, String cause, Instant now) {
+        var target = volume.move().orElseThrow().target();
+        return members(view, volume).stream()
+                .map(member -> member.edit()
+                        .move(Optional.empty())
+                        .event(
+                                now,
+                                Kind.MOVE_FAILED,
+                                failurePrefix(view, member, target) + VolumeFacts.sentence(cause)
+                                        + " It stays where it is.")
+                        .build())
+                .toList();
+    }
+
+    private static String failurePrefix(View view, NamedVolume volume, AgentId target) {
+        return "Cannot move volume '%s' to agent '%s': "
+                .formatted(volume.name(), VolumeFacts.hostname(view.state(), target));
+    }
+}

@@ -1,0 +1,208 @@
+package io.moorage.engine.volumes;
+
+import io.moorage.api.AgentId;
+import io.moorage.api.AgentInfo;
+import io.moorage.api.FaultDomain;
+import io.moorage.api.Resources;
+import io.moorage.api.Role;
+import io.moorage.api.demand.AgentChoice;
+import io.moorage.api.machine.MachineAttributes;
+import io.moorage.engine.EngineConfig;
+import io.moorage.engine.change.DurableChange;
+import io.moorage.engine.change.RentedMachine;
+import io.moorage.engine.sharing.AgentNeeds;
+import io.moorage.engine.sharing.AgentSuitability;
+import io.moorage.engine.state.ClusterAppliers;
+import io.moorage.engine.state.ClusterState;
+import io.moorage.engine.state.LiveAgent;
+import io.moorage.link.volume.NamedVolume;
+import io.moorage.link.volume.NamedVolume.State;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Chooses agents for volumes that move or recover. */
+public final class VolumePlacement {
+    private static final int CAUSES_MAX = 3;
+
+    private final ClusterState state;
+    private final AgentSuitability suitability;
+    private final List<NamedVolume> group;
+    private final Role role;
+    private final Map<NamedVolume.User, AgentNeeds> compiled = new HashMap<>();
+    private final Map<NamedVolume.User, List<AgentId>> siblings = new HashMap<>();
+
+    /**
+     * Where volumes that are mounted together would go.
+     *
+     * @param obstacle why there is no target, or empty
+     */
+    public record Step(List<NamedVolume> volumes, Optional<AgentId> target, String obstacle) {}
+
+    VolumePlacement(ClusterState state, EngineConfig config, List<NamedVolume> group) {
+        this.state = state;
+        this.group = group;
+        suitability = AgentSuitability.of(state, config);
+        role = group.getFirst().role();
+    }
+
+    /** Returns the moves that a drain of the agent would make now. */
+    public static List<Step> plan(ClusterState state, EngineConfig config, AgentId agentId) {
+        var steps = new ArrayList<Step>();
+        var seen = new HashSet<String>();
+        var planned = state;
+        for (var volume : state.decided().volumes().on(agentId)) {
+            if (!volume.heldBy(agentId) || volume.lost() || seen.contains(volume.id())) {
+                continue;
+            }
+            var group = VolumeMoves.group(state, volume);
+            var step = volume.move().isPresent()
+                    ? new Step(group, volume.move().map(NamedVolume.Move::target), "")
+                    : new VolumePlacement(planned, config, group).choose(agent -> true);
+            steps.add(step);
+            var move = step.target().map(target -> new NamedVolume.Move("", target, Instant.EPOCH, false));
+            for (var member : group) {
+                seen.add(member.id());
+                planned = ClusterAppliers.apply(
+                        planned,
+                        new DurableChange.VolumeSet(member.edit().move(move).build()));
+            }
+        }
+        return steps;
+    }
+
+    /** Chooses an agent other than the holder. Workloads that are not running count as preferences only. */
+    Step choose(Predicate<LiveAgent> allowed) {
+        var causes = new ArrayList<String>();
+        var suitable = new ArrayList<LiveAgent>();
+        for (var agent : state.offerableAgents()) {
+            if (!group.getFirst().heldBy(agent.id()) && allowed.test(agent)) {
+                problem(agent).ifPresentOrElse(causes::add, () -> suitable.add(agent));
+            }
+        }
+        var best = suitable.stream()
+                .min(Comparator.comparingLong((LiveAgent agent) ->
+                                users().filter(user -> !suits(user, agent)).count())
+                        .thenComparing(agent -> state.decided()
+                                .maintenance()
+                                .windowOf(agent.info())
+                                .isPresent())
+                        .thenComparing(agent -> agent.info().attributes().containsKey(MachineAttributes.INTERRUPTIBLE))
+                        .thenComparing(agent -> RentedMachine.of(agent.info()).isPresent())
+                        .thenComparingLong(agent -> users().flatMap(this::siblings)
+                                .filter(agent.id()::equals)
+                                .count())
+                        .thenComparingInt(agent ->
+                                state.decided().volumes().on(agent.id()).size())
+                        .thenComparingInt(LiveAgent::slot));
+        var obstacle = causes.isEmpty()
+                ? "no other agent is available"
+                : causes.stream().sorted().limit(CAUSES_MAX).collect(Collectors.joining("; "));
+        return new Step(group, best.map(LiveAgent::id), best.isPresent() ? "" : obstacle);
+    }
+
+    /** Returns why the volumes and their running workloads cannot go to an agent. */
+    Optional<String> problem(AgentId id) {
+        return state.whyNotOffered(id).isPresent()
+                ? Optional.of("agent '%s' is unknown, disconnected or out of service"
+                        .formatted(VolumeFacts.hostname(state, id)))
+                : problem(state.agent(id).orElseThrow());
+    }
+
+    private Optional<String> problem(LiveAgent agent) {
+        return mismatch(agent)
+                .map(cause -> "agent '%s' %s".formatted(agent.info().hostname(), cause))
+                .or(() -> VolumeLimits.roomProblem(state, agent, group, Resources.NONE));
+    }
+
+    private Optional<String> mismatch(LiveAgent agent) {
+        if (agent.volumes().isEmpty()) {
+            return Optional.of("has not reported support for named volumes");
+        }
+        // After a restore of the masters, the agent could mistake such a copy for the one that it is to build.
+        if (group.stream()
+                .anyMatch(volume ->
+                        VolumeFacts.generations(agent, volume).anyMatch(found -> found >= volume.generation()))) {
+            return Optional.of("has a copy that the masters do not know");
+        }
+        var unsuited =
+                users().filter(user -> user.running() && !suits(user, agent)).findFirst();
+        if (unsuited.isPresent()) {
+            return Optional.of("does not meet the constraints of '%s'"
+                    .formatted(unsuited.get().placement().workload()));
+        }
+        var arriving = state.decided().volumes().on(agent.id()).stream()
+                .filter(other -> !inGroup(other) && (other.movingTo(agent.id()) || other.state() == State.RESTORING))
+                .flatMap(other -> other.users().stream());
+        var free = agent.unused().allocatableTo(role).flattened().minusUpTo(needs(arriving));
+        return free.contains(needs(users()))
+                ? Optional.empty()
+                : Optional.of("has no room for the tasks (%s)".formatted(needs(users())));
+    }
+
+    private static Resources needs(Stream<NamedVolume.User> users) {
+        return Resources.sum(users.filter(NamedVolume.User::running)
+                .distinct()
+                .map(NamedVolume.User::resources)
+                .toList());
+    }
+
+    private Stream<NamedVolume.User> users() {
+        return group.stream().flatMap(volume -> volume.users().stream()).distinct();
+    }
+
+    private boolean inGroup(NamedVolume volume) {
+        return group.stream().anyMatch(member -> member.id().equals(volume.id()));
+    }
+
+    private boolean suits(NamedVolume.User user, LiveAgent agent) {
+        var needs = compiled.computeIfAbsent(
+                user,
+                any -> new AgentNeeds(
+                        role,
+                        new AgentChoice(
+                                user.placement().constraints(), List.of(), List.of(), 1, List.of(user.runtime()))));
+        return state.decided()
+                        .framework(user.frameworkId())
+                        .map(framework -> suitability.suitsIfListed(framework.info(), needs, agent.info()))
+                        .orElse(true)
+                && user.placement().distinct().stream()
+                        .noneMatch(field -> siblings(user)
+                                .flatMap(id -> state.agent(id).stream())
+                                .anyMatch(other -> value(other.info(), field).equals(value(agent.info(), field))));
+    }
+
+    /** Returns the agents on which the workload's other instances have their volumes, or soon will. */
+    private Stream<AgentId> siblings(NamedVolume.User user) {
+        return siblings
+                .computeIfAbsent(
+                        user,
+                        any -> state.decided().volumes().of(role).values().stream()
+                                .filter(other -> !user.mounted().contains(other.id())
+                                        && other.users().stream()
+                                                .anyMatch(own -> own.running()
+                                                        && own.is(
+                                                                user.frameworkId(),
+                                                                user.placement().workload())))
+                                .flatMap(other -> other.move().map(NamedVolume.Move::target).or(other::holder).stream())
+                                .toList())
+                .stream();
+    }
+
+    private static Optional<Object> value(AgentInfo agent, String field) {
+        return switch (field) {
+            case "hostname", "@hostname" -> Optional.of(agent.hostname());
+            case "@region" -> agent.domain().map(FaultDomain::region);
+            case "@zone" -> agent.domain().map(FaultDomain::zone);
+            default -> Optional.ofNullable(agent.attributes().get(field));
+        };
+    }
+}

@@ -1,0 +1,261 @@
+package io.moorage.engine.volumes;
+
+import io.moorage.api.AgentId;
+import io.moorage.engine.command.View;
+import io.moorage.engine.state.AdmittedAgent;
+import io.moorage.engine.state.Decided;
+import io.moorage.engine.state.NamedVolumes;
+import io.moorage.link.volume.NamedVolume;
+import io.moorage.link.volume.NamedVolume.Event.Kind;
+import io.moorage.link.volume.NamedVolume.State;
+import io.moorage.link.volume.VolumeSnapshot;
+import io.moorage.link.volume.VolumeSource;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Detects lost volumes, starts new generations, and keeps the leader's side of leases. */
+final class VolumeRecovery {
+    private static final Duration LEASE_MARGIN = Duration.ofSeconds(5);
+
+    /** The last time at which each agent's leases may have been renewed. */
+    private final Map<AgentId, Instant> renewed = new HashMap<>();
+
+    private final Map<AgentId, Instant> connectedSince = new HashMap<>();
+    private Instant countedFrom = Instant.EPOCH;
+
+    /** Restarts all waits, because this leader cannot know how much time has really passed. */
+    List<NamedVolume> restart(NamedVolumes volumes, Instant now) {
+        countedFrom = now;
+        renewed.clear();
+        connectedSince.clear();
+        return volumes.all().stream()
+                .filter(volume -> volume.fencedUntil().isPresent())
+                .map(volume -> volume.edit()
+                        .fencedUntil(Optional.of(expiry(volume, now)))
+                        .build())
+                .toList();
+    }
+
+    void connected(AgentId id, Instant now) {
+        connectedSince.put(id, now);
+    }
+
+    void renewed(AgentId id, Instant now) {
+        renewed.put(id, now);
+    }
+
+    void forgetUnknownAgents(Decided decided) {
+        renewed.keySet().retainAll(decided.agents().keySet());
+        connectedSince.keySet().retainAll(decided.agents().keySet());
+    }
+
+    /** The margin covers the time to kill the tasks, and clocks that run at different speeds. */
+    static Instant expiry(NamedVolume volume, Instant renewedAt) {
+        return renewedAt
+                .plus(volume.enforcedLease())
+                .plus(volume.enforcedLease().dividedBy(20))
+                .plus(LEASE_MARGIN);
+    }
+
+    private Instant expiry(NamedVolume volume) {
+        return expiry(volume, volume.holder().map(renewed::get).orElse(countedFrom));
+    }
+
+    /** Returns the records that the next step changes. */
+    List<NamedVolume> advance(View view, NamedVolume volume, Instant now) {
+        if (volume.fencedUntil().filter(until -> !now.isBefore(until)).isPresent()) {
+            return List.of(volume.edit()
+                    .fencedUntil(Optional.empty())
+                    .enforcedLease(Duration.ZERO)
+                    .build());
+        }
+        if (volume.holder().isEmpty()) {
+            return isRestoring(volume) ? place(view, volume, now) : List.of();
+        }
+        if (VolumeFacts.holder(view.state(), volume).isPresent()) {
+            return List.of();
+        }
+        var agent = view.decided().agent(volume.holder().get());
+        if (isRestoring(volume)
+                && agent.filter(known -> known.standing() == AdmittedAgent.Standing.ADMITTED)
+                        .isEmpty()) {
+            // No task has used this generation, so another agent can start over.
+            return List.of(volume.edit()
+                    .generation(volume.generation() + 1)
+                    .holder(Optional.empty())
+                    .build());
+        }
+        if (!volume.lost() && agent.map(AdmittedAgent::gone).orElse(true)) {
+            return holderGone(
+                    view, volume, agent.filter(AdmittedAgent::markedGone).isPresent(), now);
+        }
+        return recoversByItself(view, volume, now)
+                ? fromSnapshots(view, VolumeFacts.group(view.state(), volume), now)
+                : List.of();
+    }
+
+    private static boolean isRestoring(NamedVolume volume) {
+        return !volume.lost()
+                && volume.source()
+                        .filter(VolumeSource.Snapshot.class::isInstance)
+                        .isPresent();
+    }
+
+    private List<NamedVolume> holderGone(View view, NamedVolume volume, boolean byDecision, Instant now) {
+        var group = VolumeFacts.group(view.state(), volume);
+        if (byDecision && defaultSource(volume, group).isPresent()) {
+            return fromSnapshots(view, group, now);
+        }
+        return List.of(lose(
+                volume,
+                "agent '%s' is gone"
+                        .formatted(VolumeFacts.hostname(
+                                view.state(), volume.holder().orElseThrow())),
+                now));
+    }
+
+    static NamedVolume lose(NamedVolume volume, String cause, Instant now) {
+        var advice = volume.newestSnapshot()
+                .map(newest -> "Its newest snapshot is %s old. Run 'moor volume recover %s' to use it."
+                        .formatted(VolumeFacts.age(newest.at(), now), volume.name()))
+                .orElse("It has no snapshot. Run 'moor volume recover %s' with --copy-on AGENT or --empty."
+                        .formatted(volume.name()));
+        return volume.edit()
+                .lost(true)
+                .event(now, Kind.LOST, "Volume '%s' is lost, because %s. %s".formatted(volume.name(), cause, advice))
+                .build();
+    }
+
+    /**
+     * A recovery gives up the latest writes, so it needs an agent that has stayed connected for a whole lease. Otherwise, the
+     * masters may be the ones that were cut off, and the holder is about to return.
+     */
+    private boolean recoversByItself(View view, NamedVolume volume, Instant now) {
+        if (volume.settings().lease().isZero()) {
+            return false;
+        }
+        var group = VolumeFacts.group(view.state(), volume);
+        return group.stream()
+                        .allMatch(member -> member.settings().lease().isPositive()
+                                && isStopped(member, now)
+                                && defaultSource(member, group).isPresent())
+                && new VolumePlacement(view.state(), view.config(), group)
+                        .choose(agent -> VolumeFacts.elapsed(
+                                volume.settings().lease(), connectedSince.getOrDefault(agent.id(), countedFrom), now))
+                        .target()
+                        .isPresent();
+    }
+
+    /** A holder that has not yet confirmed a move has no lease, but no task either. */
+    private boolean isStopped(NamedVolume volume, Instant now) {
+        var leased = volume.state() == State.MOVING
+                ? volume.edit().enforcedLease(volume.settings().lease()).build()
+                : volume;
+        return volume.fencedUntil().isEmpty() && leased.enforcedLease().isPositive() && !now.isBefore(expiry(leased));
+    }
+
+    /** Recovers those of the volumes that have a snapshot or may start empty. */
+    List<NamedVolume> fromSnapshots(View view, List<NamedVolume> group, Instant now) {
+        return group.stream()
+                .flatMap(member ->
+                        defaultSource(member, group).map(source -> nextGeneration(view, member, source, now)).stream())
+                .toList();
+    }
+
+    /** Prefers the newest snapshot that was taken in one freeze with the other volumes. */
+    static Optional<VolumeSource> defaultSource(NamedVolume volume, List<NamedVolume> group) {
+        var others = group.stream()
+                .filter(other -> other.settings().snapshotEvery().isPositive()
+                        && other.newestSnapshot().isPresent())
+                .toList();
+        return volume.snapshots().reversed().stream()
+                .filter(own -> !own.damaged()
+                        && others.stream()
+                                .allMatch(other -> other.snapshots().stream()
+                                        .anyMatch(theirs -> !theirs.damaged()
+                                                && theirs.request().equals(own.request()))))
+                .findFirst()
+                .or(volume::newestSnapshot)
+                .<VolumeSource>map(snapshot -> new VolumeSource.Snapshot(volume.id(), snapshot.id()))
+                .or(() -> volume.settings().emptyIfLost() && volume.snapshots().isEmpty()
+                        ? Optional.of(new VolumeSource.Empty())
+                        : Optional.empty());
+    }
+
+    /** Returns the volume without a holder. From then on, the old holder can neither renew its lease nor store a snapshot. */
+    NamedVolume nextGeneration(View view, NamedVolume volume, VolumeSource source, Instant now) {
+        var fence = volume.fencedUntil()
+                .or(() -> Optional.of(expiry(volume))
+                        .filter(until -> volume.enforcedLease().isPositive() && now.isBefore(until)));
+        return volume.edit()
+                .generation(volume.generation() + 1)
+                .holder(Optional.empty())
+                .source(Optional.of(source))
+                .lost(false)
+                .unconfirmed(false)
+                .move(Optional.empty())
+                .snapshotRequest(Optional.empty())
+                .fencedUntil(fence)
+                .enforcedLease(fence.isPresent() ? volume.enforcedLease() : Duration.ZERO)
+                .event(now, Kind.RECOVERED, "Volume '%s' %s".formatted(volume.name(), describe(view, source, now)))
+                .build();
+    }
+
+    private static String describe(View view, VolumeSource source, Instant now) {
+        if (source instanceof VolumeSource.Snapshot from) {
+            var at = find(view, from).orElseThrow().at();
+            return "recovers from snapshot %.8s of %s, which is %s old. It lacks later writes."
+                    .formatted(from.snapshotId(), at.truncatedTo(ChronoUnit.SECONDS), VolumeFacts.age(at, now));
+        }
+        return source instanceof VolumeSource.KeptCopy copy
+                ? "recovers from the kept copy of generation %d.".formatted(copy.generation())
+                : "starts again empty.";
+    }
+
+    static Optional<VolumeSnapshot> find(View view, VolumeSource.Snapshot source) {
+        return view.decided().volumes().find(source.volumeId()).stream()
+                .flatMap(volume -> volume.snapshots().stream())
+                .filter(snapshot -> snapshot.id().equals(source.snapshotId()))
+                .findFirst();
+    }
+
+    private static List<NamedVolume> place(View view, NamedVolume volume, Instant now) {
+        var group = VolumeFacts.group(view.state(), volume);
+        var partners = VolumeFacts.linked(view.state(), volume).stream()
+                .filter(other -> !other.lost())
+                .flatMap(other -> other.holder().stream())
+                .filter(id -> view.state().whyNotOffered(id).isEmpty())
+                .toList();
+        var step = new VolumePlacement(view.state(), view.config(), group)
+                .choose(agent -> partners.isEmpty() || partners.contains(agent.id()));
+        if (step.target().isPresent()) {
+            return group.stream()
+                    .map(member -> member.edit().holder(step.target()).build())
+                    .toList();
+        }
+        return view.live().awaited().isEmpty() ? restoreFailed(volume, step.obstacle(), now) : List.of();
+    }
+
+    /** Reports a failure that is retried, at most once an hour. */
+    static List<NamedVolume> restoreFailed(NamedVolume volume, String cause, Instant now) {
+        long started =
+                volume.lastEvent(Kind.RECOVERED).map(NamedVolume.Event::number).orElse(0L);
+        return volume.lastEvent(Kind.RESTORE_FAILED)
+                        .filter(last ->
+                                last.number() > started && !VolumeFacts.elapsed(Duration.ofHours(1), last.at(), now))
+                        .isPresent()
+                ? List.of()
+                : List.of(volume.edit()
+                        .event(
+                                now,
+                                Kind.RESTORE_FAILED,
+                                "Cannot restore volume '%s' yet: %s Moorage keeps trying."
+                                        .formatted(volume.name(), VolumeFacts.sentence(cause)))
+                        .build());
+    }
+}

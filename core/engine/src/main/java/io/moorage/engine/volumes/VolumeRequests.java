@@ -1,0 +1,360 @@
+package io.moorage.engine.volumes;
+
+import io.moorage.api.AgentId;
+import io.moorage.api.Resources;
+import io.moorage.api.Role;
+import io.moorage.api.VolumeSettings;
+import io.moorage.engine.change.DurableChange;
+import io.moorage.engine.command.Result;
+import io.moorage.engine.command.View;
+import io.moorage.engine.command.VolumeChange;
+import io.moorage.engine.effect.Effect;
+import io.moorage.engine.effect.RefusalCode;
+import io.moorage.engine.state.LiveAgent;
+import io.moorage.engine.state.NamedVolumes;
+import io.moorage.link.volume.NamedVolume;
+import io.moorage.link.volume.NamedVolume.State;
+import io.moorage.link.volume.NamedVolumeBuilder;
+import io.moorage.link.volume.VolumeSource;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Handles one client's request about a named volume. */
+record VolumeRequests(
+        View view, VolumeRecovery recovery, boolean hasStore, VolumeChange.ByClient request, Instant now) {
+    /** Returns the changes that store those records that differ, with a log line for each new event. */
+    static Result.Outcome store(View view, Collection<NamedVolume> volumes) {
+        var draft = new Result.Draft();
+        for (var volume : volumes) {
+            var old = view.decided().volumes().find(volume.id());
+            if (!old.equals(Optional.of(volume))) {
+                draft.change(new DurableChange.VolumeSet(volume));
+                old.ifPresent(before -> volume.events().stream()
+                        .filter(event -> !before.events().contains(event))
+                        .forEach(event -> draft.effect(new Effect.Note(
+                                "Role '%s': %s".formatted(volume.role().value(), event.message())))));
+            }
+        }
+        return draft.build();
+    }
+
+    static NamedVolume newVolume(
+            View view, Role role, String name, long sizeMib, VolumeSettings settings, Instant now) {
+        return NamedVolume.create(
+                VolumeFacts.newId(
+                        view, now, role, name, view.decided().volumes().all().size()),
+                role,
+                name,
+                now,
+                sizeMib,
+                settings);
+    }
+
+    /** Until the holder confirms a changed lease, it may follow either one. */
+    static NamedVolume changed(NamedVolume volume, long sizeMib, VolumeSettings settings) {
+        var leases = List.of(settings.lease(), volume.enforcedLease());
+        var longer = leases.contains(Duration.ZERO) ? Duration.ZERO : Collections.max(leases);
+        return volume.edit()
+                .sizeMib(sizeMib)
+                .settings(settings)
+                .enforcedLease(volume.fencedUntil().isPresent() ? volume.enforcedLease() : longer)
+                .build();
+    }
+
+    Result handle() {
+        return switch (request) {
+            case VolumeChange.Create create -> ifNameIsFree(() -> create(create));
+            case VolumeChange.Undestroy undestroy -> ifNameIsFree(this::undestroy);
+            case VolumeChange.Update update ->
+                ifFound(volume -> define(changed(volume, update.sizeMib(), update.settings())));
+            case VolumeChange.Snapshot snapshot -> ifFound(this::snapshot);
+            case VolumeChange.Move move -> ifFound(volume -> move(volume, move.target()));
+            case VolumeChange.Recover recover -> ifFound(volume -> recover(volume, recover));
+            case VolumeChange.Destroy destroy -> ifFound(this::destroy);
+        };
+    }
+
+    private Result ifFound(Function<NamedVolume, Result> action) {
+        return view.decided()
+                .volumes()
+                .find(request.role(), request.name())
+                .map(action)
+                .orElseGet(() -> refuse(
+                        RefusalCode.CALLER_NOT_FOUND,
+                        "role '%s' has no such volume. Run 'moor volume list'"
+                                .formatted(request.role().value())));
+    }
+
+    private Result ifNameIsFree(Supplier<Result> action) {
+        return view.decided().volumes().find(request.role(), request.name()).isPresent()
+                ? conflict("a volume of that name exists")
+                : action.get();
+    }
+
+    private Result conflict(String cause) {
+        return refuse(RefusalCode.CALLER_STALE, cause);
+    }
+
+    private Result refuse(RefusalCode code, String cause) {
+        var action = switch (request) {
+            case VolumeChange.Create c -> "create";
+            case VolumeChange.Undestroy c -> "restore";
+            case VolumeChange.Update c -> "change";
+            case VolumeChange.Snapshot c -> "take a snapshot of";
+            case VolumeChange.Move c -> "move";
+            case VolumeChange.Recover c -> "recover";
+            case VolumeChange.Destroy c -> "destroy";
+        };
+        return new Result.Refusal(code, "Cannot %s volume '%.100s': %s.".formatted(action, request.name(), cause));
+    }
+
+    private Result define(NamedVolume volume) {
+        var invalid = VolumeLimits.definitionProblem(volume.name(), volume.sizeMib(), volume.settings());
+        if (invalid.isPresent()) {
+            return refuse(RefusalCode.CALLER_INVALID, invalid.get());
+        }
+        var all = List.of(volume);
+        return VolumeLimits.quotaProblem(view.state(), volume.role(), all)
+                .or(() -> NamedVolumes.agentsOf(volume).stream()
+                        .flatMap(id -> view
+                                .agent(id)
+                                .flatMap(agent -> VolumeLimits.roomProblem(view.state(), agent, all, Resources.NONE))
+                                .stream())
+                        .findFirst())
+                .map(this::conflict)
+                .orElseGet(() -> store(view, all));
+    }
+
+    private Result create(VolumeChange.Create create) {
+        var volume = newVolume(view, create.role(), create.name(), create.sizeMib(), create.settings(), now)
+                .edit()
+                .source(Optional.of(create.source()))
+                .holder(create.agent())
+                .build();
+        return sourceProblem(volume, create.source(), create.agent())
+                .or(() -> create.agent()
+                        .filter(id -> !(create.source() instanceof VolumeSource.Adopted))
+                        .flatMap(placement(List.of(volume))::problem))
+                .map(this::conflict)
+                .orElseGet(() -> define(volume));
+    }
+
+    private VolumePlacement placement(List<NamedVolume> group) {
+        return new VolumePlacement(view.state(), view.config(), group);
+    }
+
+    private Optional<String> sourceProblem(NamedVolume volume, VolumeSource source, Optional<AgentId> target) {
+        var agent = target.flatMap(view::agent)
+                .filter(live -> live.connected() && live.volumes().isPresent());
+        return switch (source) {
+            case VolumeSource.Empty empty -> Optional.empty();
+            case VolumeSource.Moved moved -> Optional.of("only the master commits a move");
+            case VolumeSource.Snapshot from ->
+                unless(
+                        view.decided()
+                                        .volumes()
+                                        .find(from.volumeId())
+                                        .filter(origin -> origin.role().equals(volume.role()))
+                                        .isPresent()
+                                && VolumeRecovery.find(view, from).isPresent(),
+                        "the role has no such snapshot. Run 'moor volume snapshots NAME'");
+            case VolumeSource.KeptCopy copy ->
+                unless(
+                        agent.filter(live -> VolumeFacts.generations(live, volume)
+                                        .anyMatch(found -> found == copy.generation()))
+                                .isPresent(),
+                        "that agent is disconnected or has no such copy");
+            case VolumeSource.Adopted(Resources old) ->
+                unless(
+                        old.persistentVolumes().equals(old)
+                                && old.special().size() == 1
+                                && old.reserved(volume.role()).equals(old)
+                                && agent.filter(live -> live.unused().contains(old)
+                                                && !live.used().contains(old)
+                                                && view.decided().volumes().on(live.id()).stream()
+                                                        .noneMatch(other ->
+                                                                other.source().equals(Optional.of(source))))
+                                        .isPresent(),
+                        "the persistent volume must belong to the role, be unused, and be on a connected agent that supports named volumes");
+        };
+    }
+
+    private static Optional<String> unless(boolean condition, String problem) {
+        return condition ? Optional.empty() : Optional.of(problem);
+    }
+
+    private Result unavailable(NamedVolume volume) {
+        return conflict(
+                switch (volume.state()) {
+                    case UNPLACED -> "no task has mounted it yet";
+                    case READY ->
+                        "its agent is disconnected, or is still preparing a volume of the same task. Try again later";
+                    case MOVING, RESTORING -> "it is being moved or restored. Try again when it is ready";
+                    case LOST, DESTROYED -> "it is lost. Run 'moor volume recover %s'".formatted(volume.name());
+                });
+    }
+
+    private Result snapshot(NamedVolume volume) {
+        if (!hasStore) {
+            return conflict("the masters have no store, or have just started. Give them one with --archive");
+        }
+        return volume.state() == State.READY
+                        && VolumeFacts.holder(view.state(), volume).isPresent()
+                ? store(view, VolumeSnapshots.request(view, volume, false, now))
+                : unavailable(volume);
+    }
+
+    private Result move(NamedVolume volume, Optional<AgentId> target) {
+        if (target.filter(volume::heldBy).isPresent()) {
+            return store(
+                    view,
+                    volume.move().isPresent()
+                            ? VolumeMoves.fail(view, volume, "the move was cancelled", now)
+                            : List.of());
+        }
+        if (volume.move().isPresent()) {
+            return target.map(volume::movingTo).orElse(true) ? Result.Outcome.NOTHING : moving();
+        }
+        var group = VolumeMoves.group(view.state(), volume);
+        if (!VolumeMoves.canStart(view.state(), group)) {
+            return unavailable(volume);
+        }
+        var placement = placement(group);
+        var step = target.isPresent()
+                ? new VolumePlacement.Step(
+                        group, target, placement.problem(target.get()).orElse(""))
+                : placement.choose(agent -> true);
+        return step.obstacle().isEmpty()
+                ? store(view, VolumeMoves.start(view, group, step.target().orElseThrow(), now))
+                : conflict(step.obstacle());
+    }
+
+    private Result moving() {
+        return conflict("it is moving. Wait, or cancel that by moving it to its current agent");
+    }
+
+    private Result recover(NamedVolume volume, VolumeChange.Recover recover) {
+        if (volume.move().isPresent()) {
+            return moving();
+        }
+        var doubt = recover.force() ? Optional.<String>empty() : reasonToKeep(volume);
+        var problem = doubt.map(cause -> cause + ". To replace its data anyway, add --force")
+                .or(() -> recover.source().flatMap(source -> sourceProblem(volume, source, recover.target())));
+        if (problem.isPresent()) {
+            return conflict(problem.get());
+        }
+        var holder = VolumeFacts.holder(view.state(), volume).map(LiveAgent::id);
+        var group = holder.isPresent() ? List.of(volume) : VolumeFacts.group(view.state(), volume);
+        if (recover.source()
+                .or(() -> VolumeRecovery.defaultSource(volume, group))
+                .isEmpty()) {
+            return conflict("it has no intact snapshot. Wait for its agent, or use --copy-on AGENT or --empty");
+        }
+        var next = recover.source()
+                .map(source -> List.of(recovery.nextGeneration(view, volume, source, now)))
+                .orElseGet(() -> recovery.fromSnapshots(view, group, now));
+        var target = recover.target()
+                .or(() -> holder.filter(id -> view.state().whyNotOffered(id).isEmpty()));
+        boolean inPlace = holder.isPresent() && holder.equals(target);
+        if (!inPlace
+                && recover.source()
+                        .filter(VolumeSource.KeptCopy.class::isInstance)
+                        .isEmpty()) {
+            var obstacle = target.flatMap(placement(next)::problem);
+            if (obstacle.isPresent()) {
+                return conflict(obstacle.get());
+            }
+        }
+        // A holder stops the tasks of its old copy before it builds the new one, so it need not wait for its own lease.
+        return store(
+                view,
+                next.stream()
+                        .map(member -> assign(member, target)
+                                .fencedUntil(inPlace ? volume.fencedUntil() : member.fencedUntil())
+                                .build())
+                        .toList());
+    }
+
+    private NamedVolumeBuilder assign(NamedVolume volume, Optional<AgentId> target) {
+        long highest = target.flatMap(view::agent).stream()
+                .flatMapToLong(agent -> VolumeFacts.generations(agent, volume))
+                .max()
+                .orElse(0);
+        return volume.edit().holder(target).generation(Math.max(volume.generation(), highest + 1));
+    }
+
+    private Optional<String> reasonToKeep(NamedVolume volume) {
+        if (volume.unconfirmed()) {
+            return Optional.of("the masters were restored, and have not yet compared it with the store");
+        }
+        boolean building =
+                volume.source().filter(VolumeSource.Snapshot.class::isInstance).isPresent();
+        return unless(
+                volume.lost()
+                        || building
+                        || VolumeFacts.holder(view.state(), volume).isEmpty(),
+                "its agent is connected and has the current data");
+    }
+
+    private Result destroy(NamedVolume volume) {
+        if (volume.move().isPresent()) {
+            return moving();
+        }
+        if (volume.source()
+                        .filter(source ->
+                                source instanceof VolumeSource.Adopted || source instanceof VolumeSource.Moved)
+                        .isPresent()
+                && VolumeFacts.holder(view.state(), volume).isPresent()) {
+            return unavailable(volume);
+        }
+        // Agents keep the copies of a volume that is lost or has a source.
+        var source = volume.source().filter(any -> volume.holder().isEmpty() && volume.generation() == 1);
+        return VolumeFacts.tasks(view.state(), volume)
+                .findFirst()
+                .map(task -> conflict("task '%s' mounts it. Remove it from its workloads first"
+                        .formatted(task.key().taskId().value())))
+                .orElseGet(() -> store(
+                        view,
+                        List.of(volume.edit()
+                                .destroyedAt(Optional.of(now))
+                                .lost(false)
+                                .source(source)
+                                .snapshotRequest(Optional.empty())
+                                .build())));
+    }
+
+    private Result undestroy() {
+        var found = view.decided().volumes().all().stream()
+                .filter(volume ->
+                        volume.role().equals(request.role()) && volume.name().equals(request.name()))
+                .filter(volume -> volume.destroyedAt()
+                        .filter(at -> now.isBefore(at.plus(NamedVolume.RETENTION)))
+                        .isPresent())
+                .max(Comparator.comparing(volume -> volume.destroyedAt().orElseThrow()));
+        if (found.isEmpty()) {
+            return refuse(
+                    RefusalCode.CALLER_NOT_FOUND,
+                    "no volume of that name was destroyed in the last %d hours"
+                            .formatted(NamedVolume.RETENTION.toHours()));
+        }
+        var volume = found.get();
+        var next = volume.edit().destroyedAt(Optional.empty());
+        var kept = new VolumeSource.KeptCopy(volume.generation());
+        if (sourceProblem(volume, kept, volume.holder()).isEmpty()) {
+            return define(next.generation(volume.generation() + 1)
+                    .source(Optional.of(kept))
+                    .build());
+        }
+        return define(
+                volume.source().isPresent()
+                        ? next.build()
+                        : VolumeRecovery.lose(next.build(), "no connected agent has its last copy", now));
+    }
+}
