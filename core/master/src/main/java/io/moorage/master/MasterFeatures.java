@@ -108,6 +108,7 @@ import io.moorage.master.usage.report.UsageReports;
 import io.moorage.master.volumes.ReservationRoutes;
 import io.moorage.master.volumes.VolumeIndex;
 import io.moorage.master.volumes.VolumeRoutes;
+import io.moorage.master.volumes.named.NamedVolumeRoutes;
 import io.moorage.master.zookeeper.LeaderPublication;
 import io.moorage.protocol.Operation;
 import io.moorage.trust.MasterTrust;
@@ -401,6 +402,7 @@ final class MasterFeatures {
                 new MaintenanceRoutes(),
                 new ReservationRoutes(),
                 new VolumeRoutes(context, volumes),
+                new NamedVolumeRoutes(),
                 new SecretRoutes(context, secrets, certificates),
                 certificates,
                 automaticCertificates.start(),

@@ -8,13 +8,17 @@ import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.command.Verb;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.text.Words;
+import io.moorage.cli.volumes.named.NamedVolumeClient;
+import io.moorage.cli.volumes.named.VolumeText;
 import io.moorage.protocol.api.VolumeApi;
 import io.moorage.protocol.api.VolumeApi.VolumeDestroyRequest;
 import io.moorage.protocol.api.VolumeApi.VolumeRestoreRequest;
+import io.moorage.protocol.json.RecordWriter;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -23,10 +27,15 @@ public record VolumeCommands(Verb verb, MasterClient master) {
     private static final String LIST = VolumeApi.PAGE_VOLUMES.url() + "?limit=500";
     private static final String SEE_LIST = "Run 'moor volume list' to see the volumes.";
 
-    void list() {
+    void list(Optional<String> role) {
+        var named = NamedVolumeClient.list(
+                master, role.map(text -> Map.of("role", text)).orElse(Map.of()));
         var volumes = all();
+        role.ifPresent(wanted -> volumes.removeIf(volume -> !(text(volume, "role") + "/").startsWith(wanted + "/")));
         var json = Json.object();
         json.putArray("volumes").addAll(volumes);
+        json.putArray("namedVolumes")
+                .addAll(named.stream().map(RecordWriter::write).toList());
         verb.answer(json);
         var table = new Table("VOLUME", "HOST", "ROLE", "OWNER", "SIZE", "STATE");
         volumes.forEach(volume -> table.row(
@@ -36,7 +45,12 @@ public record VolumeCommands(Verb verb, MasterClient master) {
                 text(volume, "owner").isEmpty() ? "-" : text(volume, "owner"),
                 Words.mebibytes(volume.path("sizeMib").asDouble()),
                 state(volume)));
-        verb.say(table.isEmpty() ? "No volumes." : table.toString());
+        if (named.isEmpty()) {
+            verb.say(table.isEmpty() ? "No volumes." : table.toString());
+        } else {
+            verb.say(new VolumeText(verb.now()).table(named)
+                    + (table.isEmpty() ? "" : "\nPersistent volumes:\n" + table));
+        }
     }
 
     private static String state(JsonNode volume) {
@@ -148,6 +162,17 @@ public record VolumeCommands(Verb verb, MasterClient master) {
                                 .formatted(id, until(volume), id)));
     }
 
+    /** Returns whether the argument of {@code destroy} or {@code restore} selects a persistent volume. */
+    boolean selects(String source) {
+        return all().stream().anyMatch(volume -> text(volume, "id").equals(source) || isLeftBy(volume, source));
+    }
+
+    private static boolean isLeftBy(JsonNode volume, String workload) {
+        return Set.of("kept", "unowned").contains(text(volume, "status"))
+                && !workload.isEmpty()
+                && List.of(workload, "/" + workload).contains(text(volume, "workload"));
+    }
+
     public boolean hasKept(String workload) {
         return newestKept(workload).or(() -> newestKept("/" + workload)).isPresent();
     }
@@ -172,9 +197,7 @@ public record VolumeCommands(Verb verb, MasterClient master) {
                             && text(volume, "id").startsWith(instance)));
             return selected;
         }
-        selected.removeIf(volume -> !Set.of("kept", "unowned").contains(text(volume, "status"))
-                || source.isEmpty()
-                || !List.of(source, "/" + source).contains(text(volume, "workload")));
+        selected.removeIf(volume -> !isLeftBy(volume, source));
         if (selected.isEmpty()) {
             throw FailedException.refused(failure, whyNotFound(source, all), SEE_LIST);
         }
@@ -197,7 +220,8 @@ public record VolumeCommands(Verb verb, MasterClient master) {
                 .filter(workload -> workload.startsWith(group))
                 .findFirst()
                 .map("It is a group. Specify each of its apps and pods, such as '%s'."::formatted)
-                .orElse("No volume has this ID, and no workload of this name has kept volumes.");
+                .orElse(
+                        "No volume has this ID, and no workload of this name has kept volumes. A named volume of another role needs --role.");
     }
 
     private List<JsonNode> all() {

@@ -7,19 +7,38 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Words;
+import io.moorage.cli.volumes.named.NamedVolumeClient;
+import io.moorage.cli.volumes.named.NamedVolumeCommands;
+import io.moorage.workload.format.Units;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
         name = "volume",
-        description = "List, restore, create, resize and destroy persistent volumes.",
+        description = "List, create, snapshot, move, recover and destroy volumes.",
         footer = {
             "",
             "list                    show every volume with its owner and size",
+            "",
+            "Named volumes:",
+            "describe NAME           show its state, use, problems and events",
+            "create NAME             create one: --size 10GiB, or --from NAME[@SNAPSHOT]",
+            "resize NAME             change its size: --size 20GiB",
+            "snapshot NAME           take a snapshot now",
+            "snapshots NAME          list its snapshots",
+            "move NAME               move it with its workloads; --to its own agent cancels a move",
+            "recover NAME            replace its data with a snapshot, such as after the loss of its host",
+            "destroy NAME            free its name, and delete its data and snapshots after 24 hours",
+            "restore NAME            undo 'destroy'",
+            "",
+            "Persistent volumes, which have no name:",
             "restore SOURCE [APP]    give a kept volume, or all of a removed app, to an app or pod of its role",
             "destroy SOURCE          delete a kept or unowned volume, or all of a removed workload",
             "create AGENT ROLE ID    create a volume from the role's reserved disk: --size MIB --path data",
@@ -34,7 +53,13 @@ public final class VolumeVerb extends AskingVerb {
         create,
         grow,
         shrink,
-        destroy
+        destroy,
+        describe,
+        resize,
+        snapshot,
+        snapshots,
+        move,
+        recover
     }
 
     @Parameters(index = "0", paramLabel = "ACTION", description = "one of ${COMPLETION-CANDIDATES}")
@@ -46,8 +71,11 @@ public final class VolumeVerb extends AskingVerb {
             description = "see below; AGENT is an agent ID, ID suffix (A1) or hostname")
     private List<String> arguments = new ArrayList<>();
 
-    @Option(names = "--size", paramLabel = "MIB", description = "for create: volume size")
-    private Optional<Double> size = Optional.empty();
+    @Option(
+            names = "--size",
+            paramLabel = "SIZE",
+            description = "for create and resize: volume size, such as 10GiB, or in MiB")
+    private Optional<String> size = Optional.empty();
 
     @Option(names = "--by", paramLabel = "MIB", description = "for grow and shrink: amount to add or remove")
     private Optional<Double> by = Optional.empty();
@@ -58,34 +86,97 @@ public final class VolumeVerb extends AskingVerb {
             description = "for create: path of the volume in the task sandbox (default: ${DEFAULT-VALUE})")
     private String path = "data";
 
+    @Mixin
+    private NamedVolumeOptions named = new NamedVolumeOptions();
+
     public VolumeVerb(Surroundings surroundings) {
         super(surroundings);
     }
 
     @Override
-    protected ExitCode run() {
+    protected ExitCode run() throws InterruptedException {
         int count = arguments.size();
+        named.misuse(count == 1 ? action.name() : "")
+                .filter(any -> count > 0 || action == Action.list)
+                .ifPresent(why -> {
+                    throw invalid(why);
+                });
+        if (count == 1 && runNamed(arguments.getFirst())) {
+            return ExitCode.OK;
+        }
         if (action == Action.list && count == 0) {
-            new VolumeCommands(this, master()).list();
+            new VolumeCommands(this, master()).list(named.role);
         } else if (action == Action.restore && (count == 1 || count == 2)) {
             new VolumeCommands(this, master())
                     .restore(arguments.getFirst(), arguments.stream().skip(1).findFirst());
         } else if (action == Action.destroy && count == 1) {
             new VolumeCommands(this, master()).destroy(arguments.getFirst());
-        } else if (action != Action.list && action != Action.restore && count == 3) {
+        } else if (Set.of(Action.create, Action.grow, Action.shrink, Action.destroy)
+                        .contains(action)
+                && count == 3) {
             convert(arguments.get(0), arguments.get(1), arguments.get(2));
         } else {
-            throw FailedException.usage(
-                    "Invalid arguments for 'moor volume %s'.".formatted(action),
+            throw invalid(
                     switch (action) {
                         case list -> "It takes no arguments.";
-                        case restore -> "Specify SOURCE [APP].";
-                        case destroy -> "Specify SOURCE, or AGENT ROLE ID.";
-                        case create, grow, shrink -> "Specify AGENT ROLE ID.";
-                    },
-                    "Run 'moor volume --help' for usage.");
+                        case restore -> "Specify SOURCE [APP]. For a named volume, specify NAME.";
+                        case destroy -> "Specify SOURCE, or AGENT ROLE ID. For a named volume, specify NAME.";
+                        case create -> "Specify AGENT ROLE ID. For a named volume, specify NAME.";
+                        case grow, shrink -> "Specify AGENT ROLE ID. For a named volume, use 'resize NAME'.";
+                        case describe, resize, snapshot, snapshots, move, recover -> "Specify NAME.";
+                    });
         }
         return ExitCode.OK;
+    }
+
+    /** Returns false if the command is not for a named volume. */
+    private boolean runNamed(String name) throws InterruptedException {
+        if ((action == Action.destroy || action == Action.restore) && !isNamed(name)) {
+            return false;
+        }
+        Supplier<NamedVolumeCommands> volume = () -> named.commands(this, name);
+        switch (action) {
+            case describe -> volume.get().describe();
+            case create -> {
+                var sizeMib =
+                        size.isEmpty() && named.from.isPresent() ? Optional.<Long>empty() : Optional.of(wholeSize());
+                volume.get().create(named.createRequest(sizeMib));
+            }
+            case resize -> volume.get().resize(wholeSize());
+            case snapshot -> volume.get().snapshot();
+            case snapshots -> volume.get().snapshots();
+            case move -> volume.get().move(named.agent);
+            case recover -> volume.get().recover(named.recoverRequest());
+            case destroy -> volume.get().destroy();
+            case restore -> volume.get().restore();
+            default -> {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** A removed workload with persistent volumes can have the same name as a named volume. */
+    private boolean isNamed(String name) {
+        if (named.role.isPresent()) {
+            return true;
+        }
+        var found = new NamedVolumeClient(master(), name, named.role).find();
+        if (found.isPresent() && new VolumeCommands(this, master()).selects(name)) {
+            throw FailedException.refused(
+                    "Cannot %s '%s'.".formatted(action, name),
+                    "It matches both a named volume and a persistent volume.",
+                    "For the named volume, add --role '%s'. For the other, specify its ID from 'moor volume list'."
+                            .formatted(found.get().volume().role()));
+        }
+        return found.isPresent();
+    }
+
+    private FailedException invalid(String why) {
+        return FailedException.usage(
+                "Invalid arguments for 'moor volume %s'.".formatted(action),
+                why,
+                "Run 'moor volume --help' for usage.");
     }
 
     private void convert(String agent, String role, String volume) {
@@ -106,7 +197,16 @@ public final class VolumeVerb extends AskingVerb {
     }
 
     private double size() {
-        return size.orElseThrow(() -> wrong("--size is required.", "--size"));
+        var text = size.orElseThrow(() -> wrong("--size is required.", "--size"));
+        try {
+            return Units.mib(text).orElseGet(() -> Double.parseDouble(text));
+        } catch (NumberFormatException e) {
+            throw wrong("'%s' is not a size such as 10GiB, or a number of MiB.".formatted(text), "--size");
+        }
+    }
+
+    private long wholeSize() {
+        return (long) Math.ceil(size());
     }
 
     private double by() {

@@ -86,7 +86,8 @@ record CommandPolicy(Authority authority, ClusterState state) {
             case Command.SetSecret c ->
                 authority.managesSecrets(caller, c.secret().id().role());
             case Command.ChangeVolume c ->
-                c.change() instanceof VolumeChange.ByClient change && authority.managesSecrets(caller, change.role());
+                c.change() instanceof VolumeChange.ByClient change
+                        && new VolumePolicy(authority, state.decided(), caller).allows(change);
             case Command.StoreAlerts c -> false;
             case Command.RotateSecretKey c -> authority.managesBackups(caller);
             case Command.RemoveSecret c -> authority.managesSecrets(caller, c.id().role());

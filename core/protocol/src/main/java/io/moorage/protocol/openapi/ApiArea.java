@@ -17,6 +17,7 @@ import io.moorage.protocol.api.LoginApi;
 import io.moorage.protocol.api.MaintenanceApi;
 import io.moorage.protocol.api.MembershipApi;
 import io.moorage.protocol.api.MetricsApi;
+import io.moorage.protocol.api.NamedVolumeApi;
 import io.moorage.protocol.api.PeerApi;
 import io.moorage.protocol.api.PluginApi;
 import io.moorage.protocol.api.RightsApi;
@@ -59,6 +60,7 @@ public record ApiArea(String tag, String description, List<Class<?>> declaration
                     "Prometheus targets, agent metrics and alerts",
                     List.of(MetricsApi.class, AlertApi.class)),
             new ApiArea("reservations", "Reservations and persistent volumes", List.of(VolumeApi.class)),
+            new ApiArea("volumes", "Named volumes and their snapshots", List.of(NamedVolumeApi.class)),
             new ApiArea("maintenance", "Maintenance windows", List.of(MaintenanceApi.class)),
             new ApiArea(
                     "roles", "Quotas, weights, priorities and fair shares", List.of(RoleApi.class, SharingApi.class)),

@@ -1,0 +1,87 @@
+package io.moorage.cli.volumes.named;
+
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.command.Verb;
+import io.moorage.protocol.api.NamedVolumeApi.NamedVolumeRow;
+import io.moorage.protocol.api.NamedVolumeApi.VolumeUser;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** What the commands for workloads and agents print about their named volumes. */
+public record VolumeNotes(Verb verb, List<NamedVolumeRow> volumes) {
+    private static final int LISTED_MAX = 20;
+
+    /** Reads the volumes that a workload has mounted. Workloads of different plugins can have the same ID. */
+    public static VolumeNotes ofWorkload(Verb verb, MasterClient master, String plugin, String id) {
+        var user = new VolumeUser(id, Optional.of(plugin));
+        return read(
+                verb,
+                master,
+                Map.of("workload", id),
+                volume -> volume.workloads().contains(user));
+    }
+
+    public static VolumeNotes ofGroup(Verb verb, MasterClient master, String id) {
+        var prefix = ("/" + id + "/").replaceAll("/+", "/");
+        return read(
+                verb,
+                master,
+                Map.of(),
+                volume -> volume.workloads().stream().anyMatch(user -> user.id().startsWith(prefix)));
+    }
+
+    public static VolumeNotes ofAgent(Verb verb, MasterClient master, String id) {
+        return read(verb, master, Map.of("agentId", id), volume -> true);
+    }
+
+    /** A failure must not fail the command, whose subject is something else. */
+    private static VolumeNotes read(
+            Verb verb, MasterClient master, Map<String, String> filter, Predicate<NamedVolumeRow> wanted) {
+        try {
+            return new VolumeNotes(
+                    verb,
+                    NamedVolumeClient.list(master, filter).stream()
+                            .filter(volume -> volume.keptUntil().isEmpty())
+                            .filter(wanted)
+                            .toList());
+        } catch (FailedException failed) {
+            verb.warn(failed.what() + " " + failed.why());
+            return new VolumeNotes(verb, List.of());
+        }
+    }
+
+    public void describe() {
+        if (!volumes.isEmpty()) {
+            verb.say("\nNamed volumes:\n"
+                    + new VolumeText(verb.now())
+                            .table(volumes)
+                            .toString()
+                            .indent(2)
+                            .stripTrailing());
+            volumes.stream()
+                    .flatMap(volume -> volume.problems().stream())
+                    .limit(LISTED_MAX)
+                    .forEach(problem -> verb.say("  " + VolumeText.problem(problem)));
+        }
+    }
+
+    public void warnOfProblems() {
+        volumes.stream()
+                .filter(volume -> !volume.problems().isEmpty())
+                .limit(LISTED_MAX)
+                .forEach(volume -> warn(verb, volume));
+    }
+
+    /** Prints that the volumes outlive a workload that was just removed. */
+    public void reportKept() {
+        volumes.forEach(volume -> verb.say("The named volume '%s' stays. To delete it: moor volume destroy %s%s"
+                .formatted(volume.name(), volume.name(), volume.role().equals("*") ? "" : " --role " + volume.role())));
+    }
+
+    static void warn(Verb verb, NamedVolumeRow volume) {
+        volume.problems().forEach(problem -> verb.warn(VolumeText.problem(problem)));
+    }
+}

@@ -1,0 +1,167 @@
+package io.moorage.master.volumes.named;
+
+import io.moorage.api.Role;
+import io.moorage.link.volume.NamedVolume;
+import io.moorage.link.volume.NamedVolume.Event;
+import io.moorage.link.volume.VolumeCopy;
+import io.moorage.link.volume.VolumeSnapshot;
+import io.moorage.protocol.api.NamedVolumeApi.KeptVolumeCopy;
+import io.moorage.protocol.api.NamedVolumeApi.VolumeProblem;
+import io.moorage.workload.format.Units;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds what needs a person's attention in one volume. Each problem ends by itself once its cause is fixed. */
+final class VolumeProblems {
+    private static final int NEARLY_FULL_PERCENT = 90;
+    private static final Duration LATENESS_MIN = Duration.ofMinutes(10);
+
+    private final VolumeView view;
+    private final NamedVolume volume;
+    private final Instant now;
+    private final List<VolumeProblem> found = new ArrayList<>();
+
+    VolumeProblems(VolumeView view, NamedVolume volume, Instant now) {
+        this.view = view;
+        this.volume = volume;
+        this.now = now;
+    }
+
+    List<VolumeProblem> find() {
+        if (volume.destroyedAt().isPresent()) {
+            return found;
+        }
+        if (volume.lost()) {
+            add("lost", true, "is lost", "Its workloads wait. %s To continue, run %s.".formatted(newest(), recover()));
+        } else if (view.unreachable(volume)) {
+            add(
+                    "unreachable",
+                    false,
+                    "is on a disconnected agent",
+                    "%s %s"
+                            .formatted(
+                                    newest(),
+                                    volume.enforcedLease().isZero()
+                                                    || (volume.newestSnapshot().isEmpty()
+                                                            && !volume.settings()
+                                                                    .emptyIfLost())
+                                            ? "If agent '%s' will not return, run %s."
+                                                    .formatted(view.holder(volume), recover())
+                                            : "It recovers on another agent when its lease expires."));
+        } else if (volume.state() == NamedVolume.State.RESTORING) {
+            restore();
+        } else if (volume.holder().isPresent()) {
+            snapshots();
+            view.current(volume).ifPresent(this::size);
+        }
+        damage();
+        keptCopies();
+        return found;
+    }
+
+    private void restore() {
+        view.restoreError(volume)
+                .or(() -> Optional.of(
+                                "No agent has room for it and suits its workloads. Add an agent, or free disk on one.")
+                        .filter(any -> volume.holder().isEmpty() && !volume.unconfirmed()))
+                .ifPresent(cause -> add("restore", true, "cannot be restored", cause));
+    }
+
+    private void snapshots() {
+        var last = volume.snapshots().isEmpty()
+                ? volume.createdAt()
+                : volume.snapshots().getLast().at();
+        var failure = volume.lastEvent(Event.Kind.SNAPSHOT_FAILED)
+                .filter(event -> event.at().isAfter(last));
+        if (failure.isPresent()) {
+            add("snapshot", false, "has a failed snapshot", failure.get().message() + " " + newest());
+        }
+    }
+
+    private void size(VolumeCopy copy) {
+        long percent = (long) (100.0 * copy.usedBytes() / (volume.sizeMib() << 20));
+        if (percent >= NEARLY_FULL_PERCENT) {
+            add(
+                    "full",
+                    copy.enforced() && percent >= 100,
+                    copy.usedBytes() > volume.sizeMib() << 20 ? "is over its size" : "is nearly full",
+                    "It uses %d%% of %s. %s Delete files, or run %s."
+                            .formatted(
+                                    percent,
+                                    Units.size((double) volume.sizeMib()),
+                                    copy.enforced()
+                                            ? "Writes beyond that fail."
+                                            : "Beyond that, snapshots and moves may lack room.",
+                                    command("resize", " --size SIZE")));
+        }
+        if (!copy.warning().isEmpty()) {
+            add("too-large", false, "may be too large for snapshots on its agent", copy.warning());
+        }
+    }
+
+    private void damage() {
+        long damaged =
+                volume.snapshots().stream().filter(VolumeSnapshot::damaged).count();
+        if (damaged > 0) {
+            add(
+                    "damaged",
+                    volume.newestSnapshot().isEmpty(),
+                    "has damaged snapshots",
+                    "%d of %d failed verification. %s Have the store checked, and run %s."
+                            .formatted(damaged, volume.snapshots().size(), newest(), command("snapshot", "")));
+        }
+    }
+
+    private void keptCopies() {
+        view.keptCopies(volume).stream()
+                .filter(KeptVolumeCopy::diverged)
+                .max(Comparator.comparingLong(KeptVolumeCopy::generation))
+                .ifPresent(copy -> add(
+                        "kept-copy",
+                        false,
+                        "has a kept copy",
+                        "Agent '%s' has generation %d, which may have writes that no snapshot has. To go back to it, run %s. Otherwise have an operator delete it from the agent's disk."
+                                .formatted(
+                                        copy.hostname(),
+                                        copy.generation(),
+                                        command(
+                                                "recover",
+                                                " --copy-on " + copy.agentId() + (volume.lost() ? "" : " --force")))));
+    }
+
+    private String newest() {
+        return volume.newestSnapshot()
+                .map(snapshot -> "Its newest intact snapshot is from %s."
+                        .formatted(snapshot.at().truncatedTo(ChronoUnit.SECONDS)))
+                .orElse("It has no intact snapshot.");
+    }
+
+    private String recover() {
+        return command("recover", volume.newestSnapshot().isPresent() ? "" : " --empty");
+    }
+
+    private String command(String action, String flags) {
+        return "'moor volume %s %s%s%s'"
+                .formatted(
+                        action,
+                        volume.name(),
+                        volume.role().equals(Role.DEFAULT)
+                                ? ""
+                                : " --role " + volume.role().value(),
+                        flags);
+    }
+
+    private void add(String kind, boolean critical, String condition, String message) {
+        found.add(new VolumeProblem(
+                kind,
+                critical,
+                "Volume '%s' of role '%s' %s"
+                        .formatted(volume.name(), volume.role().value(), condition),
+                message));
+    }
+}

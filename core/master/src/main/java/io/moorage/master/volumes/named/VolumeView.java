@@ -1,0 +1,240 @@
+package io.moorage.master.volumes.named;
+
+import io.moorage.api.AgentId;
+import io.moorage.api.PluginId;
+import io.moorage.engine.state.AdmittedAgent;
+import io.moorage.engine.state.ClusterState;
+import io.moorage.engine.state.DecidedFramework;
+import io.moorage.engine.state.LiveAgent;
+import io.moorage.engine.state.Sight;
+import io.moorage.link.volume.AgentVolumes;
+import io.moorage.link.volume.NamedVolume;
+import io.moorage.link.volume.VolumeCopy;
+import io.moorage.link.volume.VolumeSnapshot;
+import io.moorage.master.server.Call;
+import io.moorage.protocol.api.NamedVolumeApi.KeptVolumeCopy;
+import io.moorage.protocol.api.NamedVolumeApi.NamedVolumeDetail;
+import io.moorage.protocol.api.NamedVolumeApi.NamedVolumeRow;
+import io.moorage.protocol.api.NamedVolumeApi.SnapshotRow;
+import io.moorage.protocol.api.NamedVolumeApi.VolumeEvent;
+import io.moorage.protocol.api.NamedVolumeApi.VolumeMove;
+import io.moorage.protocol.api.NamedVolumeApi.VolumeProtection;
+import io.moorage.protocol.api.NamedVolumeApi.VolumeUser;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Joins the records of named volumes with the agents' reports, for one caller and one request. */
+public final class VolumeView {
+    private final ClusterState state;
+    private final Sight sight;
+    private final Instant now;
+    private final Map<String, List<Located>> copies = new HashMap<>();
+
+    private record Located(AgentId agent, VolumeCopy copy) {
+        boolean isCurrentOf(NamedVolume volume) {
+            return volume.heldBy(agent)
+                    && copy.generation() == volume.generation()
+                    && copy.state() == VolumeCopy.State.CURRENT;
+        }
+    }
+
+    /** Takes the unfiltered state. */
+    public VolumeView(ClusterState state, Sight sight, Instant now) {
+        this.state = state;
+        this.sight = sight;
+        this.now = now;
+        if (!state.decided().volumes().all().isEmpty()) {
+            for (var agent : state.agents()) {
+                for (var copy : agent.volumes().orElse(AgentVolumes.NONE).copies()) {
+                    copies.computeIfAbsent(copy.volume().id(), id -> new ArrayList<>())
+                            .add(new Located(agent.id(), copy));
+                }
+            }
+        }
+    }
+
+    public static VolumeView of(Call<?, ?> call) {
+        return new VolumeView(call.published().state(), call.sight(), Instant.now());
+    }
+
+    /** Returns the volumes that the caller may see, including destroyed ones. */
+    public List<NamedVolumeRow> rows() {
+        return state.decided().volumes().all().stream()
+                .filter(volume -> sight.role(volume.role()))
+                .map(this::row)
+                .toList();
+    }
+
+    NamedVolumeDetail detail(NamedVolume volume, List<String> allowed) {
+        return new NamedVolumeDetail(
+                row(volume),
+                volume.snapshots().stream().map(VolumeView::row).toList(),
+                volume.events().stream()
+                        .map(event -> new VolumeEvent(
+                                event.number(), event.at(), event.kind().name(), event.message()))
+                        .toList(),
+                keptCopies(volume),
+                allowed);
+    }
+
+    NamedVolumeRow row(NamedVolume volume) {
+        var copy = current(volume);
+        var settings = volume.settings();
+        return new NamedVolumeRow(
+                volume.id(),
+                volume.name(),
+                volume.role().value(),
+                volume.state().name(),
+                unreachable(volume) ? "unreachable" : volume.state().name().toLowerCase(Locale.ROOT),
+                activity(volume),
+                volume.holder().map(AgentId::value),
+                volume.holder().map(this::hostname),
+                volume.generation(),
+                volume.sizeMib(),
+                copy.map(VolumeCopy::usedBytes),
+                copy.filter(VolumeCopy::enforced).isPresent(),
+                volume.move()
+                        .map(move -> new VolumeMove(
+                                move.target().value(),
+                                hostname(move.target()),
+                                move.startedAt(),
+                                move.last(),
+                                copy.flatMap(VolumeCopy::transfer)
+                                        .filter(transfer -> transfer.moveId().equals(move.id()))
+                                        .map(VolumeCopy.Transfer::bytes)
+                                        .orElse(0L))),
+                volume.snapshotRequest().isPresent(),
+                volume.snapshotRequest().map(NamedVolume.SnapshotRequest::at),
+                volume.newestSnapshot().map(VolumeView::row),
+                new VolumeProtection(
+                        settings.snapshotEvery(),
+                        settings.snapshotsKept(),
+                        settings.freezeMax(),
+                        !settings.before().isEmpty() || !settings.after().isEmpty(),
+                        settings.lease(),
+                        settings.emptyIfLost()),
+                workloads(volume),
+                new VolumeProblems(this, volume, now).find(),
+                volume.createdAt(),
+                volume.destroyedAt().map(at -> at.plus(NamedVolume.RETENTION)));
+    }
+
+    static SnapshotRow row(VolumeSnapshot snapshot) {
+        return new SnapshotRow(
+                snapshot.id(),
+                snapshot.at(),
+                snapshot.generation(),
+                snapshot.request().automatic(),
+                snapshot.bytes(),
+                snapshot.frozen(),
+                snapshot.verifiedAt(),
+                snapshot.damaged());
+    }
+
+    private List<VolumeUser> workloads(NamedVolume volume) {
+        return volume.users().stream()
+                .filter(user -> sight.tasksInRole(state, user.frameworkId(), volume.role()))
+                .map(user -> new VolumeUser(
+                        user.placement().workload(),
+                        state.decided()
+                                .framework(user.frameworkId())
+                                .flatMap(DecidedFramework::plugin)
+                                .map(PluginId::value)))
+                .toList();
+    }
+
+    private Optional<String> activity(NamedVolume volume) {
+        if (unreachable(volume)) {
+            return Optional.of("waiting for agent '%s' to reconnect".formatted(holder(volume)));
+        }
+        var target = volume.move().map(move -> hostname(move.target()));
+        return switch (volume.state()) {
+            case UNPLACED -> Optional.of("waiting for the first task that mounts it");
+            case READY ->
+                target.map("copying to agent '%s' while its tasks run"::formatted)
+                        .or(() -> volume.snapshotRequest().map(any -> "taking a snapshot"));
+            case MOVING ->
+                Optional.of("sending the last changes to agent '%s' with its tasks stopped"
+                        .formatted(target.orElseGet(() -> holder(volume))));
+            case RESTORING -> Optional.of(restoring(volume));
+            case LOST, DESTROYED -> Optional.empty();
+        };
+    }
+
+    private String restoring(NamedVolume volume) {
+        if (volume.unconfirmed()) {
+            return "waiting to be compared with the store, because the masters were restored";
+        }
+        if (volume.holder().isEmpty()) {
+            return "waiting for an agent with room";
+        }
+        return volume.fencedUntil()
+                .map(at -> "waiting until %s for the previous agent's lease to expire"
+                        .formatted(at.truncatedTo(ChronoUnit.SECONDS)))
+                .orElseGet(() -> "being restored on agent '%s'".formatted(holder(volume)));
+    }
+
+    boolean unreachable(NamedVolume volume) {
+        return !volume.lost()
+                && volume.destroyedAt().isEmpty()
+                && volume.holder()
+                        .filter(agent ->
+                                state.agent(agent).filter(LiveAgent::connected).isEmpty())
+                        .isPresent();
+    }
+
+    Optional<VolumeCopy> current(NamedVolume volume) {
+        return copies(volume)
+                .filter(found -> found.isCurrentOf(volume))
+                .map(Located::copy)
+                .findFirst();
+    }
+
+    Optional<String> restoreError(NamedVolume volume) {
+        return copies(volume)
+                .filter(found -> volume.heldBy(found.agent()) && found.copy().generation() == volume.generation())
+                .flatMap(found -> found.copy().transfer().stream())
+                .filter(transfer -> transfer.phase() == VolumeCopy.Phase.FAILED)
+                .map(VolumeCopy.Transfer::error)
+                .findFirst();
+    }
+
+    /** Includes the copy of a lost volume on a host that has returned as a new agent. */
+    List<KeptVolumeCopy> keptCopies(NamedVolume volume) {
+        return copies(volume)
+                .filter(found -> found.copy().state() == VolumeCopy.State.KEPT
+                        || (volume.lost() && found.copy().state() == VolumeCopy.State.CURRENT))
+                .map(found -> new KeptVolumeCopy(
+                        found.agent().value(),
+                        hostname(found.agent()),
+                        found.copy().generation(),
+                        found.copy().since(),
+                        found.copy().usedBytes(),
+                        volume.destroyedAt().isEmpty()
+                                && found.copy()
+                                        .volume()
+                                        .move()
+                                        .filter(NamedVolume.Move::last)
+                                        .isEmpty()))
+                .toList();
+    }
+
+    private Stream<Located> copies(NamedVolume volume) {
+        return copies.getOrDefault(volume.id(), List.of()).stream();
+    }
+
+    String holder(NamedVolume volume) {
+        return volume.holder().map(this::hostname).orElse("");
+    }
+
+    String hostname(AgentId id) {
+        return state.decided().agent(id).map(AdmittedAgent::hostname).orElse(id.value());
+    }
+}
