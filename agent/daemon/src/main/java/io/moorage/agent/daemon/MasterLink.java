@@ -423,7 +423,7 @@ final class MasterLink implements AutoCloseable {
         });
     }
 
-    private static String sentence(UpgradeRejectedException rejected) {
+    static String sentence(UpgradeRejectedException rejected) {
         try {
             return new JsonObject(rejected.getBody()).getString("message", "no reason given.");
         } catch (DecodeException | ClassCastException | NullPointerException e) {

@@ -35,6 +35,7 @@ public final class AgentFeature implements Feature {
         var entrance = new AgentEntrance(trust.map(held -> held.trusting(PeerRole.AGENT)));
         new AgentLinkRoutes(links, entrance).mount(routes);
         new LeaderRoute(master.peers(), entrance).mount(routes);
+        new MoveRelayRoute(links, entrance).mount(routes);
         new AgentRoutes().mount(routes);
         trust.ifPresentOrElse(
                 held -> new EnrolmentRoutes(

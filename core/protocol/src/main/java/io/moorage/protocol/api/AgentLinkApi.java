@@ -42,6 +42,14 @@ public final class AgentLinkApi {
             .with(Parameter.text("ticket", "").required())
             .returns(Content.media("application/octet-stream"));
 
+    public static final Operation<Empty, Void> RELAY_VOLUME_MOVE = Operation.get(
+                    "/agent/volume-move", OWN_CREDENTIAL, "Connect to the other agent of a volume move")
+            .onStandby(REDIRECT)
+            .with(Parameter.text("volume", "The ID of the volume.").required())
+            .with(Parameter.text("move", "The ID of its current move.").required())
+            .with(Parameter.text("side", "Either source or target.").required())
+            .returns(101, "A WebSocket.");
+
     public static final Operation<Empty, Void> CONNECT_SCHEDULER_HOST = Operation.get(
                     "/scheduler-host", OWN_CREDENTIAL, "Connect a plugin that runs in its own process")
             .onStandby(REDIRECT)
