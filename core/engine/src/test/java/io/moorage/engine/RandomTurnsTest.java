@@ -12,8 +12,10 @@ import io.moorage.api.ExitStatus;
 import io.moorage.api.FrameworkCapability;
 import io.moorage.api.PluginId;
 import io.moorage.api.Resources;
+import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.VolumeSettings;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.LaunchRules;
@@ -21,6 +23,7 @@ import io.moorage.engine.allocation.DrfAllocator;
 import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.change.LiveChange;
 import io.moorage.engine.command.Command;
+import io.moorage.engine.command.VolumeChange;
 import io.moorage.engine.effect.Ticket;
 import io.moorage.engine.scene.CborChanges;
 import io.moorage.engine.scene.FakeAgent;
@@ -41,6 +44,9 @@ import io.moorage.engine.turn.Turn;
 import io.moorage.link.Capabilities;
 import io.moorage.link.DiskAccount;
 import io.moorage.link.ReclaimEstimate;
+import io.moorage.link.ToMaster;
+import io.moorage.link.volume.AgentVolumes;
+import io.moorage.link.volume.VolumeSource;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -86,6 +92,7 @@ class RandomTurnsTest {
         new Play(SEEDS, reached).restore();
         new Play(SEEDS, reached).exempt();
         new Play(SEEDS, reached).reclaim();
+        new Play(SEEDS, reached).nameVolume();
         new Play(SEEDS, reached).hold();
         new Play(SEEDS, reached).shareRevocable();
         TestTier.runSeeds(
@@ -132,6 +139,29 @@ class RandomTurnsTest {
             scene.submit(new Command.AgentMeasuredDisk(
                     agent.id(), agent.session(), new DiskAccount(true, Optional.of(1L), List.of(), new TreeMap<>())));
             assertThat(framework.offers()).anyMatch(offer -> offer.resources().anyRevocable());
+        }
+
+        void nameVolume() {
+            var agent = scene.agent("a");
+            scene.submit(new Command.AgentReportedVolumes(
+                    agent.id(), agent.session(), new ToMaster.VolumeReport(1, AgentVolumes.NONE)));
+            scene.submit(new Command.ChangeVolume(
+                    new Ticket(1),
+                    new VolumeChange.Create(
+                            Role.DEFAULT,
+                            "data",
+                            64,
+                            VolumeSettings.DEFAULT,
+                            new VolumeSource.Empty(),
+                            Optional.of(agent.id()))));
+            var id = scene.state()
+                    .decided()
+                    .volumes()
+                    .find(Role.DEFAULT, "data")
+                    .orElseThrow()
+                    .id();
+            scene.submit(new Command.ChangeVolume(new Ticket(2), new VolumeChange.Destroy(Role.DEFAULT, "data")));
+            scene.submit(new Command.ChangeVolume(new Ticket(3), new VolumeChange.Forget(id)));
         }
 
         void hold() {

@@ -79,6 +79,19 @@ public final class SimAgent implements SimLink.End {
     private Optional<Instant> upSince = Optional.empty();
     private boolean terminated;
     private int life;
+    private Optional<Attachment> attachment = Optional.empty();
+
+    /** A part of the agent's process that runs beside its engine, such as the one for named volumes. */
+    interface Attachment {
+        void started();
+
+        void received(ToAgent message);
+
+        void disconnected();
+
+        /** Returns why a container cannot start, if it cannot. */
+        Optional<String> obstacle(ContainerConfig config);
+    }
 
     SimAgent(
             SimWorld world,
@@ -97,6 +110,11 @@ public final class SimAgent implements SimLink.End {
         secrets = new SimSecrets(world, files::launch, secretUpdates);
         completion = new CompletionInvariant(world, this);
         exits = new ExitOrderInvariant(world, name);
+    }
+
+    void attach(Attachment part) {
+        attachment = Optional.of(part);
+        host.failLaunches(part::obstacle);
     }
 
     public String name() {
@@ -208,6 +226,7 @@ public final class SimAgent implements SimLink.End {
         world.trace("agent %s: starts with %d records", name, journal.size());
         engine = Optional.of(new AgentEngine(AgentConfig.of(info, workDir()), image, RecordCodec::cborSize));
         upSince = Optional.of(world.now());
+        attachment.ifPresent(Attachment::started);
         handle(new AgentInput.Started(host.bootId()));
         dial();
     }
@@ -262,6 +281,7 @@ public final class SimAgent implements SimLink.End {
     /** As production does: who is not taken tries again less and less often. */
     private void dial() {
         secrets.disconnected();
+        attachment.ifPresent(Attachment::disconnected);
         files.disconnected();
         int mine = life;
         var wait = world.between(pause.dividedBy(2), pause);
@@ -303,6 +323,9 @@ public final class SimAgent implements SimLink.End {
                 secrets.received(link, toAgent);
                 files.received(link, toAgent);
                 handle(new AgentInput.FromMaster(link.id(), epoch, toAgent));
+                attachment
+                        .filter(any -> up() && links.containsKey(link.id()))
+                        .ifPresent(part -> part.received(toAgent));
             } else {
                 throw world.broken("An agent received an unexpected message: " + message);
             }

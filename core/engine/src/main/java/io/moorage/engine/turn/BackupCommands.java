@@ -3,6 +3,7 @@ package io.moorage.engine.turn;
 import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.RestoreHold;
+import io.moorage.engine.volumes.RestoredRecords;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,9 @@ public final class BackupCommands {
                 .map(RestoreHold::hash)
                 .toList();
         var changes = new ArrayList<>(DecidedImage.changesOf(state.decided()));
+        changes.replaceAll(change -> change instanceof DurableChange.VolumeSet set
+                ? new DurableChange.VolumeSet(RestoredRecords.unconfirmed(set.volume(), now))
+                : change);
         // A cluster on hold is still as old as the backup that it came from.
         changes.add(
                 state.decided().hold().map(RestoreHold::start).orElse(new DurableChange.RestoreStarted(now, tasks)));

@@ -35,8 +35,7 @@ final class HolderReports {
         }
         var next = volume.edit().source(Optional.empty()).lost(false);
         if (volume.fencedUntil().isEmpty()
-                && (copy.lease().isZero()
-                        || copy.lease().equals(volume.settings().lease()))) {
+                && copy.lease().equals(volume.settings().lease())) {
             next.enforcedLease(copy.lease());
         }
         if (volume.source().isPresent() && !copy.warning().isEmpty()) {
@@ -48,7 +47,16 @@ final class HolderReports {
     }
 
     private static List<NamedVolume> missing(View view, NamedVolume volume, LiveAgent holder, Instant now) {
-        if (volume.source().isEmpty()) {
+        boolean obtainable = switch (volume.source().orElse(null)) {
+            case null -> false;
+            case VolumeSource.Moved moved ->
+                VolumeFacts.copy(view.state(), volume, VolumeCopy.State.INCOMING)
+                        .isPresent();
+            case VolumeSource.KeptCopy kept ->
+                VolumeFacts.generations(holder, volume).anyMatch(found -> found == kept.generation());
+            default -> true;
+        };
+        if (!obtainable) {
             return volume.lost()
                     ? List.of()
                     : List.of(VolumeRecovery.lose(

@@ -156,7 +156,7 @@ final class VolumeMoves {
                 .source(Optional.of(new VolumeSource.Moved(move.id())))
                 .move(Optional.empty())
                 .lost(false)
-                .enforcedLease(Duration.ZERO)
+                .enforcedLease(volume.settings().lease())
                 .event(
                         now,
                         Kind.MOVED,

@@ -7,12 +7,12 @@ import io.moorage.engine.state.Decided;
 import io.moorage.engine.state.NamedVolumes;
 import io.moorage.link.volume.NamedVolume;
 import io.moorage.link.volume.NamedVolume.Event.Kind;
-import io.moorage.link.volume.NamedVolume.State;
 import io.moorage.link.volume.VolumeSnapshot;
 import io.moorage.link.volume.VolumeSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +71,7 @@ final class VolumeRecovery {
         if (volume.fencedUntil().filter(until -> !now.isBefore(until)).isPresent()) {
             return List.of(volume.edit()
                     .fencedUntil(Optional.empty())
-                    .enforcedLease(Duration.ZERO)
+                    .enforcedLease(volume.settings().lease())
                     .build());
         }
         if (volume.holder().isEmpty()) {
@@ -151,12 +151,9 @@ final class VolumeRecovery {
                         .isPresent();
     }
 
-    /** A holder that has not yet confirmed a move has no lease, but no task either. */
     private boolean isStopped(NamedVolume volume, Instant now) {
-        var leased = volume.state() == State.MOVING
-                ? volume.edit().enforcedLease(volume.settings().lease()).build()
-                : volume;
-        return volume.fencedUntil().isEmpty() && leased.enforcedLease().isPositive() && !now.isBefore(expiry(leased));
+
+        return volume.fencedUntil().isEmpty() && volume.enforcedLease().isPositive() && !now.isBefore(expiry(volume));
     }
 
     /** Recovers those of the volumes that have a snapshot or may start empty. */
@@ -189,9 +186,11 @@ final class VolumeRecovery {
 
     /** Returns the volume without a holder. From then on, the old holder can neither renew its lease nor store a snapshot. */
     NamedVolume nextGeneration(View view, NamedVolume volume, VolumeSource source, Instant now) {
+        var lease = Collections.max(
+                List.of(volume.enforcedLease(), volume.settings().lease()));
         var fence = volume.fencedUntil()
-                .or(() -> Optional.of(expiry(volume))
-                        .filter(until -> volume.enforcedLease().isPositive() && now.isBefore(until)));
+                .or(() -> Optional.of(expiry(volume.edit().enforcedLease(lease).build()))
+                        .filter(until -> lease.isPositive() && now.isBefore(until)));
         return volume.edit()
                 .generation(volume.generation() + 1)
                 .holder(Optional.empty())
@@ -201,7 +200,7 @@ final class VolumeRecovery {
                 .move(Optional.empty())
                 .snapshotRequest(Optional.empty())
                 .fencedUntil(fence)
-                .enforcedLease(fence.isPresent() ? volume.enforcedLease() : Duration.ZERO)
+                .enforcedLease(fence.isPresent() ? lease : volume.settings().lease())
                 .event(now, Kind.RECOVERED, "Volume '%s' %s".formatted(volume.name(), describe(view, source, now)))
                 .build();
     }

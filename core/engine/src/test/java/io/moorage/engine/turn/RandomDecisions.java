@@ -23,6 +23,7 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskKey;
 import io.moorage.api.Unavailability;
 import io.moorage.api.Value.Scalar;
+import io.moorage.api.VolumeSettings;
 import io.moorage.api.tenancy.IdPrefix;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.LaunchRules;
@@ -74,6 +75,7 @@ import io.moorage.engine.change.SecretId;
 import io.moorage.engine.change.StoredSecret;
 import io.moorage.engine.state.Decided;
 import io.moorage.engine.state.DecidedFramework;
+import io.moorage.link.volume.NamedVolume;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -144,7 +146,7 @@ final class RandomDecisions {
                                 : new DurableChange.PluginExempted(
                                         plugin(), new PolicyExemption(key(), List.of(key())));
             case 16 -> new RoleQuotaSet(role(), chance() ? Quota.NONE : quota());
-            case 17 -> new RoleWeightSet(role(), 1 + random.nextInt(3));
+            case 17 -> chance() ? new RoleWeightSet(role(), 1 + random.nextInt(3)) : volumeChange();
             case 27 ->
                 new RolePrioritySet(
                         role(),
@@ -291,5 +293,15 @@ final class RandomDecisions {
                 1 + random.nextInt(9),
                 Map.of("acls", new RuleFile(Blob.utf8(key()), "applied", "ann", instant())),
                 Optional.of(policy)));
+    }
+
+    private DurableChange volumeChange() {
+        var id = "%032d".formatted(random.nextInt(3));
+        var volume = NamedVolume.create(id, role(), id, instant(), 64, VolumeSettings.DEFAULT)
+                .edit()
+                .holder(Optional.of(agent()))
+                .destroyedAt(Optional.of(instant()).filter(at -> chance()))
+                .build();
+        return random.nextInt(4) == 0 ? new DurableChange.VolumeForgotten(id) : new DurableChange.VolumeSet(volume);
     }
 }

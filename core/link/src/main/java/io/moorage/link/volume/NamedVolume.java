@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  * @param holder the agent with the current copy; absent until the volume is placed
  * @param source present until the holder has reported the copy of this generation
  * @param lost whether the holder is gone or no longer has the data
- * @param enforcedLease the lease that the holder last confirmed, or zero
+ * @param enforcedLease the longest lease that a task may have, or zero if one may run without
  * @param fencedUntil present while the lease of the previous holder may still be valid
  * @param unconfirmed whether the record comes from a backup and has not yet been compared with the store
  * @param users the workloads that mounted it last, oldest first

@@ -1,0 +1,115 @@
+package io.moorage.engine.volumes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.api.Quota;
+import io.moorage.api.Resources;
+import io.moorage.api.TaskState;
+import io.moorage.api.Value;
+import io.moorage.api.VolumeMount;
+import io.moorage.api.VolumeSettings;
+import io.moorage.engine.command.CapabilityGate;
+import io.moorage.engine.command.Command;
+import io.moorage.engine.command.VolumeChange;
+import io.moorage.link.ToAgent;
+import io.moorage.link.volume.NamedVolume.Event.Kind;
+import io.moorage.link.volume.VolumeSource;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class VolumeLaunchesTest extends VolumeScene {
+    @Test
+    void shouldReserveTheSizeAndItsStagingSpaceEvenAfterAFailover() {
+        run(one, mount("data", 300));
+        assertThat(framework.offerOf(one).resources().units(Resources.DISK)).isEqualTo(424);
+        scene.takeOver();
+        one.register();
+        assertThat(framework.subscribe().offerOf(one).resources().units(Resources.DISK))
+                .isEqualTo(424);
+    }
+
+    @Test
+    void shouldNotOvercommitADiskWithSimultaneousLaunches() {
+        launch(one, task(one, mount("a", 300)), task(one, mount("b", 300)));
+        assertThat(scene.state().decided().volumes().of(SHOP)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void shouldGiveAnUpdatedWorkloadTheSameDataAndNoOtherAgent() {
+        run(one, mount("data", 100));
+        assertThat(tryLaunch(two, mount("data", 100))).contains("TASK_DROPPED", "another agent");
+        assertThat(tryLaunch(one, mount("data", 0).with(new VolumeMount.Binding("forged", 9))))
+                .isEmpty();
+        assertThat(one.heard(ToAgent.Launch.class)
+                        .getLast()
+                        .tasks()
+                        .getFirst()
+                        .volumes()
+                        .getFirst()
+                        .binding())
+                .contains(new VolumeMount.Binding(volume("data").id(), 1));
+    }
+
+    @Test
+    void shouldCreateNothingForARejectedTask() {
+        assertThat(tryLaunch(one, mount("a", 10), mount("typo", 0))).contains("no such volume");
+        scene.advance(Duration.ofSeconds(5));
+        assertThat(tryLaunch(one, VolumeMount.of("/db", "a", "../up", 10))).contains("TASK_ERROR");
+        assertThat(scene.state().decided().volumes().all()).isEmpty();
+    }
+
+    @Test
+    void shouldStartAServiceWhoseVolumeCannotGrow() {
+        run(one, mount("data", 100));
+        assertThat(tryLaunch(one, mount("data", 900))).isEmpty();
+        assertThat(volume("data").sizeMib()).isEqualTo(100);
+        assertThat(event("data", Kind.WARNING)).contains("keeps its size");
+    }
+
+    @Test
+    void shouldApplyTheRolesDiskLimit() {
+        create(one, "a", 100);
+        scene.submit(new Command.SetQuotas(
+                TICKET,
+                Map.of(SHOP, new Quota(new TreeMap<>(), new TreeMap<>(Map.of("disk", Value.Scalar.of(150))))),
+                true));
+        assertThat(ask(new VolumeChange.Update(SHOP, "a", 200, VolumeSettings.DEFAULT)))
+                .contains("disk limit of 150 MiB");
+    }
+
+    @Test
+    void shouldLimitTheVolumesOfAnAgent() {
+        var answers = IntStream.rangeClosed(0, VolumeLimits.PER_AGENT_MAX)
+                .mapToObj(i -> ask(new VolumeChange.Create(
+                        SHOP, "v" + i, 1, VolumeSettings.DEFAULT, new VolumeSource.Empty(), Optional.of(one.id()))));
+        assertThat(answers.filter(answer -> !answer.isEmpty()))
+                .singleElement()
+                .asString()
+                .contains("more than 256");
+    }
+
+    @Test
+    void shouldKeepWorkingWhileAMastersCapabilitiesAreUnknown() {
+        create(one, "data", 100);
+        scene.gatedBy(CapabilityGate.among(Set::of));
+        join(one);
+        framework.subscribe();
+        assertThat(tryLaunch(one, mount("data", 0))).isEmpty();
+    }
+
+    @Test
+    void shouldDestroyOnlyAnUnusedVolumeAndUndoThat() {
+        var task = run(one, mount("data", 100));
+        assertThat(ask(new VolumeChange.Destroy(SHOP, "data"))).contains("mounts it");
+        one.says(framework.id(), task, TaskState.TASK_FINISHED);
+        ask(new VolumeChange.Destroy(SHOP, "data"));
+        assertThat(scene.live(one.id()).volumeDiskMib()).isZero();
+        ask(new VolumeChange.Undestroy(SHOP, "data"));
+        assertThat(volume("data").source()).contains(new VolumeSource.KeptCopy(1));
+    }
+}

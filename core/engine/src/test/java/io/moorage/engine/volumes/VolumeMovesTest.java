@@ -1,0 +1,161 @@
+package io.moorage.engine.volumes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.api.DrainConfig;
+import io.moorage.api.OfferConstraints;
+import io.moorage.api.Resources;
+import io.moorage.api.Value;
+import io.moorage.api.VolumeMount;
+import io.moorage.api.machine.MachineAttributes;
+import io.moorage.api.machine.Retirement;
+import io.moorage.api.scheduler.SchedulerCall;
+import io.moorage.engine.EngineConfig;
+import io.moorage.engine.command.Command;
+import io.moorage.engine.command.VolumeChange;
+import io.moorage.engine.scene.FakeAgent;
+import io.moorage.engine.state.AdmittedAgent;
+import io.moorage.link.ToAgent;
+import io.moorage.link.volume.NamedVolume.Event.Kind;
+import io.moorage.link.volume.NamedVolume.State;
+import io.moorage.link.volume.VolumeCopy.Phase;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class VolumeMovesTest extends VolumeScene {
+    private void drain(FakeAgent agent) {
+        scene.submit(new Command.DrainAgent(
+                TICKET, agent.id(), new DrainConfig(Optional.empty(), true), Duration.ofMinutes(5)));
+    }
+
+    private AdmittedAgent admitted(FakeAgent agent) {
+        return scene.state().decided().agent(agent.id()).orElseThrow();
+    }
+
+    @Test
+    void shouldCommitTheVolumesOfOneTaskTogetherAndAdmitNoTaskBefore() {
+        run(one, mount("data", 100), mount("log", 100));
+        move("data");
+        reaches(one, "data", Phase.COPIED_AHEAD);
+        assertThat(volume("data").state()).isEqualTo(State.READY);
+        reaches(one, "log", Phase.COPIED_AHEAD);
+        reaches(two, "data", Phase.RECEIVED);
+        assertThat(List.of(tryLaunch(one, mount("data", 0)), tryLaunch(two, mount("data", 0))))
+                .allMatch(status -> status.contains("it is moving"));
+        reaches(two, "log", Phase.RECEIVED);
+        assertThat(List.of(volume("data"), volume("log")))
+                .allMatch(volume -> volume.heldBy(two.id()) && volume.generation() == 2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"source", "target", "leader", "full", "cancelled"})
+    void shouldResumeTheSourceAfterAFailureBeforeTheCommit(String failure) {
+        run(one, mount("data", 100));
+        move("data");
+        reaches(one, "data", Phase.COPIED_AHEAD);
+        switch (failure) {
+            case "source" -> one.closeLink();
+            case "target" -> two.closeLink();
+            case "leader" -> scene.takeOver();
+            case "full" -> reaches(two, "data", Phase.FAILED);
+            default -> ask(new VolumeChange.Move(SHOP, "data", Optional.of(one.id())));
+        }
+        assertThat(volume("data"))
+                .matches(volume -> volume.heldBy(one.id())
+                        && volume.state() == State.READY
+                        && volume.move().isEmpty()
+                        && volume.generation() == 1);
+    }
+
+    @Test
+    void shouldNeverResumeTheSourceAfterTheCommit() {
+        run(one, mount("data", 100));
+        move("data");
+        reaches(one, "data", Phase.COPIED_AHEAD);
+        reaches(two, "data", Phase.RECEIVED);
+        disk(two).clear();
+        join(two);
+        assertThat(tryLaunch(one, mount("data", 100))).contains("it is lost");
+    }
+
+    @Test
+    void shouldNotStopTheTaskIfTheTargetHasFilledUp() {
+        run(one, mount("data", 100));
+        move("data");
+        launch(two, task(two).with(Resources.of(4, 64, 0)));
+        reaches(one, "data", Phase.COPIED_AHEAD);
+        assertThat(event("data", Kind.MOVE_FAILED)).contains("no room for the tasks");
+    }
+
+    @Test
+    void shouldNotChooseAnAgentThatHasOnlyJustRegistered() {
+        create(one, "data", 100);
+        two.register();
+        assertThat(move("data")).contains("has not reported");
+    }
+
+    @Test
+    void shouldKeepInstancesApart() {
+        var apart = new VolumeMount.Placement("/db", OfferConstraints.NONE, List.of("hostname"));
+        run(one, new VolumeMount("a", "data", false, 10, Optional.empty(), apart, Optional.empty()));
+        run(two, new VolumeMount("b", "data", false, 10, Optional.empty(), apart, Optional.empty()));
+        assertThat(move("a")).contains("constraints of '/db'");
+    }
+
+    @Test
+    void shouldFinishADrainOnlyAfterAnUnusedVolumeHasMoved() {
+        create(one, "data", 100);
+        drain(one);
+        scene.advance(Duration.ofMinutes(10));
+        assertThat(admitted(one).draining()).isTrue();
+        completeMove(one, two, "data");
+        assertThat(admitted(one).gone()).isTrue();
+    }
+
+    @Test
+    void shouldKeepTheTaskRunningWhileADrainCopiesAheadAndTryAnotherTarget() {
+        var three = join(new FakeAgent(scene, "three"));
+        run(one, mount("data", 100));
+        drain(one);
+        reaches(two, "data", Phase.FAILED);
+        scene.advance(Duration.ofMinutes(1));
+        assertThat(volume("data").movingTo(three.id())).isTrue();
+        assertThat(one.heard(ToAgent.Drain.class)).isEmpty();
+    }
+
+    @Test
+    void shouldExplainABlockedDrainAndLetItBeCancelled() {
+        create(one, "a", 200);
+        create(one, "b", 200);
+        create(two, "c", 200);
+        assertThat(VolumePlacement.plan(scene.state(), EngineConfig.DEFAULT, one.id()))
+                .extracting(VolumePlacement.Step::obstacle)
+                .satisfiesExactly(
+                        first -> assertThat(first).isEmpty(),
+                        second -> assertThat(second).contains("224 MiB of free disk"));
+        drain(one);
+        scene.submit(new Command.ReactivateAgent(TICKET, one.id()));
+        assertThat(admitted(one).withheld()).isEmpty();
+    }
+
+    @Test
+    void shouldReturnAnIdleRentedMachineOnlyIfItsVolumeCanMove() {
+        var rented = join(new FakeAgent(scene, "rented")
+                .like(MachineAttributes.MACHINE, new Value.Text("m1"))
+                .like(MachineAttributes.POOL, new Value.Text("pool")));
+        create(rented, "data", 100);
+        var retire = new SchedulerCall.RetireAgent(rented.id(), Retirement.IF_IDLE, Optional.empty());
+        one.closeLink();
+        two.closeLink();
+        framework.call(retire);
+        assertThat(admitted(rented).drain()).isEmpty();
+        join(two);
+        framework.call(retire);
+        completeMove(rented, two, "data");
+        assertThat(admitted(rented).gone()).isTrue();
+    }
+}

@@ -1,0 +1,167 @@
+package io.moorage.engine.volumes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.api.ClusterLineage;
+import io.moorage.api.Role;
+import io.moorage.api.VolumeMount;
+import io.moorage.api.VolumeSettings;
+import io.moorage.engine.command.Command;
+import io.moorage.engine.command.VolumeChange;
+import io.moorage.engine.scene.CborChanges;
+import io.moorage.engine.state.RestoreHold;
+import io.moorage.engine.turn.BackupCommands;
+import io.moorage.link.volume.NamedVolume;
+import io.moorage.link.volume.NamedVolume.Event.Kind;
+import io.moorage.link.volume.NamedVolume.State;
+import io.moorage.link.volume.VolumeSnapshot;
+import io.moorage.link.volume.VolumeSource;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class VolumeRecoveryTest extends VolumeScene {
+    private static final Duration LEASE = Duration.ofMinutes(1);
+
+    private static VolumeMount data(Duration lease, boolean emptyIfLost) {
+        return mount("data", 100)
+                .with(new VolumeSettings(Duration.ofDays(1), 3, Duration.ofSeconds(5), "", "", lease, emptyIfLost));
+    }
+
+    private void markGone() {
+        scene.submit(new Command.MarkAgentGone(TICKET, one.id()));
+    }
+
+    @Test
+    void shouldBringUpTheNewestIntactSnapshotAndSayItsAge() {
+        run(one, mount("data", 100));
+        var intact = snapshot(one, "data");
+        ask(new VolumeChange.Verified(
+                volume("data").id(), Set.of(), Set.of(snapshot(one, "data")), "a pack is missing"));
+        assertThat(recover("data")).contains("--force");
+        one.closeLink();
+        scene.advance(Duration.ofMinutes(30));
+        assertThat(volume("data").generation()).isEqualTo(1);
+        markGone();
+        assertThat(volume("data").holder()).contains(two.id());
+        assertThat(volume("data").source())
+                .contains(new VolumeSource.Snapshot(volume("data").id(), intact));
+        assertThat(event("data", Kind.RECOVERED)).contains("30 min old");
+    }
+
+    @Test
+    void shouldRecoverTheVolumesOfOneTaskFromOneFreeze() {
+        run(one, mount("data", 100), mount("log", 100));
+        var common = snapshot(one, "data");
+        finishSnapshot(one, "log", "");
+        snapshot(one, "data");
+        markGone();
+        assertThat(volume("data").source())
+                .contains(new VolumeSource.Snapshot(volume("data").id(), common));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldStartEmptyOnlyIfAskedAndAllowCleaningUp(boolean asked) {
+        run(one, data(Duration.ZERO, asked));
+        markGone();
+        assertThat(volume("data").state()).isEqualTo(asked ? State.UNPLACED : State.LOST);
+        assertThat(ask(new VolumeChange.Destroy(SHOP, "data"))).isEmpty();
+    }
+
+    @Test
+    void shouldWaitForADiskThatWasNotMounted() {
+        run(one, data(LEASE, true));
+        disk(one).clear();
+        join(one);
+        scene.advance(Duration.ofMinutes(5));
+        assertThat(volume("data").state()).isEqualTo(State.LOST);
+        holds(one, "data");
+        assertThat(volume("data").state()).isEqualTo(State.READY);
+    }
+
+    @Test
+    void shouldHoldTheReplacementUntilTheLeaseHasExpiredDespiteAClockStep() {
+        run(one, data(LEASE, false));
+        snapshot(one, "data");
+        one.closeLink();
+        recover("data");
+        scene.passWithoutALeader(Duration.ofDays(1)).takeOver();
+        holds(join(two), "data");
+        scene.advance(LEASE);
+        assertThat(volume("data").state()).isEqualTo(State.RESTORING);
+        scene.advance(Duration.ofSeconds(15));
+        assertThat(volume("data").state()).isEqualTo(State.READY);
+    }
+
+    @Test
+    void shouldNotRecoverByItselfRightAfterTheMastersWereCutOff() {
+        run(one, data(LEASE, false));
+        snapshot(one, "data");
+        one.closeLink();
+        two.closeLink();
+        scene.advance(Duration.ofMinutes(10));
+        join(two);
+        scene.advance(Duration.ofSeconds(50));
+        assertThat(volume("data").holder()).contains(one.id());
+        scene.advance(Duration.ofSeconds(20));
+        assertThat(volume("data").holder()).contains(two.id());
+    }
+
+    @Test
+    void shouldRetryFailedSnapshotsAndReportLatenessOnce() {
+        run(one, mount("data", 100));
+        ask(new VolumeChange.StoreAvailable());
+        scene.advance(VolumeSnapshots.FIRST_DELAY);
+        finishSnapshot(one, "data", "the store is full");
+        assertThat(volume("data").snapshotRequest()).isEmpty();
+        scene.advance(Duration.ofHours(2));
+        assertThat(volume("data").snapshotRequest()).isPresent();
+        assertThat(volume("data").events())
+                .extracting(NamedVolume.Event::kind)
+                .containsExactly(Kind.SNAPSHOT_FAILED, Kind.SNAPSHOT_LATE);
+    }
+
+    @Test
+    void shouldCloneOnlyWithinTheRoleAndKeepTheSnapshotMeanwhile() {
+        run(one, mount("data", 100));
+        var source = new VolumeSource.Snapshot(volume("data").id(), snapshot(one, "data"));
+        assertThat(ask(new VolumeChange.Create(
+                        new Role("other"), "copy", 100, VolumeSettings.DEFAULT, source, Optional.empty())))
+                .contains("no such snapshot");
+        ask(new VolumeChange.Create(SHOP, "copy", 100, VolumeSettings.DEFAULT, source, Optional.empty()));
+        ask(new VolumeChange.ForgetSnapshots(
+                source.volumeId(), Set.of(source.snapshotId(), snapshot(one, "data"), snapshot(one, "data"))));
+        assertThat(volume("data").snapshots())
+                .hasSize(2)
+                .first()
+                .extracting(VolumeSnapshot::id)
+                .isEqualTo(source.snapshotId());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldResumeAboveTheHighestGenerationAfterARestoreOfTheMasters(boolean fromStore) {
+        create(one, "data", 100);
+        snapshot(one, "data");
+        var backup =
+                BackupCommands.of(scene.state(), scene.now(), new CborChanges()).toList();
+        move("data");
+        completeMove(one, two, "data");
+        var latest = volume("data");
+        scene.advance(Duration.ofSeconds(1)).replaceRegistry(ClusterLineage.successor(CLUSTER, scene.now()), backup);
+        join(one);
+        assertThat(volume("data").state()).isEqualTo(State.RESTORING);
+        if (!fromStore) {
+            join(two).closeLink();
+        }
+        ask(new VolumeChange.Confirm(latest.id(), Optional.of(latest).filter(any -> fromStore)));
+        scene.submit(new Command.ConfirmRestore(TICKET, RestoreHold.confirmationCode(scene.state())));
+        assertThat(volume("data").holder()).contains(two.id());
+        assertThat(recover("data")).isEmpty();
+        assertThat(volume("data").generation()).isEqualTo(3);
+    }
+}

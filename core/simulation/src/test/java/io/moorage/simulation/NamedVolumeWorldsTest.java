@@ -1,0 +1,195 @@
+package io.moorage.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.moorage.api.Filters;
+import io.moorage.api.PluginId;
+import io.moorage.api.Resources;
+import io.moorage.api.Role;
+import io.moorage.api.VolumeMount;
+import io.moorage.api.VolumeSettings;
+import io.moorage.api.scheduler.Batch;
+import io.moorage.api.scheduler.Scheduler;
+import io.moorage.api.scheduler.SchedulerCall;
+import io.moorage.api.scheduler.SchedulerDescription;
+import io.moorage.api.scheduler.SchedulerFactory;
+import io.moorage.api.scheduler.Start;
+import io.moorage.engine.TestTier;
+import io.moorage.engine.command.Command;
+import io.moorage.engine.command.VolumeChange;
+import io.moorage.link.volume.NamedVolume;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Moves, recovers and destroys the copies of a named volume during random faults, under {@link VolumeHistory}. */
+@Tag("simulation")
+class NamedVolumeWorldsTest {
+    private static final String NAME = "orders";
+
+    @Test
+    void shouldNeverLetAnOldHolderReplaceNewerData() {
+        var reached = new HashSet<String>();
+        for (int seed = 1; seed <= TestTier.seeds(4, 200); seed++) {
+            reached.addAll(new Run(seed, seed % 2 == 0).withFaults());
+        }
+        assertThat(reached)
+                .contains("volume written after Moved", "volume written after Snapshot", "volume lease expired");
+    }
+
+    @Test
+    void shouldRecoverALeasedVolumeWhoseAgentDiedBesideItsTask() {
+        var run = new Run(1, true);
+        run.killHolder();
+        assertThat(run.volume().generation()).isEqualTo(2);
+        assertThat(run.cluster.running(NAME)).isEqualTo(1);
+    }
+
+    @Test
+    void shouldDetectALeaseThatIsNotEnforced() {
+        var run = new Run(1, true);
+        run.disks.forEach(disk -> disk.ignoresLeases = true);
+        assertThatThrownBy(run::killHolder).hasMessageContaining("two generations");
+    }
+
+    @Test
+    void shouldDetectAMoveThatLosesTheLastWrites() {
+        var run = new Run(1, false);
+        run.disks.forEach(disk -> disk.skipsLastPass = true);
+        assertThatThrownBy(run::withFaults).hasMessageContaining("outdated data");
+    }
+
+    /** A scheduler that knows nothing of volumes and tries every agent, so that only the master and agents protect the data. */
+    private record Careless(KeepRunning keeper, VolumeMount mount) implements SchedulerFactory {
+        @Override
+        public SchedulerDescription describe() {
+            return keeper.describe();
+        }
+
+        @Override
+        public Scheduler create(Start start) {
+            var inner = keeper.create(start);
+            return delivery -> new Batch(inner.on(delivery).calls().stream()
+                    .filter(call -> !(call instanceof SchedulerCall.Revive))
+                    .map(call -> rewrite(
+                            call,
+                            new Filters(Duration.ofMillis(2_000
+                                    + Math.floorMod(
+                                            delivery.entropy() ^ call.toString().hashCode(), 4_000)))))
+                    .toList());
+        }
+
+        private SchedulerCall rewrite(SchedulerCall call, Filters filters) {
+            if (call instanceof SchedulerCall.Accept accept
+                    && accept.operations().getFirst() instanceof SchedulerCall.Launch launch) {
+                var tasks = launch.tasks().stream()
+                        .map(task -> task.toBuilder().volumes(List.of(mount)).build())
+                        .toList();
+                return new SchedulerCall.Accept(accept.offerIds(), List.of(new SchedulerCall.Launch(tasks)), filters);
+            }
+            return call instanceof SchedulerCall.Decline decline
+                    ? new SchedulerCall.Decline(decline.offerIds(), filters)
+                    : call;
+        }
+    }
+
+    private static final class Run {
+        final SimCluster cluster;
+        final List<SimVolumeDisk> disks;
+        private final SimWorld world;
+        private final VolumeHistory history;
+        private NamedVolume volume;
+
+        Run(long seed, boolean leased) {
+            cluster = new SimCluster(seed, 3, seed % 3 == 0 ? 3 : 1).withAgentOperator();
+            world = cluster.world();
+            history = new VolumeHistory(world, leased);
+            disks = cluster.agents().stream()
+                    .map(agent -> new SimVolumeDisk(world, agent, history))
+                    .toList();
+            var settings = new VolumeSettings(
+                    Duration.ofSeconds(30),
+                    5,
+                    Duration.ofSeconds(5),
+                    "",
+                    "",
+                    Duration.ofSeconds(leased ? 15 : 0),
+                    false);
+            cluster.host(
+                    new PluginId(NAME),
+                    new Careless(
+                            new KeepRunning(NAME, Role.DEFAULT, "run", Resources.of(0.5, 64, 0), Duration.ofDays(7)),
+                            VolumeMount.of(NAME, NAME, "data", 100).with(settings)));
+            cluster.observe(
+                    (epoch, turn) -> turn.after().decided().volumes().all().forEach(latest -> {
+                        volume = latest;
+                        history.committed(latest);
+                    }));
+            cluster.boot().run(Duration.ofSeconds(10));
+            cluster.want(NAME, 1);
+            ask(new VolumeChange.StoreAvailable());
+            cluster.runUntil(
+                    "the first snapshot",
+                    Duration.ofMinutes(5),
+                    () -> volume != null && !volume.snapshots().isEmpty() && cluster.running(NAME) == 1);
+        }
+
+        NamedVolume volume() {
+            return volume;
+        }
+
+        void killHolder() {
+            cluster.agents().stream()
+                    .filter(agent -> agent.agentId().equals(volume.holder()))
+                    .forEach(SimAgent::kill);
+            cluster.run(Duration.ofMinutes(3));
+        }
+
+        Set<String> withFaults() {
+            var faults = new Weather(cluster);
+            faults.blow(Duration.ofSeconds(1), Duration.ofSeconds(50));
+            for (int i = 0; i < 40; i++) {
+                ask(new VolumeChange.StoreAvailable());
+                switch (world.below(12)) {
+                    case 0 -> destroyDisk(world.below(disks.size()));
+                    case 1, 2, 3 -> recover(world.chance(0.2));
+                    case 4 -> ask(new VolumeChange.Snapshot(Role.DEFAULT, NAME));
+                    default -> ask(new VolumeChange.Move(Role.DEFAULT, NAME, Optional.empty()));
+                }
+                cluster.run(world.between(Duration.ZERO, Duration.ofSeconds(30)));
+            }
+            faults.calm();
+            cluster.run(Duration.ofMinutes(5));
+            if (volume.lost()) {
+                recover(false);
+            }
+            cluster.want(NAME, 1);
+            cluster.runUntil(
+                    "one task on the current copy",
+                    Duration.ofMinutes(30),
+                    () -> volume.state() == NamedVolume.State.READY && cluster.running(NAME) == 1);
+            cluster.run(Duration.ofSeconds(5));
+            return world.reached().keySet();
+        }
+
+        private void destroyDisk(int index) {
+            disks.get(index).destroy();
+            world.after(
+                    world.between(Duration.ofSeconds(1), Duration.ofMinutes(2)),
+                    cluster.agents().get(index)::boot);
+        }
+
+        private void recover(boolean force) {
+            ask(new VolumeChange.Recover(Role.DEFAULT, NAME, Optional.empty(), Optional.empty(), force));
+        }
+
+        private void ask(VolumeChange change) {
+            cluster.master().operate(ticket -> new Command.ChangeVolume(ticket, change), () -> {});
+        }
+    }
+}
