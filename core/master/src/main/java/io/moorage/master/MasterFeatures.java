@@ -88,6 +88,9 @@ import io.moorage.master.server.PendingTickets;
 import io.moorage.master.server.RouterBuilder;
 import io.moorage.master.server.Standby;
 import io.moorage.master.setup.SetupRoutes;
+import io.moorage.master.snapshots.SnapshotArea;
+import io.moorage.master.snapshots.SnapshotGate;
+import io.moorage.master.snapshots.SnapshotStore;
 import io.moorage.master.state.StateRoute;
 import io.moorage.master.status.Readiness;
 import io.moorage.master.status.StatusRoutes;
@@ -95,6 +98,7 @@ import io.moorage.master.stores.Grants;
 import io.moorage.master.stores.StoreArea;
 import io.moorage.master.stores.StoreGate;
 import io.moorage.master.stores.StoreThreads;
+import io.moorage.master.stores.StoreZips;
 import io.moorage.master.taskhistory.HistoryRoutes;
 import io.moorage.master.taskhistory.TaskHistory;
 import io.moorage.master.tokens.AccessRoute;
@@ -159,6 +163,7 @@ final class MasterFeatures {
     private final Optional<AutomaticBackups> backups;
     private final StoreThreads storeThreads;
     private final StoreGate storeGate;
+    private final SnapshotArea snapshots;
     private final ProviderZips providerZips;
     private final NodeProviders providers;
     private final UsageReports usageReports;
@@ -269,11 +274,13 @@ final class MasterFeatures {
         bundles = new Bundles(context, retention.bundles(), resources.bundleStore(), grants, storeThreads);
         backups = retention.backups().map(this::startBackups);
         history.keepAllWhile(() -> image.decided().held());
+        snapshots = new SnapshotArea(loop, resources.archiveStore().map(this::snapshotStore), storeThreads);
+        agents.links().openRepositoriesWith(snapshots::open);
         storeGate = new StoreGate(
                 context,
                 grants,
                 storeThreads,
-                Stream.of(Optional.of(bundles), archive, backups)
+                Stream.of(Optional.of(bundles), archive, backups, Optional.of(snapshots))
                         .<StoreArea>flatMap(Optional::stream)
                         .toList());
         agents.links().readBundlesWith(bundles::read);
@@ -290,6 +297,17 @@ final class MasterFeatures {
                 config.needsAgent(),
                 this::otherLeader,
                 membership::reachesLeader);
+    }
+
+    private SnapshotStore snapshotStore(StoreZips zips) {
+        return new SnapshotStore(
+                zips.store(),
+                config.retention().snapshots(),
+                resources.recoveryKey(),
+                secrets.cipher(),
+                secrets.exchange()::share,
+                config.dataDir().resolve("restic"),
+                Clock.systemUTC());
     }
 
     private AutomaticBackups startBackups(BackupConfig settings) {
@@ -380,7 +398,8 @@ final class MasterFeatures {
                 () -> publication.flatMap(LeaderPublication::problem),
                 () -> history.problem()
                         .or(() -> archive.flatMap(Archive::problem))
-                        .or(bundles::problem),
+                        .or(bundles::problem)
+                        .or(snapshots::problem),
                 () -> storeBackups.status().problem(),
                 authority,
                 excluded);
@@ -430,6 +449,7 @@ final class MasterFeatures {
                 new ExplainRoutes(context),
                 new BundleRoutes(context, bundles, storeGate),
                 storeGate,
+                new SnapshotGate(snapshots, storeThreads),
                 new ExecRoutes(context, links),
                 new FileRoutes(vertx, taskFiles),
                 new LogSearchRoutes(taskFiles, history),
@@ -501,6 +521,7 @@ final class MasterFeatures {
         usage.close();
         archive.ifPresent(Archive::close);
         bundles.close();
+        snapshots.close();
         storeThreads.close();
         history.close();
         plugins.host().close();

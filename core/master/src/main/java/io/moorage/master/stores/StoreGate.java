@@ -27,10 +27,6 @@ public final class StoreGate implements Feature {
     /** Each holds a thread. */
     private static final int UPLOADS_PER_TENANT_MAX = 32;
 
-    /** A remote store is slow to respond to each read. Smaller reads are cheaper to collect. */
-    private static final int REMOTE_READ_BYTES = 1 << 20;
-
-    private static final int LOCAL_READ_BYTES = 128 << 10;
     private static final String BEARER = "Bearer ";
 
     private final Map<Role, Integer> uploads = new ConcurrentHashMap<>();
@@ -140,11 +136,7 @@ public final class StoreGate implements Feature {
                         ResponseBytes.copy(
                                 context.request(),
                                 OptionalLong.empty(),
-                                new ObjectStream(
-                                        store,
-                                        key,
-                                        Long.parseLong(offset),
-                                        store.scheme().equals("file") ? LOCAL_READ_BYTES : REMOTE_READ_BYTES));
+                                new ObjectStream(store, key, Long.parseLong(offset), Long.MAX_VALUE));
                     }
                     return key;
                 })

@@ -30,14 +30,19 @@ public final class ResponseBytes {
         });
     }
 
+    /** Sends a stream of the type {@code application/octet-stream}. */
+    public static void copy(HttpServerRequest request, OptionalLong length, InputStream body) {
+        copy(request, "application/octet-stream", length, body);
+    }
+
     /** Sends and closes the stream. After a failure it closes the connection, so that a part cannot pass for the whole. Blocks. */
     @SuppressWarnings("ThreadPriorityCheck") // A yield of a virtual thread frees its carrier.
-    public static void copy(HttpServerRequest request, OptionalLong length, InputStream body) {
+    public static void copy(HttpServerRequest request, String type, OptionalLong length, InputStream body) {
         var response = request.response();
         var window = new Semaphore(WINDOW_BUFFERS);
         var failed = new AtomicBoolean();
         try (body) {
-            response.putHeader("content-type", "application/octet-stream").putHeader("cache-control", "no-store");
+            response.putHeader("content-type", type).putHeader("cache-control", "no-store");
             length.ifPresentOrElse(
                     bytes -> response.putHeader("content-length", Long.toString(bytes)),
                     () -> response.setChunked(true));

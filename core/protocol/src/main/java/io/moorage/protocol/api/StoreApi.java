@@ -52,10 +52,73 @@ public final class StoreApi {
             .or(413, "The object exceeds its limit or the quota.")
             .returns(Empty.class);
 
+    private static final String SNAPSHOT_OBJECT = "/store/snapshots/{objectName*}";
+
+    public static final Operation<Empty, Void> READ_SNAPSHOT_OBJECT = Operation.get(
+                    SNAPSHOT_OBJECT, OWN_CREDENTIAL, "Read a grant's repository in restic's REST protocol")
+            .onStandby(FORWARD)
+            .or(206, "The requested range.", media("application/octet-stream"))
+            .or(403, NEEDS_GRANT)
+            .or(416, "The object is shorter than the range.")
+            .returns(media("application/octet-stream"), media("application/vnd.x.restic.rest.v2"));
+
+    public static final Operation<Void, Void> WRITE_SNAPSHOT_OBJECT = Operation.post(
+                    SNAPSHOT_OBJECT, OWN_CREDENTIAL, "Add an object to a grant's repository")
+            .onStandby(FORWARD)
+            .accepts(media("application/octet-stream"))
+            .or(403, NEEDS_GRANT)
+            .or(411, "The request has no Content-Length.")
+            .or(413, "The object exceeds its limit or the quota.")
+            .returns(media("application/octet-stream"));
+
+    public static final Operation<Empty, Void> DELETE_SNAPSHOT_LOCK = Operation.delete(
+                    SNAPSHOT_OBJECT, OWN_CREDENTIAL, "Delete a lock of a grant's repository")
+            .onStandby(FORWARD)
+            .or(403, "The grant is not valid, or the object is not a lock.")
+            .returns(media("application/octet-stream"));
+
+    public static final Operation<Empty, VolumeExport> EXPORT_VOLUME = Operation.post(
+                    "/named-volumes/{name}/export",
+                    WRITE,
+                    "Get the password of a volume's repository, and a grant to download it")
+            .needs(LEADER)
+            .with(Parameter.text("role", "By default the token's only role, or else `*`."))
+            .or(409, "The volume has no snapshot, or the cluster no store.")
+            .returns(VolumeExport.class);
+
+    public record VolumeExport(
+            @Field("Ends after a day, 15 idle minutes, a failover or the volume's next export.")
+            String grant,
+
+            String password,
+
+            @Field("The newest snapshot that is not known to be damaged, or else the newest.")
+            String snapshotId,
+
+            Instant snapshotAt,
+            List<RepositoryFile> files) {
+        @Override
+        public String toString() {
+            return "VolumeExport[" + snapshotId + "]";
+        }
+    }
+
+    public record RepositoryFile(
+            @Field("`config`, or a directory and the SHA-256 of the content.")
+            String path,
+
+            long bytes) {
+        public static boolean isPath(String path) {
+            return path.matches("config|(data|index|keys|snapshots)/[0-9a-f]{64}");
+        }
+    }
+
     public record StoreAreaList(List<StoreAreaUse> areas) {}
 
     public record StoreAreaUse(
-            @Field("`bundles`, `archive` or `backups`.") String area,
+            @Field("`bundles`, `archive`, `backups` or `snapshots`.")
+            String area,
+
             String role,
             long bytes,
 

@@ -5,6 +5,7 @@ import io.moorage.master.RetentionConfig;
 import io.moorage.master.archive.ArchiveConfig;
 import io.moorage.master.backup.BackupConfig;
 import io.moorage.master.bundles.BundleConfig;
+import io.moorage.master.snapshots.SnapshotConfig;
 import io.moorage.master.taskhistory.HistoryConfig;
 import io.moorage.server.options.ByteSize;
 import io.moorage.server.options.HostVerb;
@@ -13,7 +14,7 @@ import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The flags of the task history, the archive and bundles. */
+/** The flags of the task history, the archive, bundles and snapshots. */
 final class RetentionOptions {
     private static final int DAYS_MAX = 3_650;
     private static final long BYTES_MIN = 1 << 20;
@@ -36,7 +37,8 @@ final class RetentionOptions {
     @Option(
             names = "--archive",
             paramLabel = "DIR|s3://BUCKET/PREFIX",
-            description = "keep the logs and outputs of tasks here; the same on all masters (default: only on agents)")
+            description =
+                    "keep the logs and outputs of tasks and the snapshots of volumes here; the same on all masters (default: logs only on agents, no snapshots)")
     private Optional<String> archive = Optional.empty();
 
     @Option(
@@ -74,6 +76,21 @@ final class RetentionOptions {
             description = "size of all uploaded directories of one tenant (default: 10GB)")
     private long quotaBytes = BundleConfig.DEFAULT.quotaBytes();
 
+    @Option(
+            names = "--snapshot-quota",
+            paramLabel = "SIZE",
+            converter = ByteSize.class,
+            description =
+                    "size of one top-level role's snapshots, beyond which new ones fail (default: enough for full copies of all that it keeps)")
+    private Optional<Long> snapshotQuota = Optional.empty();
+
+    @Option(
+            names = "--snapshot-verify-hours",
+            paramLabel = "HOURS",
+            description =
+                    "how often the leader reads all of a volume's snapshots to find damage (default: ${DEFAULT-VALUE})")
+    private int verifyHours = (int) SnapshotConfig.DEFAULT.verifyEvery().toHours();
+
     RetentionConfig config(Optional<BackupConfig> backups) {
         if (days < (archive.isPresent() ? 1 : 0) || days > DAYS_MAX) {
             throw FailedException.usage(
@@ -98,7 +115,24 @@ final class RetentionOptions {
                 archive.map(location ->
                         new ArchiveConfig(absolute("--archive", location), HostVerb.seconds("--archive-wait", wait))),
                 new BundleConfig(bundles.map(location -> absolute("--bundles", location)), bundleBytes, quotaBytes),
-                backups);
+                backups,
+                snapshots());
+    }
+
+    private SnapshotConfig snapshots() {
+        if (snapshotQuota.isPresent() && (archive.isEmpty() || snapshotQuota.get() < BYTES_MIN)) {
+            throw FailedException.usage(
+                    "Invalid value for --snapshot-quota: %d bytes.".formatted(snapshotQuota.get()),
+                    "Expected at least 1MB, together with --archive.",
+                    "Example: --archive /srv/moorage-archive --snapshot-quota 500GB");
+        }
+        if (verifyHours < 1) {
+            throw FailedException.usage(
+                    "Invalid value for --snapshot-verify-hours: %d.".formatted(verifyHours),
+                    "Expected at least 1.",
+                    "Example: --snapshot-verify-hours 168");
+        }
+        return new SnapshotConfig(snapshotQuota, Duration.ofHours(verifyHours));
     }
 
     static String absolute(String flag, String location) {

@@ -1,0 +1,26 @@
+package io.moorage.master.snapshots;
+
+import io.moorage.link.volume.NamedVolume;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Optional;
+
+/**
+ * The settings of stored snapshots.
+ *
+ * @param quotaBytes of one top-level role; if absent, it follows from the role's volumes
+ */
+public record SnapshotConfig(Optional<Long> quotaBytes, Duration verifyEvery) {
+    public static final SnapshotConfig DEFAULT = new SnapshotConfig(Optional.empty(), Duration.ofDays(7));
+
+    private static final long SPARE_MIB = 1_024;
+
+    /** By default there is room for all automatic and requested snapshots and two more, even if they share no data. */
+    long quotaFor(Collection<NamedVolume> volumes) {
+        double mib = volumes.stream()
+                .mapToDouble(
+                        volume -> volume.sizeMib() * (2.0 * volume.settings().snapshotsKept() + 2))
+                .sum();
+        return quotaBytes.orElse((long) ((mib + SPARE_MIB) * (1 << 20)));
+    }
+}
