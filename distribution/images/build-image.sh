@@ -75,6 +75,7 @@ assemble() {
   cp -R "$launcher/moor.jar" "$launcher/lib" "$launcher/plugins" "$context/rootfs/opt/moorage/"
   [ ! -d "$launcher/bench" ] || cp -R "$launcher/bench" "$context/rootfs/opt/moorage/"
   cp -R "$runtime" "$context/rootfs/opt/moorage/runtime"
+  "$here/../archive/fetch-restic.sh" "$context/rootfs/opt/moorage"
   cp "$here/Dockerfile" "$context/Dockerfile"
 }
 

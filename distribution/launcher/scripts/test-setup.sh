@@ -13,6 +13,7 @@ shellcheck | shellcheck_there | shellcheck         | -             | shellcheck 
 redis      | redis_there      | redis-server bind9-dnsutils python3 curl | - | Redis with dig (for the example group)
 hosts      | host_tools_there | docker.io iproute2 iptables nftables bind9-dnsutils python3 curl | - | dockerd with ip, dig and curl (for the multi-host cluster)
 seaweedfs  | find_seaweedfs   | -                  | -             | SeaweedFS' weed, or micromamba to install it (for the S3 store)
+restic     | find_restic      | -                  | -             | restic, or micromamba to install it (for snapshots of volumes)
 python     | python_there     | python3-venv git   | -             | Python with venv (for the Python client)
 tzdata     | tzdata_there     | tzdata             | -             | the time zone database (for the tests that read it)
 root       | is_root          | -                  | -             | root (for tests that use cgroups or network namespaces)
@@ -94,6 +95,13 @@ find_seaweedfs() {
   [ "$setup" != no ] && [ -z "${MOOR_NO_SETUP:-}" ] && command -v micromamba >/dev/null || return 1
   say "moor: installing SeaweedFS into .build/seaweedfs (log: .build/setup.log)."
   micromamba create -y -p "$directory" -c conda-forge seaweedfs=4.18 >>"$root/.build/setup.log" 2>&1 </dev/null
+}
+
+find_restic() {
+  if [ -z "${MOORAGE_RESTIC:-}${MOOR_NO_SETUP:-}" ] && [ "$setup" != no ]; then
+    "$root/distribution/archive/fetch-restic.sh" || return 1
+  fi
+  [ -x "${MOORAGE_RESTIC:-$root/.build/restic/restic}" ]
 }
 
 # PyPI's build of PyTorch needs gigabytes of CUDA libraries.

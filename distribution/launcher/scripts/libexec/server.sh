@@ -9,6 +9,10 @@ run_server() {
   local flags=() start_cache
   [ "$1" = master ] || require_agent_platform "$@"
   find_app latest
+  # A release has restic. Without it, only snapshots fail.
+  if [[ " $* " == *" --archive"[\ =]* && -z ${MOORAGE_RESTIC:-}${MOOR_NO_SETUP:-} ]] && ! is_archive; then
+    "$root/distribution/archive/fetch-restic.sh" || true
+  fi
   find_start_cache
   add_server_flags "$1" "$start_cache"
   # With these, a server that started without the cache creates it in the background (see the class StartCache).

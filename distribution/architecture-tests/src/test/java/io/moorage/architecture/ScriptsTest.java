@@ -34,6 +34,7 @@ class ScriptsTest {
                         "distribution/archive/build-release.sh",
                         "distribution/archive/client/moor",
                         "distribution/archive/describe-release.sh",
+                        "distribution/archive/fetch-restic.sh",
                         "distribution/archive/link-runtime.sh",
                         "distribution/debian/build-package.sh",
                         "distribution/debian/maintainer-script",

@@ -9,7 +9,9 @@ import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Words;
 import io.moorage.cli.volumes.named.NamedVolumeClient;
 import io.moorage.cli.volumes.named.NamedVolumeCommands;
+import io.moorage.cli.volumes.named.VolumeDownload;
 import io.moorage.workload.format.Units;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +37,7 @@ import picocli.CommandLine.Parameters;
             "snapshots NAME          list its snapshots",
             "move NAME               move it with its workloads; --to its own agent cancels a move",
             "recover NAME            replace its data with a snapshot, such as after the loss of its host",
+            "export NAME DIR         download its snapshots as a repository and password for restic",
             "destroy NAME            free its name, and delete its data and snapshots after 24 hours",
             "restore NAME            undo 'destroy'",
             "",
@@ -58,6 +61,7 @@ public final class VolumeVerb extends AskingVerb {
         resize,
         snapshot,
         snapshots,
+        export,
         move,
         recover
     }
@@ -109,6 +113,12 @@ public final class VolumeVerb extends AskingVerb {
         } else if (action == Action.restore && (count == 1 || count == 2)) {
             new VolumeCommands(this, master())
                     .restore(arguments.getFirst(), arguments.stream().skip(1).findFirst());
+        } else if (action == Action.export && count == 2) {
+            new VolumeDownload(
+                            this,
+                            new NamedVolumeClient(master(), arguments.getFirst(), named.role),
+                            Path.of(arguments.get(1)))
+                    .run();
         } else if (action == Action.destroy && count == 1) {
             new VolumeCommands(this, master()).destroy(arguments.getFirst());
         } else if (Set.of(Action.create, Action.grow, Action.shrink, Action.destroy)
@@ -119,6 +129,7 @@ public final class VolumeVerb extends AskingVerb {
             throw invalid(
                     switch (action) {
                         case list -> "It takes no arguments.";
+                        case export -> "Specify NAME DIR.";
                         case restore -> "Specify SOURCE [APP]. For a named volume, specify NAME.";
                         case destroy -> "Specify SOURCE, or AGENT ROLE ID. For a named volume, specify NAME.";
                         case create -> "Specify AGENT ROLE ID. For a named volume, specify NAME.";

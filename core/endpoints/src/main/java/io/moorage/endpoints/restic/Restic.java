@@ -114,12 +114,7 @@ public record Restic(RestBackend backend, String password, Path directory, boole
         if ("Linux".equals(System.getProperty("os.name"))) {
             command.addAll(List.of("setpriv", "--pdeathsig", "KILL"));
         }
-        // Unlike chroot(1), nsenter can start a program that is outside the new root. All paths that restic gets are
-        // absolute.
-        command.addAll(
-                confined
-                        ? List.of("nsenter", "--root=.", "--wd=" + program.getParent(), "./" + program.getFileName())
-                        : List.of(program.toString()));
+        command.addAll(confined ? ResticProgram.inChroot(program) : List.of(program.toString()));
         command.add("--quiet");
         command.addAll(List.of(arguments));
         return command;

@@ -1,6 +1,5 @@
 package io.moorage.master.snapshots;
 
-import io.moorage.api.Role;
 import io.moorage.endpoints.restic.RestBackend;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.command.VolumeChange;
@@ -13,6 +12,7 @@ import io.moorage.master.server.Routes;
 import io.moorage.master.stores.StoreThreads;
 import io.moorage.master.transfers.RequestBytes;
 import io.moorage.master.transfers.ResponseBytes;
+import io.moorage.master.volumes.named.VolumeLookup;
 import io.moorage.protocol.Empty;
 import io.moorage.protocol.api.StoreApi;
 import io.vertx.core.http.HttpMethod;
@@ -69,24 +69,20 @@ public record SnapshotGate(SnapshotArea area, StoreThreads threads) implements F
 
     private void export(Call<Empty, StoreApi.VolumeExport> call) {
         var authority = call.master().authority();
-        var name = call.parameter("name");
-        var role = call.query("role").map(Role::new).orElseGet(authority.requester(call.caller())::defaultRole);
+        var volume = VolumeLookup.find(call);
+        var name = volume.name();
         // A caller who may manage a volume can read its data anyway, by mounting a copy.
         var denial = authority.refusal(
-                call.caller(), new Command.ChangeVolume(new Ticket(0), new VolumeChange.Snapshot(role, name)));
+                call.caller(), new Command.ChangeVolume(new Ticket(0), new VolumeChange.Snapshot(volume.role(), name)));
         if (denial.isPresent()) {
             throw new HttpException(403, denial.get());
         }
-        var volume = call.published()
-                .state()
-                .decided()
-                .volumes()
-                .find(role, name)
-                .filter(found -> call.sight().role(role))
-                .orElseThrow(() -> new HttpException(
-                        404,
-                        "Cannot export volume '%.100s': role '%s' has no such volume. See 'moor volume list'."
-                                .formatted(name, role.value())));
+        if (volume.destroyedAt().isPresent()) {
+            throw new HttpException(
+                    409,
+                    "Cannot export volume '%s': it is destroyed. Run 'moor volume restore %s' first."
+                            .formatted(name, name));
+        }
         var grants = area.grants();
         if (volume.snapshots().isEmpty()) {
             throw new HttpException(

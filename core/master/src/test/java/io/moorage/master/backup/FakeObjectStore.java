@@ -9,12 +9,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Predicate;
 
-/** A store in memory whose writes and deletions can fail. */
-final class FakeObjectStore implements ObjectStore {
-    final Map<String, byte[]> objects = new TreeMap<>();
-    int changesLeft = Integer.MAX_VALUE;
+/** A store in memory whose reads, writes and deletions can fail. */
+public final class FakeObjectStore implements ObjectStore {
+    public final Map<String, byte[]> objects = new ConcurrentSkipListMap<>();
+    public volatile Predicate<String> unreadable = key -> false;
+    public int changesLeft = Integer.MAX_VALUE;
     int puts;
 
     @Override
@@ -34,6 +36,9 @@ final class FakeObjectStore implements ObjectStore {
 
     @Override
     public byte[] read(String key, long offset, int length) throws IOException {
+        if (unreadable.test(key)) {
+            throw new IOException("The store is down.");
+        }
         var content = Optional.ofNullable(objects.get(key)).orElseThrow(() -> new NoSuchFileException(key));
         return Arrays.copyOfRange(content, (int) offset, (int) Math.min(content.length, offset + length));
     }

@@ -8,6 +8,7 @@ import io.moorage.protocol.Operation;
 import io.moorage.protocol.api.NamedVolumeApi;
 import io.moorage.protocol.api.NamedVolumeApi.NamedVolumeDetail;
 import io.moorage.protocol.api.NamedVolumeApi.NamedVolumeRow;
+import io.moorage.protocol.api.StoreApi;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +56,10 @@ public record NamedVolumeClient(MasterClient master, String name, Optional<Strin
         return send(
                 operation.path().substring(operation.path().lastIndexOf('/') + 1),
                 request(operation).with(body));
+    }
+
+    StoreApi.VolumeExport export() {
+        return send("export", request(StoreApi.EXPORT_VOLUME).takingMinutes());
     }
 
     /** Returns a command for this volume, to print. */

@@ -1,5 +1,6 @@
 package io.moorage.agent.daemon.volumes.restic;
 
+import io.moorage.agent.daemon.volumes.copy.VolumeDirectories;
 import io.moorage.codec.DiskFiles;
 import io.moorage.endpoints.restic.RestBackend;
 import io.moorage.endpoints.restic.Restic;
@@ -98,8 +99,7 @@ public final class SnapshotRepository {
         }
         removePrivileges(directory);
         Files.setPosixFilePermissions(restic.directory(), permissions);
-        if (new ProcessBuilder("sync", "-f", directory.toString()).start().waitFor() != 0)
-            throw new IOException("Cannot sync '%s'.".formatted(directory));
+        VolumeDirectories.sync(directory);
     }
 
     private Restic open(NamedVolume volume, boolean write, Path directory) throws IOException, InterruptedException {

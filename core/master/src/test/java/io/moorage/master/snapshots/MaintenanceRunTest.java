@@ -1,0 +1,163 @@
+package io.moorage.master.snapshots;
+
+import static io.moorage.master.snapshots.FakeLeader.ID;
+import static io.moorage.master.snapshots.FakeLeader.OTHER_ID;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.api.ClusterLineage;
+import io.moorage.endpoints.restic.Restic;
+import io.moorage.engine.command.VolumeChange;
+import io.moorage.link.ToAgent;
+import io.moorage.link.volume.VolumeSnapshot;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the real restic on two snapshots that share no data, of which the older has expired. */
+@Tag("restic")
+@Tag("full")
+@Tag("scenarios")
+class MaintenanceRunTest {
+    private static final int FILE_BYTES = 200_000;
+
+    private FakeLeader leader;
+    private String older;
+    private String newer;
+    private String olderPack;
+    private String newerPack;
+
+    @BeforeEach
+    void backUpTwice(@TempDir Path home) throws Exception {
+        leader = new FakeLeader(home);
+        restic(leader.toBackUp(ID)).run("init").orThrow();
+        older = backUp(1);
+        olderPack = packs().getFirst();
+        newer = backUp(2);
+        newerPack = packs().stream()
+                .filter(pack -> !pack.equals(olderPack))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void shouldFinishPruningAfterAFailureAtEachStep() throws Exception {
+        leader.store.objects.put("volumes/" + ID + "/snapshots/" + "f".repeat(64), new byte[100]);
+
+        for (int changes = 0; packs().contains(olderPack); changes++) {
+            assertThat(changes).as("%s", leader.grants.maintenance().problem()).isLessThan(10);
+            leader.store.changesLeft = changes;
+            leader.maintainAfter(MaintenanceSchedule.PAUSE_MIN);
+        }
+
+        assertThat(Retention.ids(leader.volume())).containsOnly(newer);
+        assertThat(leader.keys("snapshots")).hasSize(1);
+        assertRestores(newer, 2);
+    }
+
+    @Test
+    void shouldDeleteNothingOnceARestoreStartsOrWhileAnotherClusterListsIt() throws Exception {
+        leader.add(OTHER_ID, "red");
+        leader.grants.maintenance().startDue();
+        leader.toRestore(OTHER_ID, newer);
+        leader.runs.remove().run();
+        assertThat(leader.submitted).isEmpty();
+        assertThat(leader.grants.maintenance().problem()).isEmpty();
+
+        leader.cluster = ClusterLineage.successor(leader.cluster, leader.now);
+        leader.failOver();
+        leader.maintainAfter(Duration.ZERO);
+        assertThat(Retention.ids(leader.volume())).containsOnly(newer);
+        assertThat(packs()).contains(olderPack);
+
+        leader.maintainAfter(RecordCopies.FOREIGN_AGE_MAX.plusDays(1));
+        assertThat(leader.submitted).contains(new VolumeChange.Verified(ID, Set.of(newer), Set.of(), ""));
+        leader.maintainAfter(Duration.ZERO);
+        assertThat(packs()).containsOnly(newerPack);
+    }
+
+    @Test
+    void shouldKeepAnExpiredSnapshotIfTheNewerLacksData() throws Exception {
+        leader.store.objects.remove(newerPack);
+
+        leader.maintainAfter(Duration.ZERO);
+        assertThat(leader.grants.maintenance().problem()).get().asString().contains("nothing was deleted");
+        leader.maintainAfter(Duration.ZERO);
+        leader.maintainAfter(MaintenanceSchedule.PAUSE_MIN);
+
+        assertThat(damaged()).containsOnly(newer);
+        assertRestores(older, 1);
+    }
+
+    @Test
+    void shouldFindAFlippedBitButNotBlameAnOutageAndStoreTheDataAgain() throws Exception {
+        leader.store.objects.get(newerPack)[1_000] ^= 1;
+        leader.store.unreadable = olderPack::equals;
+        leader.maintainAfter(MaintenanceSchedule.FIRST_VERIFICATION);
+        assertThat(leader.submitted).isEmpty();
+        assertThat(leader.grants.maintenance().problem()).get().asString().contains("Cannot verify", "down");
+
+        leader.store.unreadable = key -> false;
+        leader.maintainAfter(MaintenanceSchedule.PAUSE_MIN);
+        assertThat(damaged()).containsOnly(newer);
+        assertThat(leader.keys("damaged")).hasSize(1);
+
+        assertRestores(backUp(2), 2);
+    }
+
+    @Test
+    void shouldRebuildADamagedIndex() throws Exception {
+        leader.store.objects.get(leader.keys("index").getFirst())[20] ^= 1;
+
+        leader.maintainAfter(MaintenanceSchedule.FIRST_VERIFICATION);
+
+        assertThat(leader.submitted).containsExactly(new VolumeChange.Verified(ID, Set.of(older, newer), Set.of(), ""));
+    }
+
+    private List<String> damaged() {
+        return leader.volume().snapshots().stream()
+                .filter(VolumeSnapshot::damaged)
+                .map(VolumeSnapshot::id)
+                .toList();
+    }
+
+    private List<String> packs() {
+        return leader.keys("data").stream()
+                .filter(key -> leader.store.objects.get(key).length > FILE_BYTES)
+                .toList();
+    }
+
+    private String backUp(int seed) throws Exception {
+        Files.write(leader.home.resolve("file"), content(seed));
+        var id = restic(leader.toBackUp(ID))
+                .run("backup", "--json", "--force", "file")
+                .orThrow()
+                .summary()
+                .getString("snapshot_id");
+        leader.accept(id);
+        return id;
+    }
+
+    private void assertRestores(String snapshotId, int seed) throws Exception {
+        restic(leader.toRestore(ID, snapshotId))
+                .run("restore", "--no-cache", "--target=out", snapshotId)
+                .orThrow();
+        assertThat(leader.home.resolve("out/file")).hasBinaryContent(content(seed));
+    }
+
+    private Restic restic(ToAgent.RepositoryAccess access) {
+        return new Restic(leader.backend(access.grant()), access.password(), leader.home, false);
+    }
+
+    private static byte[] content(int seed) {
+        var bytes = new byte[FILE_BYTES];
+        new Random(seed).nextBytes(bytes);
+        return bytes;
+    }
+}
