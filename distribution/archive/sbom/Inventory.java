@@ -32,6 +32,8 @@ final class Inventory {
             Pattern.compile(".*/(shaded?|shadow|third_?party|repackaged|relocated)/.*\\.class|.*\\.so");
     /** Javadoc adds jQuery and jQuery UI, and a legal text for each whose heading has the version. */
     private static final Pattern JQUERY = Pattern.compile("\\A## jQuery( UI)? v(\\S+)");
+    private static final Pattern GO_MODULE = Pattern.compile("\ndep\t(\\S+)\t(v\\S+)");
+
     /** A build without Node has a plain page, and lacks this entry. */
     private static final String CONSOLE_LICENSES = "META-INF/resources/moorage-ui/licenses.txt";
 
@@ -57,8 +59,33 @@ final class Inventory {
             var location = release.relativize(file).toString();
             if (ARCHIVE.matcher(location).matches() && !location.startsWith("runtime/")) {
                 addArchive(file, location);
+            } else if (location.equals("libexec/restic")) {
+                addRestic(file, location);
             }
         }
+    }
+
+    /** The first line of the licenses has the version. Go lists a program's modules in the program. */
+    private void addRestic(Path program, String location) throws IOException {
+        var licenses = read(program.resolveSibling("restic-licenses.txt"));
+        var release = licenses.substring("restic ".length(), licenses.indexOf('\n'));
+        var purl = "pkg:golang/github.com/restic/restic@v" + release;
+        var restic = withHash(component("application", purl, "restic", release, "BSD-2-Clause"), sha256(program))
+                .put("purl", purl)
+                .put("description", "Its Go modules have their own licenses, including MPL-2.0 for golang-lru.");
+        var modules = new TreeMap<String, String>();
+        GO_MODULE
+                .matcher(Files.readString(program, StandardCharsets.ISO_8859_1))
+                .results()
+                .forEach(match -> modules.put(match.group(1), match.group(2)));
+        modules.forEach((name, tag) -> restic.withArray("components")
+                .addObject()
+                .put("type", "library")
+                .put("name", name)
+                .put("version", tag)
+                .put("purl", "pkg:golang/%s@%s".formatted(name, tag.replace("+", "%2B"))));
+        add(restic, location);
+        texts.put(licenses, Set.of(location));
     }
 
     /** Returns the component's bom-ref. A component that is in several places is listed once. */
