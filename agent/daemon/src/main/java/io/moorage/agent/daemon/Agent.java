@@ -20,6 +20,8 @@ import io.moorage.agent.daemon.reclaim.ReclaimLoop;
 import io.moorage.agent.daemon.session.ExecConnection;
 import io.moorage.agent.daemon.session.Sessions;
 import io.moorage.agent.daemon.usage.UsageReporter;
+import io.moorage.agent.daemon.volumes.HostedVolumes;
+import io.moorage.agent.daemon.volumes.restic.SnapshotRepository;
 import io.moorage.agent.engine.AgentConfig;
 import io.moorage.agent.engine.AgentEngine;
 import io.moorage.agent.engine.AgentImage;
@@ -35,6 +37,7 @@ import io.moorage.api.HealthResult;
 import io.moorage.api.SecretReference;
 import io.moorage.api.StatusReason;
 import io.moorage.api.TaskKey;
+import io.moorage.api.VolumeMount;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.Containerizer;
@@ -91,8 +94,8 @@ public final class Agent implements AutoCloseable {
     private final HealthWatch health;
     private final AgentLoop loop;
     private final MasterLink link;
-    private final VolumeFolders volumes =
-            new VolumeFolders(work -> Thread.ofVirtual().name("wipe-volumes").start(work));
+    private final VolumeFolders volumes;
+    private final HostedVolumes namedVolumes;
     private final Containerizers containerizers;
     private final OldSandboxes old;
     private final DiskWatch disk;
@@ -197,6 +200,17 @@ public final class Agent implements AutoCloseable {
         containerizers = new Containerizers(runtimes, this::heard);
         closers.push(containerizers);
         closers.push(health);
+        var repository = new SnapshotRepository(new RepositoryRequests(requests, transfers));
+        namedVolumes = new HostedVolumes(
+                settings.workDirectory(),
+                new VolumeTaskControl(this::image, this::offer, this::heard, containerizers, health),
+                new HostedVolumes.Remote(
+                        repository::backup,
+                        repository::restore,
+                        new RelayConnector(vertx, this::connectedMaster, identity)));
+        closers.push(namedVolumes);
+        volumes = new VolumeFolders(
+                work -> Thread.ofVirtual().name("wipe-volumes").start(work), namedVolumes::isAdopting);
         loop = new AgentLoop(engine, journal, this::perform, InstantSource.system(), random::nextLong);
         closers.push(loop);
         reclaim = new ReclaimLoop(host.reclaim(), loop::image, this::offer, settings.dataDirectory());
@@ -204,7 +218,7 @@ public final class Agent implements AutoCloseable {
         old = new OldSandboxes(settings.workDirectory(), settings.retention(), loop::image, InstantSource.system());
         closers.push(old);
         host.disk().keepImagesOf(() -> loop.image().liveContainers());
-        accounting = new DiskAccounting(settings, old, host.disk(), loop::image);
+        accounting = new DiskAccounting(settings, old, host.disk(), loop::image, namedVolumes::bytesByKind);
         disk = new DiskWatch(
                 settings.workDirectory(),
                 settings.retention().limits(),
@@ -345,7 +359,9 @@ public final class Agent implements AutoCloseable {
 
     /** Completes when the agent cannot go on, with the sentence that says why; then close it and end. */
     public CompletableFuture<String> ended() {
-        return loop.ended();
+        return loop.ended()
+                .thenApply(
+                        cause -> cause.contains("empty data directory") ? cause + namedVolumes.rejoinAdvice() : cause);
     }
 
     /** Sets the consumers of the services' first complete list and of later changes. They must not block. */
@@ -426,6 +442,7 @@ public final class Agent implements AutoCloseable {
 
     private void heard(ContainerEvent event) {
         disk.afterLaunch(event.containerId());
+        namedVolumes.on(event);
         if (event instanceof ContainerEvent.Failed) {
             launchErrors.incrementAndGet();
         } else if (event instanceof ContainerEvent.Exited exited) {
@@ -460,10 +477,13 @@ public final class Agent implements AutoCloseable {
             case AgentOutput.Launch launch -> {
                 disk.beforeLaunch(launch.config());
                 GroupSandbox.prepare(launch.config());
-                containerizers.launch(executors.withAccess(TaskTerminal.wrap(launch.config()), executorEndpoint));
+                namedVolumes.launch(executors.withAccess(TaskTerminal.wrap(launch.config()), executorEndpoint));
                 reclaim.launching();
             }
-            case AgentOutput.Signal signal -> containerizers.signal(signal.containerId(), signal.signal());
+            case AgentOutput.Signal signal -> {
+                namedVolumes.signalled(signal.containerId(), signal.signal());
+                containerizers.signal(signal.containerId(), signal.signal());
+            }
             case AgentOutput.SignalMain signal -> containerizers.signalMain(signal);
             case AgentOutput.Remove remove -> {
                 executors.remove(remove.containerId());
@@ -476,7 +496,9 @@ public final class Agent implements AutoCloseable {
             case AgentOutput.Resize resize ->
                 containerizers.grow(
                         resize.config(), executors.pause(resize.config().containerId()));
-            case AgentOutput.Recover recover -> containerizers.recover(recover);
+            case AgentOutput.Recover recover ->
+                containerizers.recover(new AgentOutput.Recover(namedVolumes.recover(
+                        recover.known(), loop.image().bootId().orElseThrow())));
             case AgentOutput.WatchHealth watch -> watch(watch);
             case AgentOutput.UnwatchHealth unwatch -> health.unwatch(unwatch.containerId());
             case AgentOutput.Stop stop -> LOG.error("{}", stop.sentence());
@@ -488,7 +510,7 @@ public final class Agent implements AutoCloseable {
         var held = loop.image().containers().get(watch.config().containerId());
         if (held != null) {
             health.watch(
-                    watch.config(),
+                    namedVolumes.mounted(watch.config()),
                     held.ip(),
                     held.pid().orElse(0L),
                     held.healthy().orElse(false),
@@ -544,6 +566,7 @@ public final class Agent implements AutoCloseable {
         @Override
         public void closed(long linkId) {
             requests.disconnected();
+            namedVolumes.disconnected();
             offer(new AgentInput.LinkClosed(linkId));
         }
 
@@ -592,7 +615,14 @@ public final class Agent implements AutoCloseable {
                 requests.leading(leading.capabilities());
                 defaults = ClusterDefaults.of(leading.clusterDefaults(), leading.defaults());
             }
-            if (message instanceof ToAgent.Registered) {
+            if (message instanceof ToAgent.VolumeOrders orders) {
+                namedVolumes.ordered(orders);
+                return true;
+            }
+            if (message instanceof ToAgent.Registered registered) {
+                if (requests.supports(VolumeMount.CAPABILITY)) {
+                    namedVolumes.registered(registered.agentId(), report -> link.send(linkId, report));
+                }
                 requests.registered(request -> link.send(linkId, request));
                 accounting.registered(link::sendIfSupported);
             }

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The runtimes of this agent, in the operator's order: the first that accepts a task runs it. Used by the loop's thread alone. */
+/** The runtimes of this agent, in the operator's order: the first that accepts a task runs it. Thread-safe. */
 final class Containerizers implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Containerizers.class);
 
@@ -47,7 +47,7 @@ final class Containerizers implements AutoCloseable {
     }
 
     /** Each runtime hears of the containers that are its own; one that no runtime accepts any more has never run. */
-    void recover(AgentOutput.Recover recover) {
+    synchronized void recover(AgentOutput.Recover recover) {
         for (var config : recover.known()) {
             choose(config).ifPresent(chosen -> byContainer.put(config.containerId(), chosen));
         }
@@ -73,7 +73,7 @@ final class Containerizers implements AutoCloseable {
                 .forEach(this::nobody);
     }
 
-    void launch(ContainerConfig config) {
+    synchronized void launch(ContainerConfig config) {
         var chosen = choose(config);
         if (chosen.isEmpty()) {
             nobody(config);
@@ -83,11 +83,11 @@ final class Containerizers implements AutoCloseable {
         }
     }
 
-    void grow(ContainerConfig config, Runnable done) {
+    synchronized void grow(ContainerConfig config, Runnable done) {
         attempt(config.containerId(), containerizer -> containerizer.grow(config, done));
     }
 
-    void signal(ContainerId id, int signal) {
+    synchronized void signal(ContainerId id, int signal) {
         attempt(id, containerizer -> containerizer.signal(id, signal));
     }
 
@@ -105,7 +105,7 @@ final class Containerizers implements AutoCloseable {
                 }));
     }
 
-    void remove(ContainerId id) {
+    synchronized void remove(ContainerId id) {
         attempt(id, containerizer -> containerizer.remove(id));
         byContainer.remove(id);
     }

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -33,6 +34,7 @@ final class DiskAccounting {
     private final OldSandboxes sandboxes;
     private final HostDisk host;
     private final Supplier<AgentImage> image;
+    private final Supplier<Map<String, Long>> namedVolumes;
     private final DiskStatusFilter dataStatus = new DiskStatusFilter();
     private final DiskStatusFilter dockerStatus = new DiskStatusFilter();
     private volatile DiskUse use = DiskUse.UNMEASURED;
@@ -41,7 +43,13 @@ final class DiskAccounting {
     private long sentNanos = System.nanoTime();
     private boolean started;
 
-    DiskAccounting(AgentSettings settings, OldSandboxes sandboxes, HostDisk host, Supplier<AgentImage> image) {
+    DiskAccounting(
+            AgentSettings settings,
+            OldSandboxes sandboxes,
+            HostDisk host,
+            Supplier<AgentImage> image,
+            Supplier<Map<String, Long>> namedVolumes) {
+        this.namedVolumes = namedVolumes;
         workDirectory = settings.workDirectory();
         retention = settings.retention();
         this.sandboxes = sandboxes;
@@ -50,8 +58,10 @@ final class DiskAccounting {
     }
 
     DiskAccount account() {
+        var kinds = new TreeMap<>(use.byKind());
+        namedVolumes.get().forEach((kind, bytes) -> kinds.merge(kind, bytes, Long::sum));
         return new DiskAccount(
-                retention.limits().manageDisk(), retention.limits().logBytesMax(), fileSystems, use.byKind());
+                retention.limits().manageDisk(), retention.limits().logBytesMax(), fileSystems, kinds);
     }
 
     Map<ContainerId, Long> bytesByContainer() {

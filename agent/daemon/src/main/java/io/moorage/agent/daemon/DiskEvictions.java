@@ -5,6 +5,7 @@ import io.moorage.agent.daemon.disk.HostDisk;
 import io.moorage.agent.daemon.disk.SandboxInodes;
 import io.moorage.agent.daemon.disk.SandboxUsage;
 import io.moorage.agent.daemon.disk.VolumeUsage;
+import io.moorage.agent.daemon.volumes.CopyStore;
 import io.moorage.agent.engine.AgentImage;
 import io.moorage.api.ContainerId;
 import io.moorage.api.containerizer.ContainerConfig;
@@ -90,7 +91,11 @@ final class DiskEvictions {
         long excessMin = space.reserveBytes() / 10;
         long sandboxExcess =
                 usages.stream().mapToLong(SandboxUsage::excessBytes).max().orElse(0);
-        cause = VolumeUsage.furthestOver(workDirectory, image.converted(), Math.max(excessMin, sandboxExcess))
+        cause = VolumeUsage.furthestOver(
+                        workDirectory,
+                        image.converted(),
+                        new CopyStore(workDirectory).sizes(),
+                        Math.max(excessMin, sandboxExcess))
                 .filter(volume -> space.missingBytes() > 0 && volume.excessBytes() >= space.missingBytes());
         var before = sandboxBytes;
         sandboxBytes = usages.stream()

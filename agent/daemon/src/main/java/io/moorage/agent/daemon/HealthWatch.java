@@ -38,6 +38,9 @@ public interface HealthWatch extends AutoCloseable {
     /** Ends them; unknown containers are no error. */
     void unwatch(ContainerId containerId);
 
+    /** Sets whether the container is frozen, so that its checks do not count. Any thread may call this. */
+    default void suspend(ContainerId containerId, boolean suspended) {}
+
     @Override
     void close();
 

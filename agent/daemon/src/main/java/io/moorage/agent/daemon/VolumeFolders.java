@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,8 +28,12 @@ final class VolumeFolders {
 
     private final Executor background;
 
+    /** Whether a directory is about to be renamed into a named volume. */
+    private final Predicate<Path> adopting;
+
     /** @param background where wiping may take its time */
-    VolumeFolders(Executor background) {
+    VolumeFolders(Executor background, Predicate<Path> adopting) {
+        this.adopting = adopting;
         this.background = background;
     }
 
@@ -57,6 +62,9 @@ final class VolumeFolders {
         var wiped = folder.resolve(WIPED);
         for (var role : list(folder.resolve(ROLES))) {
             for (var volume : list(role)) {
+                if (adopting.test(volume)) {
+                    continue;
+                }
                 if (destroyed.contains(volume)) {
                     LOG.info("Volume '{}' was destroyed; deleting its data.", volume);
                     createLike(role, wiped);

@@ -14,7 +14,7 @@ class VolumeFoldersTest {
     @TempDir
     Path directory;
 
-    private final VolumeFolders folders = new VolumeFolders(Runnable::run);
+    private final VolumeFolders folders = new VolumeFolders(Runnable::run, volume -> false);
 
     @Test
     void shouldMakeWhatIsWantedAndKeepWhatIsInIt() throws IOException {

@@ -3,13 +3,14 @@ package io.moorage.agent.runtime;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.Mount;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The host volumes of a task and its persistent volumes outside the sandbox, as mounts. */
+/** The host volumes of a task and its persistent volumes that are outside the sandbox or read-only, as mounts. */
 public final class HostVolumes {
     private HostVolumes() {}
 
@@ -31,8 +32,8 @@ public final class HostVolumes {
                         volume.containerPath(),
                         volume.readOnly()));
         var absolute = config.volumes().stream()
-                .filter(volume -> volume.containerPath().startsWith("/"))
-                .map(volume -> new Mount(volume.hostPath(), volume.containerPath(), false));
+                .filter(volume -> volume.containerPath().startsWith("/") || config.isReadOnly(volume))
+                .map(volume -> new Mount(volume.hostPath(), volume.containerPath(), config.isReadOnly(volume)));
         return Stream.concat(declared, absolute).toList();
     }
 
@@ -66,5 +67,16 @@ public final class HostVolumes {
                     "volume '%s' does not exist on this host; create the directory first".formatted(source));
         }
         return source;
+    }
+
+    /** Returns whether a volume may get the container's user as its owner. Others may share a named volume that has data. */
+    public static boolean mayChangeOwner(ContainerConfig config, ContainerConfig.MountedVolume volume)
+            throws IOException {
+        if (config.namedMount(volume).isEmpty()) {
+            return true;
+        }
+        try (var entries = Files.list(Path.of(volume.hostPath()))) {
+            return !config.isReadOnly(volume) && entries.findAny().isEmpty();
+        }
     }
 }

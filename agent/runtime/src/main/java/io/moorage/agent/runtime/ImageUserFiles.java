@@ -52,7 +52,9 @@ public record ImageUserFiles(ContainerConfig container, HostUser team) {
             if (!volume.startsWith(outermost)) {
                 VolumeAccess.close(volume, team);
             }
-            handOver(volume, uid);
+            if (HostVolumes.mayChangeOwner(container, mounted)) {
+                handOver(volume, uid);
+            }
         }
     }
 

@@ -8,6 +8,7 @@ import io.moorage.api.FrameworkId;
 import io.moorage.api.NamedNetwork;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.Value;
+import io.moorage.api.VolumeMount;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -93,6 +94,26 @@ public record ContainerConfig(
     /** Returns this container with another environment. */
     public ContainerConfig withEnvironment(SortedMap<String, String> other) {
         return new ContainerConfig(containerId, frameworkId, task, sandbox, volumes, other, token, parent);
+    }
+
+    /**
+     * Returns the task's mount if one of {@link #volumes} is a named volume.
+     *
+     * @since 0.5
+     */
+    public Optional<VolumeMount> namedMount(MountedVolume volume) {
+        return task.volumes().stream()
+                .filter(mount -> mount.path().equals(volume.containerPath()))
+                .findFirst();
+    }
+
+    /**
+     * Returns whether one of {@link #volumes} must be mounted read-only.
+     *
+     * @since 0.5
+     */
+    public boolean isReadOnly(MountedVolume volume) {
+        return namedMount(volume).filter(VolumeMount::readOnly).isPresent();
     }
 
     /** Returns whether the container runs in Docker. */

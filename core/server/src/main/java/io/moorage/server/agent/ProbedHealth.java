@@ -49,6 +49,11 @@ final class ProbedHealth implements HealthWatch {
     }
 
     @Override
+    public void suspend(ContainerId containerId, boolean suspended) {
+        checker.suspend(containerId, suspended);
+    }
+
+    @Override
     public void close() {
         checker.close();
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.agent.daemon.Agent;
 import io.moorage.agent.daemon.AgentSettings;
 import io.moorage.agent.daemon.DiskRelief;
+import io.moorage.agent.daemon.volumes.CopyStore;
 import io.moorage.api.AgentId;
 import io.moorage.api.PluginId;
 import io.moorage.api.Resources;
@@ -198,6 +199,11 @@ public final class Up implements AutoCloseable {
         new LeftTasks(data).end(); // none is left, but their keeper
         try {
             Files.move(data, aside);
+            // The new agent reports these copies, so that a team can recover from them.
+            var copies = aside.resolve("work").resolve(CopyStore.DIRECTORY);
+            if (Files.exists(copies)) {
+                Files.move(copies, Files.createDirectories(data.resolve("work")).resolve(CopyStore.DIRECTORY));
+            }
         } catch (IOException broken) {
             throw new UncheckedIOException(broken);
         }

@@ -71,7 +71,7 @@ record Bubblewrap(List<Path> hidden, List<Path> writable, List<String> launcher)
                 "--bind",
                 Path.of(config.parent().map(ContainerConfig.Parent::sandbox).orElse(config.sandbox()))));
         for (var volume : config.volumes()) {
-            command.addAll(bind("--bind", Path.of(volume.hostPath())));
+            command.addAll(bind(config.isReadOnly(volume) ? "--ro-bind" : "--bind", Path.of(volume.hostPath())));
         }
         // The agent has already mounted these. Those with a relative target are inside the sandbox directory.
         for (var mount : launch.mounts()) {

@@ -140,6 +140,14 @@ public final class VolumeReconciler {
         }
     }
 
+    /** Records how many bytes a running move has transferred. */
+    public void progressed(VolumeJob job, long bytes) {
+        copiesOf(job).stream()
+                .filter(copy ->
+                        copy.stored.in(Phase.RUNNING) && copy.stored.moveId().equals(job.id()))
+                .forEach(copy -> copy.stored = copy.stored.with(new Transfer(job.id(), Phase.RUNNING, bytes, "")));
+    }
+
     public void snapshotTaken(String directory, SnapshotResult result) {
         if (cancelled.stream()
                 .noneMatch(

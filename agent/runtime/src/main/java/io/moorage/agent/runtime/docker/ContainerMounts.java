@@ -32,7 +32,10 @@ final class ContainerMounts {
             mounts.add(bind(source(config, volume), target(volume.containerPath()), volume.readOnly()));
         }
         for (var volume : config.volumes()) {
-            mounts.add(bind(HostVolumes.existing(Path.of(volume.hostPath())), target(volume.containerPath()), false));
+            mounts.add(bind(
+                    HostVolumes.existing(Path.of(volume.hostPath())),
+                    target(volume.containerPath()),
+                    config.isReadOnly(volume)));
         }
         for (var mount : isolation.mounts()) {
             mounts.add(bind(Path.of(mount.hostPath()), target(mount.containerPath()), mount.readOnly()));
@@ -58,6 +61,11 @@ final class ContainerMounts {
         for (var persistent : config.volumes()) {
             var mountPoint = sandbox.resolve(persistent.containerPath()).normalize();
             if (mountPoint.startsWith(sandbox) && source.startsWith(mountPoint)) {
+                if (config.namedMount(persistent).isPresent()) {
+                    // Another task could replace the directory with a link before the engine mounts it.
+                    throw new IllegalArgumentException(
+                            "'%s' is inside a named volume; mount the whole volume".formatted(volume.hostPath()));
+                }
                 return inVolume(HostVolumes.existing(Path.of(persistent.hostPath())), mountPoint.relativize(source));
             }
         }

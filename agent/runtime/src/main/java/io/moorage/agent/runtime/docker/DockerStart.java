@@ -161,6 +161,7 @@ final class DockerStart {
             throws IOException, EngineUnavailableException {
         NamedNetworks.connectOthers(engine, name, container.networks());
         var uid = ContainerUser.uid(engine, name);
+        new VolumeSeeding(engine, config.owner()).seed(container, uid.orElse(0));
         if (container.hasImageUser()) {
             ImageUserFiles.of(container).prepare(uid.orElse(0));
         } else if (uid.isPresent() && uid.get() != 0) {

@@ -41,7 +41,10 @@ final class RequestedDirectories {
                     .filter(path -> path.startsWith(mountPoint))
                     .toList();
             var source = Path.of(volume.hostPath());
-            if (!wanted.isEmpty() && container.parent().isEmpty() && isEmpty(source)) {
+            if (!wanted.isEmpty()
+                    && container.parent().isEmpty()
+                    && container.namedMount(volume).isEmpty()
+                    && isEmpty(source)) {
                 for (var path : wanted) {
                     create(source.resolve(mountPoint.relativize(path)));
                 }

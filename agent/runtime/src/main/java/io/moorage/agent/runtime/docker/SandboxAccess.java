@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.docker;
 
+import io.moorage.agent.runtime.HostVolumes;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -32,6 +33,14 @@ final class SandboxAccess {
             }
         } else if (!owner.equals(uid)) {
             share(sandbox);
+            for (var volume : container.volumes()) {
+                var path = Path.of(volume.hostPath());
+                if (container.namedMount(volume).isPresent()
+                        && owner.equals(Files.getAttribute(path, UID))
+                        && !container.isReadOnly(volume)) {
+                    Files.setAttribute(path, MODE, 0777);
+                }
+            }
         }
     }
 
@@ -67,7 +76,9 @@ final class SandboxAccess {
 
     private static void grantVolumes(ContainerConfig container, int uid) throws IOException {
         for (var volume : container.volumes()) {
-            Files.setAttribute(Path.of(volume.hostPath()), UID, uid);
+            if (HostVolumes.mayChangeOwner(container, volume)) {
+                Files.setAttribute(Path.of(volume.hostPath()), UID, uid);
+            }
         }
     }
 }

@@ -33,6 +33,7 @@ public final class HealthChecker implements AutoCloseable {
     private final CommandProbes commands;
     private final HealthListener listener;
     private final Map<ContainerId, List<Watch>> watches = new ConcurrentHashMap<>();
+    private final Map<ContainerId, Long> suspendedNanos = new ConcurrentHashMap<>();
     private final ScheduledThreadPoolExecutor timer;
     private final ExecutorService probes;
 
@@ -96,6 +97,15 @@ public final class HealthChecker implements AutoCloseable {
         watches.remove(containerId);
     }
 
+    /** Sets whether a container is frozen. No probe that overlaps a freeze counts, and the grace period is extended. */
+    public void suspend(ContainerId containerId, boolean suspended) {
+        var since = suspendedNanos.computeIfAbsent(containerId, id -> System.nanoTime());
+        if (!suspended) {
+            watches.getOrDefault(containerId, List.of()).forEach(watch -> watch.thawed(since));
+            suspendedNanos.remove(containerId);
+        }
+    }
+
     /** Returns the state of each health check of a container. It does not change while the listener handles a report. */
     public List<HealthResult> results(ContainerId containerId) {
         return watches.getOrDefault(containerId, List.of()).stream()
@@ -120,10 +130,15 @@ public final class HealthChecker implements AutoCloseable {
         if (!wanted(watch)) {
             return;
         }
+        if (suspendedNanos.containsKey(watch.id())) {
+            after(watch.pause(), watch);
+            return;
+        }
+        long start = System.nanoTime();
         try {
             var result =
                     new PauseTolerantProbe(timer, System::nanoTime).run(watch.timeout(), () -> watch.probe(commands));
-            if (wanted(watch)) {
+            if (wanted(watch) && !suspendedNanos.containsKey(watch.id()) && !watch.thawedAfter(start)) {
                 report(watch, result);
             }
         } catch (RejectedExecutionException e) {

@@ -9,6 +9,7 @@ import io.moorage.api.containerizer.ContainerConfig;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,8 @@ final class Watch {
     private final ContainerConfig container;
     private final ProbeHosts hosts;
     private final CheckInfo schedule;
-    private final long startedNanos = System.nanoTime();
+    private final AtomicLong startedNanos = new AtomicLong(System.nanoTime());
+    private volatile long thawedNanos = System.nanoTime();
     private volatile @Nullable HealthTally tally;
     private final CheckTally found;
     private final ProbePace pace;
@@ -72,7 +74,17 @@ final class Watch {
     }
 
     private Duration sinceStart() {
-        return Duration.ofNanos(System.nanoTime() - startedNanos);
+        return Duration.ofNanos(System.nanoTime() - startedNanos.get());
+    }
+
+    void thawed(long frozenAtNanos) {
+        long now = System.nanoTime();
+        thawedNanos = now;
+        startedNanos.updateAndGet(start -> start + Math.min(now - frozenAtNanos, now - start));
+    }
+
+    boolean thawedAfter(long nanos) {
+        return thawedNanos - nanos > 0;
     }
 
     /** Whether the task is to be killed for what this found. */

@@ -73,7 +73,9 @@ final class StartRequests {
             throw new IOException("program '%s' not found in the sandbox or on PATH"
                     .formatted(container.task().command().value()));
         }
-        if (mountPoints.coversHostWithOwnFiles()) {
+        // A container may have left setuid files in a named volume.
+        if (mountPoints.coversHostWithOwnFiles()
+                || (user.isPresent() && !container.task().volumes().isEmpty())) {
             inner = inner.plus(Isolation.execPrefix(
                     List.of(user.orElseThrow().setpriv().toString(), "--no-new-privs", "--"), limits));
         }

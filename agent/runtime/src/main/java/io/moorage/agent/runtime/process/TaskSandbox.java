@@ -1,6 +1,7 @@
 package io.moorage.agent.runtime.process;
 
 import io.moorage.agent.runtime.HostUser;
+import io.moorage.agent.runtime.HostVolumes;
 import io.moorage.agent.runtime.Sandbox;
 import io.moorage.agent.runtime.VolumeAccess;
 import io.moorage.api.FetchUri;
@@ -59,14 +60,18 @@ record TaskSandbox(ContainerConfig container, Optional<HostUser> user) {
             if (!Files.isDirectory(folder)) {
                 throw new IOException("volume '%s' does not exist on this host".formatted(folder));
             }
-            boolean mounted = volume.containerPath().startsWith("/");
+            boolean mounted = volume.containerPath().startsWith("/") || container.isReadOnly(volume);
             if (!mounted && (!link.startsWith(sandbox) || link.equals(sandbox))) {
                 throw new IOException(
                         "the volume at '%s' points outside the sandbox".formatted(volume.containerPath()));
             }
             if (user.isPresent()) {
                 VolumeAccess.admit(folder, user.get());
-                handOver(folder, user.get());
+                if (container.namedMount(volume).isEmpty()) {
+                    handOver(folder, user.get());
+                } else if (HostVolumes.mayChangeOwner(container, volume)) {
+                    user.get().own(folder);
+                }
             }
             if (!mounted) {
                 link(sandbox.relativize(link), folder);
