@@ -14,6 +14,7 @@ import io.moorage.link.Frame;
 import io.moorage.master.events.EventFormat;
 import io.moorage.master.history.HistoryPage;
 import io.moorage.master.loop.CborChangeCodec;
+import io.moorage.master.snapshots.SnapshotFormats;
 import io.moorage.master.taskhistory.HistoryFormat;
 import io.moorage.master.usage.history.BlockSection;
 import io.moorage.service.engine.stored.ServiceFormats;
@@ -60,6 +61,7 @@ final class Formats {
                         single,
                         GridFormats.all(),
                         KeeperFormats.all(),
+                        SnapshotFormats.all(),
                         ServiceFormats.all(),
                         CronFormats.all(),
                         BatchFormats.all(),

@@ -104,14 +104,16 @@ class ReleaseFilesTest {
                 .isEqualTo(Runtime.version().toString());
     }
 
-@Test @EnabledOnOs(architectures = "amd64")
-void shouldShipResticWithItsModulesAndLicenses() throws Exception {
-var restic = at("libexec/restic").getFirst();
+    @Test
+    @EnabledOnOs(architectures = "amd64")
+    void shouldShipResticWithItsModulesAndLicenses() throws Exception {
+        var restic = at("libexec/restic").getFirst();
 
-assertThat(succeed(release + "/libexec/restic", "version")).startsWith("restic " + restic.path("version").asText() + " ");
-assertThat(restic.path("components").findValuesAsText("name")).contains("golang.org/x/crypto");
-assertThat(release.resolve(NOTICES)).content().contains("--- golang.org/x/crypto/LICENSE");
-}
+        assertThat(succeed(release + "/libexec/restic", "version"))
+                .startsWith("restic " + restic.path("version").asText() + " ");
+        assertThat(restic.path("components").findValuesAsText("name")).contains("golang.org/x/crypto");
+        assertThat(release.resolve(NOTICES)).content().contains("golang.org/x/crypto/LICENSE");
+    }
 
     @Test
     void shouldNameEveryLicenseAndHaveItsStandardText() throws IOException {

@@ -71,7 +71,11 @@ record MaintenanceRun(SnapshotStore store, VolumeRegistry registry, Repository r
         boolean repaired = true;
         if (check.status() != 0) {
             restic.run("cat", "--no-lock", "config").orThrow(); // A wrong password says nothing about the data.
+            if (readIndex(restic).status() == 1) {
+                repository.revokeAll(); // No restore can succeed before the repair.
+            }
             repaired = repair(check.summary());
+            readIndex(restic).orThrow(); // An index can be rebuilt, so it condemns no snapshot.
             for (var id : List.copyOf(intact)) {
                 var dump = restic.run("dump", "--no-lock", "--target=/dev/null", id, "/");
                 if (dump.status() == 1) {
@@ -93,16 +97,20 @@ record MaintenanceRun(SnapshotStore store, VolumeRegistry registry, Repository r
         repository.hasGarbage = true; // Failed backups leave data too.
     }
 
+    private static Restic.Result readIndex(Restic restic) throws IOException, InterruptedException {
+        return restic.run("list", "--no-lock", "blobs");
+    }
+
     /**
      * Takes damaged data out of the index, or else every later snapshot would refer to it instead of uploading it again. That also holds
      * for a backup in progress, which therefore ends. Returns false if the repository is still in use.
      */
     private boolean repair(JsonObject summary) throws IOException, InterruptedException {
         repository.revoke(RepositoryGrants.HOLDER);
-        if (!registry.matches(volume.id(), Retention::allowsChanges) || !repository.acquire()) {
+        if (!repository.acquire()) {
             return false;
         }
-        var restic = restic(new Changes(this, Retention::allowsChanges, true));
+        var restic = restic(new Changes(this, now -> !now.unconfirmed(), true));
         boolean repaired = restic.run("repair", "index").status() == 0;
         if (summary.getValue("broken_packs") instanceof JsonArray packs && !packs.isEmpty()) {
             var arguments = Stream.concat(

@@ -138,8 +138,7 @@ final class MaintenanceSchedule {
                 .max(Comparator.naturalOrder())
                 .map(at -> at.plus(interval))
                 .orElse(volume.createdAt().plus(Collections.min(List.of(every, FIRST_VERIFICATION))));
-        return (repository.suspect && Retention.allowsChanges(volume))
-                || (!volume.snapshots().isEmpty() && !due.isAfter(clock.instant()));
+        return repository.suspect || (!volume.snapshots().isEmpty() && !due.isAfter(clock.instant()));
     }
 
     private static boolean needsPruning(NamedVolume volume, Repository repository) throws IOException {
@@ -161,7 +160,9 @@ final class MaintenanceSchedule {
         } catch (IOException | RuntimeException e) {
             if (Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
                     .anyMatch(CancellationException.class::isInstance)) {
-                run.repository().suspect |= job.kind() == Kind.VERIFY; // It must run again.
+                if (job.kind() == Kind.VERIFY) {
+                    run.repository().suspect = true; // It must run again.
+                }
             } else {
                 problem = Optional.of("Cannot %s the snapshots of volume '%s' of role '%s': %s"
                         .formatted(

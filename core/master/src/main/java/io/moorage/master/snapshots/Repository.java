@@ -89,6 +89,14 @@ final class Repository {
         grants.values().removeIf(issued -> issued.user().equals(user) || hasEnded(issued));
     }
 
+    synchronized void revokeAll() {
+        grants.clear();
+    }
+
+    synchronized boolean isUsedBy(String user) {
+        return grants.values().stream().anyMatch(issued -> issued.user().equals(user) && !hasEnded(issued));
+    }
+
     synchronized RestBackend use(String grant) {
         var issued = grants.get(grant);
         if (issued == null || hasEnded(issued)) {

@@ -58,7 +58,11 @@ record RepositoryGrants(Repositories repositories, MaintenanceSchedule maintenan
             throw new HttpException(403, "The snapshot's volume does not exist in this role.");
         }
         var repository = repositories.of(sourceId);
-        var grant = repository.grantNow("restore " + volume.id(), view);
+        var user = "restore " + volume.id();
+        if (repository.isUsedBy(user)) {
+            repository.suspect = true; // The last attempt has failed.
+        }
+        var grant = repository.grantNow(user, view);
         if (!repository.objects.listAll().containsKey(RepositoryObjects.CONFIG)) {
             throw missingRepository();
         }

@@ -12,6 +12,7 @@ import io.moorage.link.volume.VolumeSnapshot;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the real restic on two snapshots that share no data, of which the older has expired. */
 @Tag("restic")
@@ -82,9 +85,10 @@ class MaintenanceRunTest {
         assertThat(packs()).containsOnly(newerPack);
     }
 
-    @Test
-    void shouldKeepAnExpiredSnapshotIfTheNewerLacksData() throws Exception {
-        leader.store.objects.remove(newerPack);
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldKeepAnExpiredSnapshotIfTheNewerLacksData(boolean truncated) throws Exception {
+        leader.store.objects.compute(newerPack, (key, bytes) -> truncated ? Arrays.copyOf(bytes, 1_000) : null);
 
         leader.maintainAfter(Duration.ZERO);
         assertThat(leader.grants.maintenance().problem()).get().asString().contains("nothing was deleted");
@@ -92,7 +96,9 @@ class MaintenanceRunTest {
         leader.maintainAfter(MaintenanceSchedule.PAUSE_MIN);
 
         assertThat(damaged()).containsOnly(newer);
-        assertRestores(older, 1);
+        var healed = backUp(2);
+        assertThat(packs()).contains(olderPack);
+        assertRestores(healed, 2);
     }
 
     @Test
@@ -112,10 +118,12 @@ class MaintenanceRunTest {
     }
 
     @Test
-    void shouldRebuildADamagedIndex() throws Exception {
+    void shouldRebuildADamagedIndexWhenARestoreIsRetried() throws Exception {
         leader.store.objects.get(leader.keys("index").getFirst())[20] ^= 1;
+        leader.toRestore(ID, newer);
+        leader.toRestore(ID, newer);
 
-        leader.maintainAfter(MaintenanceSchedule.FIRST_VERIFICATION);
+        leader.maintainAfter(Duration.ZERO);
 
         assertThat(leader.submitted).containsExactly(new VolumeChange.Verified(ID, Set.of(older, newer), Set.of(), ""));
     }

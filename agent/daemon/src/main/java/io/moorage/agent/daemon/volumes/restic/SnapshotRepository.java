@@ -89,8 +89,7 @@ public final class SnapshotRepository {
                             source.snapshotId())
                     .orThrow()
                     .summary();
-            if (summary.getLong("files_restored", 0L) == 0
-                    || !Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
+            if (summary.getLong("files_restored", 0L) == 0 || !isPlain(directory)) {
                 throw new IOException("Snapshot '%s' does not contain a volume. Choose another snapshot."
                         .formatted(source.snapshotId()));
             }
@@ -111,6 +110,15 @@ public final class SnapshotRepository {
         boolean root = Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0);
         return new Restic(
                 connection, connection.password(), directory.toAbsolutePath().resolveSibling(""), root);
+    }
+
+    /** A forged snapshot could leave a link in place of the directory or beside it, which later steps would follow. */
+    private static boolean isPlain(Path directory) throws IOException {
+        try (var entries = Files.list(directory.resolveSibling("."))) {
+            return Files.isDirectory(directory)
+                    && entries.allMatch(entry -> Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)
+                            || Files.isRegularFile(entry, LinkOption.NOFOLLOW_LINKS));
+        }
     }
 
     /** Any user or group ID may belong to another tenant on this host, so no file keeps its setuid or setgid bit. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.api.Role;
 import io.moorage.api.VolumeSettings;
+import io.moorage.endpoints.restic.Restic;
 import io.moorage.link.volume.NamedVolume;
 import io.moorage.link.volume.VolumeSource;
 import io.moorage.testing.Await;
@@ -15,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
@@ -105,6 +107,23 @@ class SnapshotRepositoryTest {
         } finally {
             shell(source, "rm -r ddd*");
         }
+    }
+
+    @Test
+    @Tag("full")
+    @Tag("scenarios")
+    void shouldRestoreNothingButADirectoryOfAVolume() throws Exception {
+        repository.backup(VOLUME, source);
+        var other = Files.createDirectory(home.resolve("other"));
+        shell(other, "ln -s ../source/data data; touch beside");
+        var restic = new Restic(STORE, STORE.password(), other, false);
+
+        for (var entry : List.of("beside", "data")) {
+            var id = restic.run("backup", "--json", entry).orThrow().summary().getString("snapshot_id");
+            assertThatThrownBy(() -> restore(new SnapshotRepository.Stored(id, 0)))
+                    .hasMessageContaining("does not contain a volume");
+        }
+        assertThat(target.resolveSibling("beside")).doesNotExist();
     }
 
     @Test
