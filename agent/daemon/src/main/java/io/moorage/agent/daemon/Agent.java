@@ -121,7 +121,7 @@ public final class Agent implements AutoCloseable {
     private Optional<ToAgent.Protection> protection = Optional.empty();
     private Consumer<ToAgent.Protection> onProtection = first -> {};
     private volatile Supplier<Predicate<Withdrawal>> addressUse = () -> withdrawal -> false;
-    private volatile ClusterDefaults defaults = new ClusterDefaults(3, false);
+    private final KnownDefaults defaults;
 
     /**
      * Starts an agent; returns when it listens and its journal is replayed, not when a master has registered it.
@@ -163,6 +163,8 @@ public final class Agent implements AutoCloseable {
             throws IOException, InterruptedException {
         this.settings = settings;
         this.health = health;
+        defaults = new KnownDefaults(settings.dataDirectory());
+        closers.push(defaults::flush);
         NativeCrypto.useSpareDirectory(settings.dataDirectory());
         rotation = new LogRotation(requests, settings.dataDirectory());
         var random = new SecureRandom();
@@ -388,7 +390,7 @@ public final class Agent implements AutoCloseable {
 
     /** Returns the defaults that the last leader has announced. */
     public ClusterDefaults defaults() {
-        return defaults;
+        return defaults.get();
     }
 
     /** Returns the values of a container's secrets, or throws with the reason to wait. Blocks. */
@@ -613,7 +615,7 @@ public final class Agent implements AutoCloseable {
             if (message instanceof ToAgent.Leading leading) {
                 rotation.leading(leading.archives());
                 requests.leading(leading.capabilities());
-                defaults = ClusterDefaults.of(leading.clusterDefaults(), leading.defaults());
+                defaults.update(ClusterDefaults.of(leading.clusterDefaults(), leading.defaults()));
             }
             if (message instanceof ToAgent.VolumeOrders orders) {
                 namedVolumes.ordered(orders);

@@ -2,6 +2,7 @@ package io.moorage.agent.runtime.health;
 
 import io.moorage.agent.runtime.HandedOver;
 import io.moorage.agent.runtime.HostUsers;
+import io.moorage.agent.runtime.process.PrivateViews;
 import io.moorage.agent.runtime.process.StrayProcesses;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.containerizer.ContainerConfig;
@@ -33,14 +34,17 @@ public final class SandboxCommands implements CommandProbes {
 
     private final HostUsers users;
     private final Function<ContainerConfig, Optional<Path>> hostsFiles;
+    private final Optional<PrivateViews> views;
 
     /** @param users as whom tasks run, and with them what is asked of them */
     public SandboxCommands(HostUsers users) {
-        this(users, container -> Optional.empty());
+        this(users, container -> Optional.empty(), Optional.empty());
     }
 
-    /** Creates probes whose commands see the same hosts file as their task. */
-    public SandboxCommands(HostUsers users, Function<ContainerConfig, Optional<Path>> hostsFiles) {
+    /** Creates probes whose commands see the same hosts file, {@code /tmp} and processes as their task. */
+    public SandboxCommands(
+            HostUsers users, Function<ContainerConfig, Optional<Path>> hostsFiles, Optional<PrivateViews> views) {
+        this.views = views;
         this.users = users;
         this.hostsFiles = hostsFiles;
     }
@@ -51,7 +55,7 @@ public final class SandboxCommands implements CommandProbes {
     public ProbeResult run(ContainerConfig container, CommandInfo command, Duration timeout) {
         var environment = new TreeMap<>(container.environment());
         environment.putAll(command.environment());
-        try {
+        try (var view = views.isPresent() ? views.get().open(container) : PrivateViews.Entry.NONE) {
             var argv = argv(command);
             var hosts = hostsFiles.apply(container);
             var start = users.of(container.task())
@@ -60,7 +64,9 @@ public final class SandboxCommands implements CommandProbes {
                             hosts.isPresent()
                                     ? HandedOver.of("", argv, environment)
                                     : new HandedOver(argv, environment));
-            return run(hosts.map(file -> mounting(file, start)).orElse(start), Path.of(container.sandbox()), timeout);
+            var all = new ArrayList<>(view.prefix());
+            all.addAll(hosts.map(file -> mounting(file, start)).orElse(start).argv());
+            return run(new HandedOver(all, start.environment()), Path.of(container.sandbox()), timeout);
         } catch (IOException | IllegalArgumentException e) {
             return ProbeResult.noExit("Command cannot be started: %s".formatted(e.getMessage()));
         }

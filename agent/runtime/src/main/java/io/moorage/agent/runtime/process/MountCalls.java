@@ -39,6 +39,10 @@ final class MountCalls {
         check(mount("moorage", target.toString(), "tmpfs", 0, options));
     }
 
+    static void proc(Path target, String options) throws IOException {
+        check(mount("proc", target.toString(), "proc", NO_SUID_DEV_EXEC, options));
+    }
+
     static void move(Path source, Path target) throws IOException {
         check(mount(source.toString(), target.toString(), null, MOVE, null));
     }

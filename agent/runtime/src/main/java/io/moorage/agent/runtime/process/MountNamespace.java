@@ -11,10 +11,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 
 /**
  * Gives process tasks their own mount namespaces. The host's mounts do not change. The agent builds a namespace, the
@@ -35,6 +37,15 @@ final class MountNamespace implements AutoCloseable {
             ? List.of("/usr/bin/nsenter")
             : List.of("/usr/bin/env", "nsenter");
 
+    /** The agent may not create mount namespaces. */
+    static final class UnavailableException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        UnavailableException(String message, IOException cause) {
+            super(message, cause);
+        }
+    }
+
     private final Path staging;
     private final MountRepair repair;
 
@@ -48,18 +59,38 @@ final class MountNamespace implements AutoCloseable {
     }
 
     /** Builds a container's {@linkplain MountTree#build tree}, and returns the prefix that enters it through {@link #files}. Blocks. */
-    List<String> prefix(ContainerConfig container, Map<Path, byte[]> files, List<Mount> mounts) throws IOException {
+    List<String> prefix(
+            ContainerConfig container, Map<Path, byte[]> files, List<Mount> mounts, Optional<PrivateView> view)
+            throws IOException {
         release(container.containerId());
-        if (files.isEmpty() && mounts.isEmpty()) {
+        if (files.isEmpty() && mounts.isEmpty() && view.isEmpty()) {
             return List.of();
         }
+        held.put(container.containerId(), build(container, files, mounts, view));
+        var prefix = new ArrayList<>(entering(
+                Stream.of(3, 4, 5).map(fd -> Path.of("/proc/self/fd/" + fd)).toList()));
+        prefix.addAll(CLOSING_SHELL);
+        return prefix;
+    }
+
+    /** Returns the exec prefix that enters a namespace, given the paths of the descriptors from {@link #build}. */
+    static List<String> entering(List<Path> paths) {
+        var prefix = new ArrayList<>(NSENTER);
+        Collections.addAll(prefix, "--mount=" + paths.get(0), "--root=" + paths.get(1), "--wd=" + paths.get(2), "--");
+        return prefix;
+    }
+
+    /** Returns a new namespace, its root and the sandbox in it, which the caller closes. Blocks. */
+    List<Descriptor> build(
+            ContainerConfig container, Map<Path, byte[]> files, List<Mount> mounts, Optional<PrivateView> view)
+            throws IOException {
         var tree = new MountTree(Files.createDirectories(staging).toRealPath());
         var sandbox = MountPoints.realSandbox(container);
         var descriptors = new CopyOnWriteArrayList<Descriptor>();
         try {
             onOwnThread(() -> {
                 leaveHost(mounts);
-                tree.build(files, mounts);
+                tree.build(files, mounts, view);
                 descriptors.add(Descriptor.open(Path.of("/proc/thread-self/ns/mnt")));
                 descriptors.add(tree.open(Path.of("/")));
                 descriptors.add(tree.open(sandbox));
@@ -69,11 +100,7 @@ final class MountNamespace implements AutoCloseable {
             descriptors.forEach(Descriptor::close);
             throw e;
         }
-        held.put(container.containerId(), descriptors);
-        var prefix = new ArrayList<>(NSENTER);
-        Collections.addAll(prefix, "--mount=/proc/self/fd/3", "--root=/proc/self/fd/4", "--wd=/proc/self/fd/5", "--");
-        prefix.addAll(CLOSING_SHELL);
-        return prefix;
+        return descriptors;
     }
 
     /** Returns the files that a container's last prefix expects as descriptors 3 to 5, or none. */
@@ -106,7 +133,7 @@ final class MountNamespace implements AutoCloseable {
         try {
             MountCalls.leaveHost();
         } catch (IOException e) {
-            throw new IOException(
+            throw new UnavailableException(
                     "mounting '%s' needs a mount namespace (%s). Run the agent as root, or use a writable volume at a relative path"
                             .formatted(
                                     mounts.isEmpty()

@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -48,7 +49,7 @@ final class MountTree {
      *
      * @param files the content of read-only files, by path. Mounts may cover them
      */
-    void build(Map<Path, byte[]> files, List<Mount> mounts) throws IOException {
+    void build(Map<Path, byte[]> files, List<Mount> mounts, Optional<PrivateView> view) throws IOException {
         MountCalls.tmpfs(staging, "mode=700");
         var all = new ArrayList<Mount>();
         for (var file : files.entrySet()) {
@@ -59,6 +60,7 @@ final class MountTree {
         all.addAll(mounts);
         keepSpares(all);
         MountCalls.bind(HOST, Files.createDirectory(root), true);
+        view.ifPresent(own -> own.mountProc(this));
         createMountPoints(all);
         for (var mount : all) {
             try {
@@ -68,6 +70,23 @@ final class MountTree {
                         "cannot mount '%s' at '%s' (%s)"
                                 .formatted(mount.hostPath(), mount.containerPath(), e.getMessage()),
                         e);
+            }
+        }
+        if (view.isPresent()) {
+            view.get().mountTmp(this);
+        }
+    }
+
+    /** Shows an entry of a covered directory again. The directory that covers it must be root's and sticky. */
+    void uncover(Descriptor covered, Path directory, Path name) throws IOException {
+        var entry = covered.path().resolve(name);
+        var copy = staged(directory).resolve(name);
+        if (!Files.exists(copy, LinkOption.NOFOLLOW_LINKS)) {
+            copyEntry(entry, copy, staged(directory));
+        } else if (!Files.isSymbolicLink(entry)) {
+            try (var source = openExactly(entry, copy);
+                    var target = openExactly(copy)) {
+                MountCalls.bind(source.path(), target.path(), true);
             }
         }
     }
@@ -168,7 +187,7 @@ final class MountTree {
                 && names(directory).isEmpty();
     }
 
-    private static List<Path> names(Path directory) throws IOException {
+    static List<Path> names(Path directory) throws IOException {
         try (var entries = Files.list(directory)) {
             var names =
                     entries.limit(MIRROR_ENTRIES_MAX + 1).map(Path::getFileName).toList();

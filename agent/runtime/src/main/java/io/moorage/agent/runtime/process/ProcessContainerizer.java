@@ -69,6 +69,7 @@ public final class ProcessContainerizer implements Containerizer {
     private final StopMarkers stopMarkers;
     private final WrapperErrors wrapperErrors;
     private final MountNamespace mountNamespace;
+    private final PrivateViews views;
     private final Map<ContainerId, Container> containers = new HashMap<>();
     private ContainerListener listener = event -> {};
 
@@ -97,10 +98,16 @@ public final class ProcessContainerizer implements Containerizer {
         this.stopMarkers = new StopMarkers(config.keeperDirectory().resolve("stopping"));
         this.wrapperErrors = new WrapperErrors(config.keeperDirectory().resolve("wrapper-errors"));
         this.mountNamespace = new MountNamespace(config.keeperDirectory().resolve("mounts"));
+        this.views = new PrivateViews(config, mountNamespace);
         this.containerStart = new ContainerStart(
                 link,
                 new StartRequests(
-                        new IsolatorChain(List.of(plugins)), this.isolators, config, wrapperErrors, mountNamespace));
+                        new IsolatorChain(List.of(plugins)),
+                        this.isolators,
+                        config,
+                        wrapperErrors,
+                        mountNamespace,
+                        views));
         this.ending = new ContainerEnding(link, this.isolators);
         this.starters = Executors.newFixedThreadPool(
                 config.startsMax(),
@@ -112,6 +119,10 @@ public final class ProcessContainerizer implements Containerizer {
      */
     public void startKeeperAhead() {
         link.startAhead();
+    }
+
+    public PrivateViews views() {
+        return views;
     }
 
     @Override

@@ -45,13 +45,16 @@ final class StartRequests {
     private final ProcessConfig config;
     private final WrapperErrors wrapperErrors;
     private final MountNamespace mountNamespace;
+    private final PrivateViews views;
 
     StartRequests(
             IsolatorChain plugins,
             IsolatorChain builtIn,
             ProcessConfig config,
             WrapperErrors wrapperErrors,
-            MountNamespace mountNamespace) {
+            MountNamespace mountNamespace,
+            PrivateViews views) {
+        this.views = views;
         this.mountNamespace = mountNamespace;
         this.plugins = plugins;
         this.builtIn = builtIn;
@@ -79,13 +82,13 @@ final class StartRequests {
             inner = inner.plus(Isolation.execPrefix(
                     List.of(user.orElseThrow().setpriv().toString(), "--no-new-privs", "--"), limits));
         }
-        var strictest = inner.limits();
+        var ofPlugins = inner;
         inner = inner.plus(ProcessNames.mounting(
                 config.names().of(container),
                 user,
                 inner,
                 mounts,
-                all -> mountWithMemoryView(container, user, all, strictest)));
+                all -> mountWithMemoryView(container, user, all, ofPlugins)));
         boolean wrapped = !inner.execPrefix().isEmpty();
         // Exec prefixes have more privileges than the task, so variables such as LD_PRELOAD must not reach them.
         boolean handedOver = user.isPresent() || wrapped;
@@ -100,15 +103,16 @@ final class StartRequests {
 
     /** A task that asks to see its memory cgroup still starts on an agent that cannot mount it. */
     private Isolation mountWithMemoryView(
-            ContainerConfig container, Optional<HostUser> user, List<Mount> mounts, Limits limits) throws IOException {
+            ContainerConfig container, Optional<HostUser> user, List<Mount> mounts, Isolation ofPlugins)
+            throws IOException {
         try {
-            var view = builtIn.memoryView(container, limits);
+            var view = builtIn.memoryView(container, ofPlugins.limits());
             if (view.isPresent()) {
                 return mount(
                         container,
                         user,
                         Stream.concat(mounts.stream(), view.stream()).toList(),
-                        limits);
+                        ofPlugins);
             }
         } catch (IOException e) {
             LOG.warn(
@@ -116,28 +120,33 @@ final class StartRequests {
                     container.containerId().value(),
                     e.getMessage());
         }
-        return mount(container, user, mounts, limits);
+        return mount(container, user, mounts, ofPlugins);
     }
 
-    /** A task that needs nothing but its account still starts on an agent that cannot mount. */
-    private Isolation mount(ContainerConfig container, Optional<HostUser> user, List<Mount> mounts, Limits limits)
+    /** A task without mounts of its own still starts on an agent that cannot mount. */
+    private Isolation mount(ContainerConfig container, Optional<HostUser> user, List<Mount> mounts, Isolation ofPlugins)
             throws IOException {
+        var view = views.of(
+                container,
+                mounts,
+                Stream.concat(ofPlugins.execPrefix().stream(), ofPlugins.commandPrefix().stream())
+                        .toList());
         var account = ProcessAccount.of(container, user);
-        if (account.isEmpty()) {
-            return Isolation.execPrefix(mountNamespace.prefix(container, Map.of(), mounts), limits);
-        }
-        var variables = Isolation.environment(account.get().variables(), limits);
+        var variables =
+                Isolation.environment(account.map(ProcessAccount::variables).orElse(Map.of()), ofPlugins.limits());
         var agentDirectory = config.keeperDirectory().resolveSibling("");
         try {
-            var all = account.get().withHome(mounts, agentDirectory);
-            return variables.withExecPrefix(
-                    mountNamespace.prefix(container, account.get().files(agentDirectory), all));
+            var all = account.isEmpty() ? mounts : account.get().withHome(mounts, agentDirectory);
+            var files =
+                    account.isEmpty() ? Map.<Path, byte[]>of() : account.get().files(agentDirectory);
+            return variables.withExecPrefix(mountNamespace.prefix(container, files, all, view));
         } catch (IOException e) {
-            if (!mounts.isEmpty()) {
+            // A task's own files can cause other errors, which must not give it the host's view.
+            if (!mounts.isEmpty() || (view.isPresent() && !(e instanceof MountNamespace.UnavailableException))) {
                 throw e;
             }
             LOG.warn(
-                    "Container '{}' starts without an account for its user: {}.",
+                    "Container '{}' starts without an account for its user, and shares the host's /tmp and process list: {}.",
                     container.containerId().value(),
                     e.getMessage());
             return variables;

@@ -217,7 +217,7 @@ class MountTreeTest {
         for (var mount : List.of(
                 new Mount(data.toString(), link.toString(), false),
                 new Mount(link.toString(), data.toString(), false))) {
-            assertThatThrownBy(() -> namespaces.prefix(container, Map.of(), List.of(mount)))
+            assertThatThrownBy(() -> namespaces.prefix(container, Map.of(), List.of(mount), Optional.empty()))
                     .hasMessageContaining("the path contains a link");
         }
     }

@@ -1,0 +1,97 @@
+package io.moorage.agent.runtime.process;
+
+import io.moorage.agent.keeper.Descriptor;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The mounts that keep a team's process task apart from other teams: its own {@code /tmp}, and a {@code /proc} that lists
+ * only the processes of its user.
+ *
+ * <p>A PID namespace would add nothing between teams. It would put an init process between the keeper and the task, and
+ * break programs that share GPU memory or {@code /dev/shm} by process ID.
+ *
+ * @param sandbox a path without links
+ * @param needed the host's paths that the task needs even if they are below {@code /tmp}
+ */
+record PrivateView(Path sandbox, int uid, List<Path> needed) {
+    static final Path TMP = Path.of("/tmp");
+
+    /** The content of {@code /tmp} is in the sandbox, so it is measured, limited and deleted with that. */
+    static final String DIRECTORY = ".moorage-tmp";
+
+    private static final Logger LOG = LoggerFactory.getLogger(PrivateView.class);
+    private static final int STICKY_DIRECTORY = 041777;
+
+    /** Linux before 5.8 would apply the option to the host too, but rejects this spelling of it. */
+    void mountProc(MountTree tree) {
+        try (var proc = tree.open(Path.of("/proc"))) {
+            MountCalls.proc(proc.path(), "hidepid=invisible");
+        } catch (IOException e) {
+            LOG.warn(
+                    "Cannot hide other teams' processes from the task in '{}': {}. Use Linux 5.8 or newer.",
+                    sandbox,
+                    e.getMessage());
+        }
+    }
+
+    /** Call this after the task's other mounts, so that the entries which stay visible include them. */
+    void mountTmp(MountTree tree) throws IOException {
+        if (!Files.isDirectory(TMP)) {
+            return;
+        }
+        var tmp = TMP.toRealPath();
+        var kept = new TreeSet<Path>();
+        for (var path : needed) {
+            for (var form : Files.exists(path) ? List.of(path, path.toRealPath()) : List.of(path)) {
+                if (form.equals(tmp)) {
+                    return;
+                }
+                if (form.startsWith(tmp)) {
+                    kept.add(form.getName(tmp.getNameCount()));
+                }
+            }
+        }
+        try (var own = openDirectory(tree);
+                var ofHost = tree.open(tmp)) {
+            MountCalls.bind(own.path(), ofHost.path(), false);
+            // Otherwise 'cp -r . /tmp/copy' would copy into itself, and a task that empties its sandbox would lose
+            // /tmp.
+            MountCalls.tmpfs(own.path(), "size=4k,nr_inodes=2,mode=700,uid=" + uid);
+            for (var name : kept) {
+                tree.uncover(ofHost, tmp, name);
+            }
+        } catch (IOException e) {
+            throw new IOException(
+                    "cannot mount the sandbox's '%s' at /tmp (%s)".formatted(DIRECTORY, e.getMessage()), e);
+        }
+    }
+
+    /** Root owns the directory, so the user's other tasks cannot replace the mount points in it. */
+    private Descriptor openDirectory(MountTree tree) throws IOException {
+        boolean created;
+        try (var parent = tree.open(sandbox)) {
+            created = parent.path().resolve(DIRECTORY).toFile().mkdir();
+        }
+        var directory = tree.open(sandbox.resolve(DIRECTORY));
+        try {
+            if (created && MountTree.names(directory.path()).isEmpty()) {
+                Files.setAttribute(directory.path(), "unix:mode", STICKY_DIRECTORY);
+            }
+            if (!Files.readAttributes(directory.path(), "unix:mode,uid")
+                    .equals(Map.of("mode", STICKY_DIRECTORY, "uid", 0))) {
+                throw new IOException("the task's own files use that name");
+            }
+            return directory;
+        } catch (IOException e) {
+            directory.close();
+            throw e;
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package io.moorage.agent.runtime.process;
+
+import io.moorage.agent.keeper.Descriptor;
+import io.moorage.agent.runtime.HostVolumes;
+import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.api.isolation.Mount;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/** Decides which process tasks get a {@link PrivateView}: those of a role's user, once it is enabled. Thread-safe. */
+public final class PrivateViews {
+    /** With the value {@code false}, a task uses the host's {@code /tmp}. That exposes only its own files. */
+    static final String VARIABLE = "MOORAGE_PRIVATE_TMP";
+
+    /** A task's view for a command outside the task. The exec prefix, which may be empty, is valid until this is closed. */
+    public record Entry(List<String> prefix, List<Descriptor> held) implements AutoCloseable {
+        public static final Entry NONE = new Entry(List.of(), List.of());
+
+        @Override
+        public void close() {
+            held.forEach(Descriptor::close);
+        }
+    }
+
+    private final ProcessConfig config;
+    private final MountNamespace namespace;
+    private volatile BooleanSupplier enabled = () -> false;
+
+    PrivateViews(ProcessConfig config, MountNamespace namespace) {
+        this.config = config;
+        this.namespace = namespace;
+    }
+
+    public void enableIf(BooleanSupplier condition) {
+        enabled = condition;
+    }
+
+    /** Builds a second view with the same {@code /tmp}, for the checks of a task that cannot be entered. Blocks. */
+    public Entry open(ContainerConfig container) throws IOException {
+        var view = of(container, List.of(), List.of());
+        if (view.isEmpty()) {
+            return Entry.NONE;
+        }
+        try {
+            var held = namespace.build(container, Map.of(), List.of(), view);
+            return new Entry(
+                    MountNamespace.entering(held.stream().map(Descriptor::path).toList()), held);
+        } catch (MountNamespace.UnavailableException e) {
+            return Entry.NONE; // The task has none either.
+        }
+    }
+
+    /** Returns the view of a task with these mounts, whose isolators put these words before its command. */
+    Optional<PrivateView> of(ContainerConfig container, List<Mount> mounts, List<String> wrappers) throws IOException {
+        if (!enabled.getAsBoolean() || !config.users().switchesToRoleUser(container.task())) {
+            return Optional.empty();
+        }
+        var needed = new ArrayList<>(
+                List.of(Path.of(container.sandbox()), config.keeperDirectory().toAbsolutePath(), config.javaHome()));
+        // Volumes can be links.
+        container.volumes().forEach(volume -> needed.add(Path.of(volume.hostPath())));
+        HostVolumes.of(container).stream()
+                .filter(volume -> !volume.containerPath().startsWith("/"))
+                .forEach(volume -> needed.add(Path.of(volume.hostPath())));
+        mounts.forEach(mount -> needed.add(Path.of(mount.containerPath())));
+        wrappers.stream().filter(word -> word.startsWith("/tmp/")).map(Path::of).forEach(needed::add);
+        if ("false".equals(container.environment().get(VARIABLE))) {
+            needed.add(PrivateView.TMP);
+        }
+        needed.replaceAll(Path::normalize);
+        int uid = config.users().of(container.task()).orElseThrow().uid();
+        return Optional.of(new PrivateView(MountPoints.realSandbox(container), uid, needed));
+    }
+}

@@ -1,0 +1,205 @@
+package io.moorage.agent.runtime.process;
+
+import static io.moorage.agent.runtime.extension.ExtendedRuntime.shell;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.moorage.agent.runtime.HostUsers;
+import io.moorage.agent.runtime.contract.ExecResult;
+import io.moorage.agent.runtime.contract.TaskOutput;
+import io.moorage.agent.runtime.extension.ExtendedRuntime;
+import io.moorage.agent.runtime.health.SandboxCommands;
+import io.moorage.api.CommandInfo;
+import io.moorage.api.ContainerInfo;
+import io.moorage.api.ExitStatus;
+import io.moorage.api.TaskInfoBuilder;
+import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.api.containerizer.ContainerEvent;
+import io.moorage.api.isolation.Mount;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The own {@code /tmp} and process list of real processes, with the agent's data below the host's {@code /tmp}. */
+@Tag("root")
+class PrivateViewTest {
+    private static final String RED = "1900000011:1900000011";
+    private static final String BLUE = "1900000012:1900000012";
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    @TempDir
+    static Path directory;
+
+    private static ExtendedRuntime agent;
+    private static PrivateViews views;
+
+    @BeforeAll
+    static void start() throws Exception {
+        Files.setAttribute(directory, "unix:mode", 0755);
+        open(List.of());
+        assumeTrue(
+                new ProcessBuilder("sh", "-c", "unshare --mount true").start().waitFor() == 0,
+                "Needs root with mount namespaces.");
+    }
+
+    private static void open(List<ContainerConfig> known) {
+        var config = ProcessConfig.in(directory.resolve("keeper")).with(HostUsers.named());
+        agent = new ExtendedRuntime(directory, TIMEOUT, plugins -> {
+                    var runtime = new ProcessContainerizer(config, List.of(), plugins);
+                    views = runtime.views();
+                    return runtime;
+                })
+                .recover(known);
+        agent.launched.addAll(known);
+    }
+
+    @BeforeEach
+    void reset() {
+        views.enableIf(() -> true);
+        agent.extensions.remove("test");
+    }
+
+    @AfterAll
+    static void stop() {
+        agent.close();
+        KeeperContainers.end(directory, agent.launched);
+    }
+
+    @Test
+    void shouldGiveEachTaskItsOwnTmpInItsSandbox() throws Exception {
+        var name = UUID.randomUUID().toString();
+        for (var user : List.of(RED, RED, BLUE)) {
+            assertThat(agent.output(as(user, "set -e; mkdir /tmp/" + name + "; stat -c '%a %u' /tmp; touch ~/home")))
+                    .containsExactly("1777 0");
+            assertThat(Path.of(agent.launched.getLast().sandbox(), PrivateView.DIRECTORY, name))
+                    .isDirectory();
+        }
+        assertThat(PrivateView.TMP.resolve(name)).doesNotExist();
+    }
+
+    @Test
+    void shouldShareTheHostsTmpOnlyOnRequestOrOutsideTeams() throws Exception {
+        var script = "stat -c %i /tmp; test -e /proc/1 && echo all || echo own";
+        var inode = Files.getAttribute(PrivateView.TMP, "unix:ino").toString();
+        var optOut = CommandInfo.shell(script, Map.of(PrivateViews.VARIABLE, "false"))
+                .as(Optional.of(RED));
+
+        assertThat(agent.output(shell("").command(optOut))).containsExactly(inode, "own");
+        assertThat(agent.output(as("nobody", script))).containsExactly(inode, "all");
+        views.enableIf(() -> false);
+        assertThat(agent.output(as(RED, script))).containsExactly(inode, "all");
+    }
+
+    @Test
+    void shouldListOnlyTheTeamsProcesses() throws Exception {
+        var red = running("echo; exec sleep 600");
+
+        assertThat(agent.output(as(BLUE, "stat -c %u /proc/[0-9]*/ | sort -u; test ! -e /proc/" + red.pid())))
+                .containsExactly("1900000012");
+    }
+
+    @Test
+    void shouldLetATaskCopyAndEmptyItsSandbox() throws Exception {
+        assertThat(agent.output(
+                        as(RED, "cp -r . /tmp/copy && chmod -R u+w . && { rm -rf ./.moorage*; ls /tmp/copy; }")))
+                .contains("stdout");
+    }
+
+    @Test
+    void shouldKeepMountsVolumesAndWrappersBelowTmp(@TempDir Path volume, @TempDir Path tools) throws Exception {
+        Files.setAttribute(volume, "unix:mode", 0755);
+        Files.setAttribute(tools, "unix:mode", 0755);
+        var key = Files.writeString(volume.resolve("key"), "found\n");
+        var wrapper = Files.createSymbolicLink(tools.resolve("env"), Path.of("/usr/bin/env"));
+        agent.put(
+                "test",
+                launch -> launch.unchanged()
+                        .withMount(new Mount(key.toString(), "key", true))
+                        .withCommandPrefix(List.of(wrapper.toString())));
+        var info = new ContainerInfo(
+                "",
+                ContainerInfo.Network.HOST,
+                List.of(),
+                List.of(new ContainerInfo.Volume(volume.toString(), "data", false)),
+                List.of(),
+                false,
+                false);
+
+        assertThat(agent.output(as(RED, "cat ~/key data/key").container(Optional.of(info))))
+                .containsExactly("found", "found");
+    }
+
+    @Test
+    void shouldNotStartATaskWhoseFilesReplaceTheDirectory(@TempDir Path elsewhere) throws Exception {
+        var mode = Files.getAttribute(elsewhere, "unix:mode");
+        agent.put("test", launch -> {
+            try {
+                Files.createSymbolicLink(
+                        Files.createDirectories(Path.of(launch.config().sandbox()))
+                                .resolve(PrivateView.DIRECTORY),
+                        elsewhere);
+                return launch.unchanged();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+
+        assertThat(agent.failure(as(RED, "true"))).contains(PrivateView.DIRECTORY, "contains a link");
+        assertThat(Files.getAttribute(elsewhere, "unix:mode")).isEqualTo(mode);
+    }
+
+    @Test
+    void shouldShowTheViewToExecAndChecksAfterARestartOfTheAgent() throws Exception {
+        var started = running("echo mine >/tmp/ready; trap 'exit 7' TERM; echo; sleep 600 & wait");
+        var config = agent.launched.getLast();
+        agent.close();
+        open(agent.launched);
+        reset();
+        agent.events.started(started.containerId());
+        var script = "test ! -e /proc/1 && test -e /proc/%d && test -d %s && cat /tmp/ready"
+                .formatted(started.pid(), config.sandbox());
+
+        var exec = agent.runtime.exec(config, started.pid(), ExecResult.shell(script, Optional.empty()));
+
+        assertThat(ExecResult.of(exec).stdout()).isEqualTo("mine\n");
+        var outside =
+                new SandboxCommands(HostUsers.named(), any -> Optional.of(Path.of("/etc/hosts")), Optional.of(views));
+        for (var probes : List.of(agent.plugins.probes(), outside)) {
+            assertThat(probes.run(config, CommandInfo.shell(script, Map.of()), TIMEOUT)
+                            .problem())
+                    .isEmpty();
+        }
+        agent.runtime.signal(started.containerId(), 15);
+        assertThat(agent.events.exited(started.containerId()).exit()).isEqualTo(new ExitStatus.Exited(7));
+    }
+
+    @Test
+    void shouldReportTheSignalThatKilledATask() throws Exception {
+        assertThat(agent.events
+                        .exited(agent.launch(as(RED, "kill -USR1 $$"), "ct:1:"))
+                        .exit())
+                .isEqualTo(new ExitStatus.Signalled(10));
+    }
+
+    private static ContainerEvent.Started running(String line) throws Exception {
+        var started = agent.events.started(agent.launch(as(RED, line)));
+        TaskOutput.awaitLine(agent.sandbox(started.containerId()).resolve("stdout"));
+        return started;
+    }
+
+    private static TaskInfoBuilder as(String user, String line) {
+        return shell("").command(CommandInfo.shell(line, Map.of()).as(Optional.of(user)));
+    }
+}
