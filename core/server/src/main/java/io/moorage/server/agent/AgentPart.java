@@ -3,6 +3,7 @@ package io.moorage.server.agent;
 import io.moorage.agent.daemon.Agent;
 import io.moorage.agent.daemon.AgentSettings;
 import io.moorage.agent.daemon.Host;
+import io.moorage.agent.daemon.KnownDefaults;
 import io.moorage.agent.daemon.http.HostView;
 import io.moorage.agent.daemon.plugins.AgentPlugins;
 import io.moorage.agent.daemon.reclaim.ReclaimHost;
@@ -19,6 +20,7 @@ import io.moorage.agent.runtime.forwarder.TaskSockets;
 import io.moorage.agent.runtime.health.SandboxCommands;
 import io.moorage.agent.runtime.isolation.CgroupIsolator;
 import io.moorage.agent.runtime.isolation.PortsIsolator;
+import io.moorage.agent.runtime.process.PrivateViews;
 import io.moorage.agent.runtime.process.ProcessConfig;
 import io.moorage.agent.runtime.process.ProcessContainerizer;
 import io.moorage.agent.runtime.reclaim.ReclaimSupport;
@@ -43,6 +45,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -60,8 +63,9 @@ public final class AgentPart {
     private final FileUpdates fileUpdates = new FileUpdates(addresses);
     private final TaskSecrets secrets;
     private final HostRuntimes host;
+    private final Optional<PrivateViews> views;
     private final List<Containerizer> runtimes;
-    private volatile Supplier<ClusterDefaults> defaults = () -> ClusterDefaults.LATEST;
+    private volatile Supplier<ClusterDefaults> defaults;
 
     /**
      * Creates the runtimes, which needs no master.
@@ -71,6 +75,7 @@ public final class AgentPart {
     public AgentPart(AgentFlags flags, Path data, boolean keeperAhead) {
         this.flags = flags;
         this.data = data;
+        defaults = new KnownDefaults(data)::get;
         users = flags.switchUser() ? HostUsers.named() : HostUsers.agentAlone();
         fetcher = new Fetcher(flags.fetcher().apply(data), System.getenv());
         var ip = flags.ip().orElse(LOOPBACK);
@@ -92,6 +97,10 @@ public final class AgentPart {
             processes.ifPresent(ProcessContainerizer::startKeeperAhead);
         }
         var docker = DockerPart.runtime(flags, data, ip, plugins.prepared(), secrets, names.source());
+        views = processes.map(ProcessContainerizer::views);
+        BooleanSupplier separatesTeams = () -> defaults.get().atLeast(5);
+        views.ifPresent(own -> own.enableIf(separatesTeams));
+        docker.ifPresent(runtime -> runtime.imageAccess().enableIf(separatesTeams));
         host = new HostRuntimes(cgroups, docker, extensions, plugins, names);
         runtimes = runtimes(processes, ip);
     }
@@ -149,7 +158,7 @@ public final class AgentPart {
                     runtimes,
                     new ProbedHealth(
                             settings,
-                            plugins.probes(new SandboxCommands(users, names::hostsFile), () -> defaults.get())),
+                            plugins.probes(new SandboxCommands(users, names::hostsFile, views), () -> defaults.get())),
                     new HostView(
                             host::usage,
                             fetcher::metrics,
@@ -169,6 +178,9 @@ public final class AgentPart {
             fileUpdates.connect(id -> agent.image().roleOf(id), agent::filesChanged);
             fetcher.cache().follow(() -> agent.defaults().releaseDefaults());
             fetcher.connect(id -> agent.image().roleOf(id));
+            host.docker()
+                    .ifPresent(docker -> docker.imageAccess()
+                            .findRolesWith(id -> agent.image().roleOf(id)));
             fetcher.inputs().connect(agent::openInput);
             fetcher.bundles().connect(agent.bundles()::copy);
             agent.forwardPortsWith(new TaskSockets(users, settings.ip())::connect);

@@ -116,6 +116,10 @@ public final class DockerContainerizer implements Containerizer, ImageUsers {
         return work.disk();
     }
 
+    public ImageAccess imageAccess() {
+        return work.access();
+    }
+
     public ImageCollector images() {
         return work.collector();
     }

@@ -25,7 +25,7 @@ final class DockerStart {
         /** It runs, or ran and has ended by now. */
         record Started(EngineState state) implements Outcome {}
 
-        /** The engine does not have its image. */
+        /** The engine does not have its image, or its role must pull that first. */
         record ImageMissing() implements Outcome {}
 
         /** It was killed before it ran. */
@@ -40,6 +40,7 @@ final class DockerStart {
 
     private final DockerEngine engine;
     private final Images images;
+    private final ImageAccess access;
     private final IsolatorChain isolators;
     private final ContainerCreation creation;
     private final DockerConfig config;
@@ -54,6 +55,7 @@ final class DockerStart {
             DockerConfig config,
             GroupNetworks groups,
             Images images,
+            ImageAccess access,
             IdlePriority idle,
             ContainerUser user,
             DockerNames names) {
@@ -61,6 +63,7 @@ final class DockerStart {
         this.names = names;
         this.idle = idle;
         this.images = images;
+        this.access = access;
         this.groups = groups;
         this.engine = engine;
         this.isolators = isolators;
@@ -86,6 +89,9 @@ final class DockerStart {
     private Outcome start(ContainerConfig container, Isolation isolation, String name, StartGate gate)
             throws EngineUnavailableException {
         try {
+            if (access.isClosedTo(container)) {
+                return new Outcome.ImageMissing();
+            }
             NamedNetworks.require(engine, container.networks());
             groups.join(container);
             boolean fresh;
@@ -159,6 +165,10 @@ final class DockerStart {
 
     private Outcome run(ContainerConfig container, String name, StartGate gate)
             throws IOException, EngineUnavailableException {
+        if (access.isClosedTo(container, name)) {
+            destroy(name);
+            return new Outcome.ImageMissing();
+        }
         NamedNetworks.connectOthers(engine, name, container.networks());
         var uid = ContainerUser.uid(engine, name);
         new VolumeSeeding(engine, config.owner()).seed(container, uid.orElse(0));

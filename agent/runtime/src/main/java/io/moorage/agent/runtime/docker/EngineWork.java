@@ -59,6 +59,7 @@ final class EngineWork implements AutoCloseable {
     private final DockerConfig config;
     private final DockerStart starting;
     private final Images images;
+    private final ImageAccess access;
     private final DockerDisk disk;
     private final ImageCollector collector;
     private final ContainerUser user;
@@ -92,16 +93,21 @@ final class EngineWork implements AutoCloseable {
         this.isolators = isolators;
         this.config = config;
         images = new Images(engine, config.pullStallTimeout(), new RegistryCredentials(System.getenv()));
+        access = new ImageAccess(engine, config.stateDirectory());
         disk = new DockerDisk(engine, config);
         collector = new ImageCollector(engine, disk, config.stateDirectory());
         user = new ContainerUser(engine, config);
-        starting = new DockerStart(engine, isolators, config, groups, images, idle, user, names);
+        starting = new DockerStart(engine, isolators, config, groups, images, access, idle, user, names);
         starters = threads("docker-start-", config.startsMax());
         idleStarters = threads("docker-start-idle-", config.startsMax());
     }
 
     DockerDisk disk() {
         return disk;
+    }
+
+    ImageAccess access() {
+        return access;
     }
 
     ImageCollector collector() {
@@ -112,7 +118,8 @@ final class EngineWork implements AutoCloseable {
     private Optional<String> pullImage(ContainerConfig container, boolean forced, Consumer<String> progress)
             throws EngineUnavailableException, InterruptedException {
         var image = container.task().container().orElseThrow().image();
-        if (!forced && images.present(image)) {
+        boolean present = !forced && images.present(image);
+        if (present && !access.isClosedTo(container)) {
             return Optional.empty();
         }
         return collector.add(
@@ -121,8 +128,9 @@ final class EngineWork implements AutoCloseable {
                         image,
                         Path.of(container.sandbox()),
                         pullConfigs.apply(container.containerId()),
-                        forced,
-                        progress));
+                        forced || present,
+                        progress,
+                        (ownLogin, pull) -> access.pull(container, ownLogin, pull)));
     }
 
     private ExecutorService starters(ContainerConfig container) {

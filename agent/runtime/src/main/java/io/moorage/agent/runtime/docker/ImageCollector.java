@@ -254,7 +254,7 @@ public final class ImageCollector {
                 docker -> docker.removeImageCmd(reference).withNoPrune(true).exec());
     }
 
-    private static Optional<List<LocalImage>> images(JsonNode list) {
+    static Optional<List<LocalImage>> images(JsonNode list) {
         return list.isArray()
                 ? Optional.of(list.valueStream().map(LocalImage::of).toList())
                 : Optional.empty();

@@ -51,6 +51,24 @@ final class Images {
     Optional<String> pull(
             String image, Path sandbox, Optional<Blob> pullConfig, boolean forced, Consumer<String> progress)
             throws EngineUnavailableException, InterruptedException {
+        return pull(image, sandbox, pullConfig, forced, progress, (ownLogin, pull) -> pull.run());
+    }
+
+    /** Runs a pull once it is known whether that uses the task's own credentials. */
+    interface Recorder {
+        Optional<String> run(boolean ownLogin, ImageCollector.Addition pull)
+                throws EngineUnavailableException, InterruptedException;
+    }
+
+    /** Pulls an image through a recorder. */
+    Optional<String> pull(
+            String image,
+            Path sandbox,
+            Optional<Blob> pullConfig,
+            boolean forced,
+            Consumer<String> progress,
+            Recorder recorder)
+            throws EngineUnavailableException, InterruptedException {
         if (!forced && present(image)) {
             return Optional.empty();
         }
@@ -63,6 +81,12 @@ final class Images {
         } catch (IOException e) {
             return Optional.of("the credentials for image '%s' cannot be read: %s".formatted(image, e.getMessage()));
         }
+        return recorder.run(login.ofTask(), () -> pullWith(login, image, forced, progress));
+    }
+
+    private Optional<String> pullWith(
+            RegistryCredentials.Login login, String image, boolean forced, Consumer<String> progress)
+            throws EngineUnavailableException, InterruptedException {
         var key = new Key(image, login.credentials());
         // A pull that is under way may have resolved the tag before this task was launched.
         boolean again = forced && underWay(key);
@@ -76,7 +100,7 @@ final class Images {
         return error.map(why -> ImageCollector.isLackOfSpace(why)
                 ? "image '%s' does not fit on Docker's disk (%s). Enlarge the disk or remove images; an agent with --manage-disk removes those that it pulled"
                         .formatted(image, why)
-                : "image '%s' cannot be pulled (%s; %s). Check the image name and the connection to the registry, run 'docker login' as the agent's user, or import the image on this host with 'docker load'"
+                : "image '%s' cannot be pulled (%s; %s). Check the image name and the connection to the registry, give the workload a pull secret, run 'docker login' as the agent's user, or import the image on this host with 'docker load'"
                         .formatted(image, why, login.description()));
     }
 

@@ -33,7 +33,7 @@ record LocalImage(String id, String parentId, List<String> tags, List<String> di
         return brief.contains("@") ? repository(brief) + brief.substring(brief.indexOf('@')) : brief;
     }
 
-    private static String repository(String name) {
+    static String repository(String name) {
         return name.replaceFirst("@.*", "").replaceFirst(":[^/]*$", "");
     }
 
@@ -44,6 +44,11 @@ record LocalImage(String id, String parentId, List<String> tags, List<String> di
                 || digests.contains(normal)
                 || id.equals(name)
                 || (name.length() >= 12 && id.startsWith("sha256:" + name));
+    }
+
+    /** Returns whether the text is this image's ID or an abbreviation of it, and not one of its tags. */
+    boolean hasIdPrefix(String text) {
+        return !tags.contains(normalize(text)) && (id.startsWith(text) || id.startsWith("sha256:" + text));
     }
 
     /** Returns whether pulls of these names explain all of the image's tags and digests. */

@@ -127,11 +127,7 @@ final class OwnImages {
             return;
         }
         try {
-            Files.createDirectories(file.resolveSibling(""));
-            var draft = Files.writeString(file.resolveSibling(file.getFileName() + ".new"), text);
-            sync(draft);
-            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-            sync(file.resolveSibling(""));
+            replace(file, text);
             saved = text;
             failing = false;
         } catch (IOException e) {
@@ -140,6 +136,15 @@ final class OwnImages {
             }
             failing = true;
         }
+    }
+
+    /** Replaces a file atomically and durably. */
+    static void replace(Path file, String text) throws IOException {
+        Files.createDirectories(file.resolveSibling(""));
+        var draft = Files.writeString(file.resolveSibling(file.getFileName() + ".new"), text);
+        sync(draft);
+        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+        sync(file.resolveSibling(""));
     }
 
     private static void sync(Path path) throws IOException {

@@ -20,8 +20,9 @@ final class RegistryCredentials {
      * The result of a lookup.
      *
      * @param description where the credentials came from, or why there are none
+     * @param ofTask whether they are the task's own, which other tasks lack
      */
-    record Login(Optional<AuthConfig> credentials, String description) {
+    record Login(Optional<AuthConfig> credentials, String description, boolean ofTask) {
         @Override
         public String toString() {
             return description;
@@ -55,7 +56,7 @@ final class RegistryCredentials {
                 var file = new DockerConfigFile(regularFile(sandbox, name));
                 var credentials = file.credentials(registry);
                 if (credentials.isPresent()) {
-                    return new Login(credentials, "used the credentials in the sandbox's " + name);
+                    return new Login(credentials, "used the credentials in the sandbox's " + name, true);
                 }
                 if (file.helper(registry).isPresent()) {
                     note = "; credential helpers named in a sandbox are ignored";
@@ -66,9 +67,10 @@ final class RegistryCredentials {
             var credentials = ofAgent(registry);
             return new Login(
                     credentials,
-                    (credentials.isPresent() ? "used the agent's credentials" : "found no credentials") + note);
+                    (credentials.isPresent() ? "used the agent's credentials" : "found no credentials") + note,
+                    false);
         } catch (IOException e) {
-            return new Login(Optional.empty(), "sent no credentials because " + e.getMessage() + note);
+            return new Login(Optional.empty(), "sent no credentials because " + e.getMessage() + note, false);
         }
     }
 
@@ -77,7 +79,8 @@ final class RegistryCredentials {
         var credentials = new DockerConfigFile(config).credentials(DockerConfigFile.registryOf(image));
         return new Login(
                 credentials,
-                credentials.isPresent() ? "used the pull secret" : "the pull secret has no login for this registry");
+                credentials.isPresent() ? "used the pull secret" : "the pull secret has no login for this registry",
+                credentials.isPresent());
     }
 
     private Optional<AuthConfig> ofAgent(String registry) throws IOException, InterruptedException {

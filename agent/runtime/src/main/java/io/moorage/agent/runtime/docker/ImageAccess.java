@@ -1,0 +1,192 @@
+package io.moorage.agent.runtime.docker;
+
+import com.github.dockerjava.api.exception.NotFoundException;
+import com.github.dockerjava.core.DockerClientConfig;
+import io.moorage.api.ContainerId;
+import io.moorage.api.Role;
+import io.moorage.api.containerizer.ContainerConfig;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets a task run an image that came with a task's credentials only after its own role has pulled it, as in Kubernetes'
+ * KEP-2535. The agent's own credentials serve every role. Blocks; thread-safe.
+ */
+public final class ImageAccess {
+    private static final Logger LOG = LoggerFactory.getLogger(ImageAccess.class);
+
+    /** How long the engine may continue a pull that nobody waits for. */
+    private static final Duration ABANDONED_PULL = Duration.ofMinutes(1);
+
+    private final DockerEngine engine;
+    private final PrivateImages records;
+    private volatile BooleanSupplier enabled = () -> false;
+    private volatile Function<ContainerId, Optional<Role>> roles = id -> Optional.empty();
+
+    /** Guards the fields below, and keeps an outdated list of images from dropping a new grant. */
+    private final ReentrantLock lock = new ReentrantLock();
+
+    private final List<String> pulling = new ArrayList<>();
+    private final Map<String, Long> abandonedAtNanos = new HashMap<>();
+
+    ImageAccess(DockerEngine engine, Path stateDirectory) {
+        this.engine = engine;
+        records = new PrivateImages(stateDirectory.resolve("private-images.json"));
+        records.unsettled().forEach(repository -> abandonedAtNanos.put(repository, System.nanoTime()));
+    }
+
+    public void enableIf(BooleanSupplier condition) {
+        enabled = condition;
+    }
+
+    public void findRolesWith(Function<ContainerId, Optional<Role>> source) {
+        roles = source;
+    }
+
+    /** Returns whether the engine has the container's image, but the container must pull it first. */
+    boolean isClosedTo(ContainerConfig container) throws EngineUnavailableException {
+        return closed(container, imageOf(container)).isPresent();
+    }
+
+    /** Checks the image that a created container really has, because a pull may have moved the name meanwhile. */
+    boolean isClosedTo(ContainerConfig container, String created) throws EngineUnavailableException {
+        return restricts()
+                && closed(
+                                container,
+                                engine.call(docker -> docker.inspectContainerCmd(created)
+                                                .exec())
+                                        .getImageId())
+                        .isPresent();
+    }
+
+    /**
+     * Runs a container's pull, and records what its success proves.
+     *
+     * @param ownLogin whether the pull uses the task's credentials
+     * @return why it failed
+     */
+    Optional<String> pull(ContainerConfig container, boolean ownLogin, ImageCollector.Addition pull)
+            throws EngineUnavailableException, InterruptedException {
+        if (!enabled.getAsBoolean()) {
+            return pull.run();
+        }
+        var name = imageOf(container);
+        if (closed(container, name).filter(image -> image.hasIdPrefix(name)).isPresent()) {
+            return Optional.of(
+                    "image '%s' needs credentials, which cannot be checked for an image ID. Use its name, with a pull secret"
+                            .formatted(name));
+        }
+        var repository = LocalImage.repository(LocalImage.normalize(name));
+        boolean succeeded = false;
+        try {
+            begin(repository, ownLogin);
+            var error = pull.run();
+            if (error.isEmpty()) {
+                grant(name, ownLogin ? owner(container) : PrivateImages.EVERYONE);
+                succeeded = true;
+            }
+            return error;
+        } catch (IOException e) {
+            // In lower case, as the engine reports a full disk, so that the collector makes room.
+            return Optional.of("the pull of image '%s' cannot be recorded (%s). Check the agent's disk"
+                    .formatted(name, String.valueOf(e.getMessage()).replace("No space", "no space")));
+        } finally {
+            end(repository, ownLogin && !succeeded);
+        }
+    }
+
+    private void begin(String repository, boolean ownLogin) throws EngineUnavailableException, IOException {
+        lock.lock();
+        try {
+            pulling.add(repository);
+            if (ownLogin) {
+                if (!records.unsettled().contains(repository)) {
+                    records.begin(repository, list().orElse(List.of()));
+                }
+                records.save();
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void grant(String name, String owner) throws EngineUnavailableException {
+        lock.lock();
+        try {
+            if (restricts()) {
+                inspect(name).ifPresent(image -> records.grant(image, owner));
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void end(String repository, boolean abandoned) {
+        lock.lock();
+        try {
+            pulling.remove(repository);
+            if (abandoned) {
+                abandonedAtNanos.put(repository, System.nanoTime());
+            }
+            abandonedAtNanos.values().removeIf(at -> System.nanoTime() - at > ABANDONED_PULL.toNanos());
+            var ended = records.unsettled().stream()
+                    .filter(other -> !pulling.contains(other) && !abandonedAtNanos.containsKey(other))
+                    .toList();
+            if (!ended.isEmpty()) {
+                list().ifPresent(images -> ended.forEach(other -> records.settle(other, images)));
+            }
+            records.save();
+        } catch (IOException | EngineUnavailableException e) {
+            LOG.warn(
+                    "Cannot record the end of a pull from '{}': {}. The next pull retries.",
+                    repository,
+                    e.getMessage());
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private boolean restricts() {
+        return enabled.getAsBoolean() && !records.isEmpty();
+    }
+
+    private Optional<LocalImage> closed(ContainerConfig container, String name) throws EngineUnavailableException {
+        return restricts() ? inspect(name).filter(image -> !records.allows(image, owner(container))) : Optional.empty();
+    }
+
+    /** Child roles can be separate tenants, so each pulls for itself. */
+    private String owner(ContainerConfig container) {
+        return roles.apply(container.containerId())
+                .map(role -> "role " + role.value())
+                .orElse("container " + container.containerId().value());
+    }
+
+    private static String imageOf(ContainerConfig container) {
+        return container.task().container().orElseThrow().image();
+    }
+
+    private Optional<LocalImage> inspect(String name) throws EngineUnavailableException {
+        try {
+            var image = engine.call(docker -> docker.inspectImageCmd(name).exec());
+            return Optional.of(
+                    LocalImage.of(DockerClientConfig.getDefaultObjectMapper().valueToTree(image)));
+        } catch (NotFoundException e) {
+            return Optional.empty();
+        }
+    }
+
+    private Optional<List<LocalImage>> list() throws EngineUnavailableException {
+        return ImageCollector.images(engine.json("/images/json?all=1"));
+    }
+}

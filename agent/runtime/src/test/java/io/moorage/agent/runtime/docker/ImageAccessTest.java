@@ -1,0 +1,153 @@
+package io.moorage.agent.runtime.docker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.agent.runtime.contract.Events;
+import io.moorage.agent.runtime.extension.ExtendedRuntime;
+import io.moorage.agent.runtime.names.TaskNames;
+import io.moorage.api.Blob;
+import io.moorage.api.ContainerId;
+import io.moorage.api.ContainerInfo;
+import io.moorage.api.ExitStatus;
+import io.moorage.api.FrameworkId;
+import io.moorage.api.Role;
+import io.moorage.api.containerizer.ContainerConfig;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Which roles may run an image that a real engine pulled from a registry with a password. */
+@Tag("docker")
+class ImageAccessTest {
+    private static final String PASSWORD = "right";
+
+    private final String owner = "test-" + UUID.randomUUID();
+    private final Events events = new Events();
+    private final Map<ContainerId, Role> roles = new ConcurrentHashMap<>();
+    private final Map<ContainerId, Blob> secrets = new ConcurrentHashMap<>();
+
+    @TempDir
+    Path directory;
+
+    private DockerEngine engine;
+    private MockRegistry registry;
+    private DockerContainerizer runtime;
+    private String name;
+
+    @BeforeEach
+    void start() throws Exception {
+        TestEngine.require();
+        engine = new DockerEngine(Optional.empty(), Duration.ofSeconds(60));
+        registry = new MockRegistry(directory);
+        registry.requireLogin(Optional.of(login(PASSWORD)));
+        var image = registry.add(MockRegistry.Delay.SLOW);
+        image.release();
+        name = image.name();
+        open();
+        assertRuns(launch("red", name, PASSWORD));
+    }
+
+    private void open() {
+        runtime = new DockerContainerizer(
+                DockerConfig.of(owner, directory.resolve("docker"), "127.0.0.1"),
+                List.of(),
+                id -> Optional.ofNullable(secrets.get(id)),
+                TaskNames.Source.NONE);
+        runtime.imageAccess().enableIf(() -> true);
+        runtime.imageAccess().findRolesWith(id -> Optional.ofNullable(roles.get(id)));
+        runtime.recover(List.of(), events);
+    }
+
+    @AfterEach
+    void stop() {
+        if (runtime != null) {
+            runtime.close();
+            registry.close();
+            TestEngine.sweep(engine, owner);
+            engine.streams().removeImageCmd(name).withForce(true).exec();
+            engine.close();
+        }
+    }
+
+    @Test
+    void shouldRunAnImageOnlyForRolesThatPulledItAlsoAfterARestart() throws Exception {
+        var image = engine.streams().inspectImageCmd(name).exec();
+        runtime.close();
+        open();
+
+        for (var reference :
+                List.of(name, name + ":latest", image.getRepoDigests().getFirst())) {
+            assertThat(events.failed(launch("blue", reference, "")).sentence())
+                    .contains("found no credentials", "pull secret");
+        }
+        for (var id :
+                List.of(image.getId(), image.getId().substring(7), image.getId().substring(7, 15))) {
+            assertThat(events.failed(launch("blue", id, "")).sentence()).contains("for an image ID");
+        }
+        assertThat(events.failed(launch("blue", name, "wrong")).sentence()).contains("used the pull secret");
+        assertRuns(launch("blue", name, PASSWORD));
+        registry.close();
+        assertRuns(launch("red", name, "rotated"));
+        assertThat(events.failed(launch("green", name, PASSWORD)).sentence()).contains("cannot be pulled");
+    }
+
+    @Test
+    @Tag("full")
+    @Tag("scenarios")
+    void shouldOpenAnImageThatNeedsNoCredentials() throws Exception {
+        registry.requireLogin(Optional.empty());
+        assertRuns(launch("blue", name, ""));
+        registry.close();
+
+        assertRuns(launch("green", name, ""));
+    }
+
+    @Test
+    @Tag("full")
+    @Tag("scenarios")
+    void shouldRestrictNeitherLocalImagesNorClustersWithEarlierDefaults() throws Exception {
+        TestEngine.image(engine);
+        assertRuns(launch("blue", TestEngine.IMAGE, ""));
+
+        runtime.imageAccess().enableIf(() -> false);
+        assertRuns(launch("blue", name, ""));
+    }
+
+    private void assertRuns(ContainerId id) {
+        assertThat(events.exited(id).exit()).isEqualTo(new ExitStatus.Exited(7));
+    }
+
+    private static String login(String password) {
+        return Base64.getEncoder().encodeToString(("user:" + password).getBytes(StandardCharsets.UTF_8));
+    }
+
+    private ContainerId launch(String role, String image, String password) {
+        var id = new ContainerId(UUID.randomUUID().toString());
+        roles.put(id, new Role(role));
+        if (!password.isEmpty()) {
+            secrets.put(
+                    id,
+                    Blob.utf8("{\"auths\": {\"%s\": {\"auth\": \"%s\"}}}"
+                            .formatted(DockerConfigFile.registryOf(name), login(password))));
+        }
+        var task = ExtendedRuntime.shell("exit 7")
+                .container(Optional.of(new ContainerInfo(
+                        image, ContainerInfo.Network.HOST, List.of(), List.of(), List.of(), false, false)))
+                .build();
+        runtime.launch(new ContainerConfig(
+                id, new FrameworkId("f"), task, directory.resolve(id.value()).toString(), new TreeMap<>(), "token"));
+        return id;
+    }
+}
