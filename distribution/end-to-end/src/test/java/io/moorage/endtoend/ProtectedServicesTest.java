@@ -279,7 +279,8 @@ class ProtectedServicesTest {
     }
 
     private static void applyPolicy(String more) {
-        var policy = "{'roles': {'shop': {'proxy_hosts': ['*.localhost']}}%s}".formatted(more);
+        var policy = "{'roles': {'shop': {'proxy_hosts': ['*.localhost']}}, 'id_prefixes': {'shop': ['db']}%s}"
+                .formatted(more);
         cluster.operator()
                 .with("POLICY", policy.replace('\'', '"'))
                 .output("echo \"$POLICY\" > policy.json; moor rules apply --launch-policy policy.json");

@@ -86,7 +86,12 @@ public final class ServiceSchedulerFactory implements SchedulerFactory, Configur
         // Releases 0.2 and 0.4 gave a route to the lowest ID, while 0.3 left it with the app that had it.
         boolean routesQueue = cluster.atLeast(5) || !(old || cluster.hasBehaviorOf04());
         var defaults = new ServiceDefaults(
-                volumeRetention, !deleteKeepsVolumes.orElse(!old), old, routesQueue, Packing.of(start));
+                volumeRetention,
+                !deleteKeepsVolumes.orElse(!old),
+                old,
+                routesQueue,
+                cluster.atLeast(5),
+                Packing.of(start));
         return new ServiceScheduler(start, describe().framework(), defaultNetwork, defaults);
     }
 

@@ -8,6 +8,7 @@ import io.moorage.codec.text.UserJson;
 import io.moorage.master.identity.LaunchPolicyReader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -47,6 +48,28 @@ public final class LaunchPolicyEdits {
         });
     }
 
+    /**
+     * Reserves ID prefixes for a role. Without any, a role that has no entry yet gets its own name.
+     *
+     * @throws InvalidTextException if a prefix is malformed or overlaps another role's
+     */
+    public static Optional<String> reserveIds(String text, Role role, List<String> prefixes) {
+        var edited = edit(text, policy -> {
+            if (!prefixes.isEmpty() || !policy.path("id_prefixes").has(role.value())) {
+                addAll(
+                        policy.withObjectProperty("id_prefixes"),
+                        role.value(),
+                        prefixes.isEmpty() ? List.of(idOf(role)) : prefixes);
+            }
+        });
+        edited.ifPresent(LaunchPolicyReader::read);
+        return edited;
+    }
+
+    private static String idOf(Role role) {
+        return role.value().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9/.]+", "-");
+    }
+
     /** Returns what a replacement drops of the entries that {@code moor setup} and {@code moor team add} write. */
     public static List<String> dropped(String current, String replacement) {
         var kept = entries(replacement);
@@ -67,6 +90,9 @@ public final class LaunchPolicyEdits {
         policy.path("roles")
                 .forEachEntry((role, rules) -> rules.path("proxy_hosts")
                         .forEach(host -> entries.add("the host %s of '%s'".formatted(host.asText(), role))));
+        policy.path("id_prefixes")
+                .forEachEntry((role, prefixes) -> prefixes.forEach(
+                        prefix -> entries.add("the ID prefix %s of '%s'".formatted(prefix.asText(), role))));
         return entries;
     }
 

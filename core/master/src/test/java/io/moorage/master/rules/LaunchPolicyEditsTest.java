@@ -9,6 +9,8 @@ import io.moorage.master.identity.RuleContent;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LaunchPolicyEditsTest {
     private static JsonObject grant(String policy, String role) {
@@ -62,5 +64,29 @@ class LaunchPolicyEditsTest {
         var once = LaunchPolicyEdits.admitIngress(RuleContent.PROTECT_SERVICES.text(), "10.0.0.1")
                 .orElseThrow();
         assertThat(LaunchPolicyEdits.admitIngress(once, "10.0.0.1")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "shop, /shop/db",
+        "shop, /db-shop",
+        "shop, /db.shop",
+        "shop, shop-report",
+        "Data_Eng, /data-eng/db",
+        "eng/web, /eng/web/db"
+    })
+    void shouldReserveATeamsNameOnce(String team, String id) {
+        var text = LaunchPolicyEdits.reserveIds("{}", new Role(team), List.of()).orElseThrow();
+
+        assertThat(LaunchPolicyReader.read(text).idViolation(new Role("blue"), id))
+                .isPresent();
+        assertThat(LaunchPolicyReader.read(text).idViolation(new Role(team), id))
+                .isEmpty();
+        assertThat(LaunchPolicyEdits.reserveIds(text, new Role(team), List.of()))
+                .isEmpty();
+        assertThat(LaunchPolicyEdits.dropped(text, "{}"))
+                .singleElement()
+                .asString()
+                .contains("ID prefix", team);
     }
 }

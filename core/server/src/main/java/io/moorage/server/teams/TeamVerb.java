@@ -9,6 +9,7 @@ import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.Ttl;
+import io.moorage.codec.text.InvalidTextException;
 import io.moorage.master.rules.LaunchPolicyEdits;
 import io.moorage.protocol.api.MembershipApi;
 import io.moorage.protocol.api.RulesApi;
@@ -59,6 +60,13 @@ public final class TeamVerb extends OwnerVerb {
 
     @Option(names = "--no-image-users", description = "do not add the team to the launch policy's 'image_users'")
     private boolean noImageUsers;
+
+    @Option(
+            names = "--id-prefix",
+            split = ",",
+            paramLabel = "PREFIX",
+            description = "reserve the workload IDs PREFIX/... and PREFIX-... for the team (default: its name)")
+    private List<String> idPrefixes = List.of();
 
     @Option(names = "--ttl", paramLabel = "TIME", description = "token lifetime (default and limit: ${DEFAULT-VALUE})")
     private String ttl = "90d";
@@ -132,14 +140,13 @@ public final class TeamVerb extends OwnerVerb {
     }
 
     private void grant(Role role) {
-        if (hosts.isEmpty() && webhooks.isEmpty() && noImageUsers) {
-            return;
-        }
         var rules = require(ApiRequest.of(RulesApi.GET_RULES));
-        var withUsers = LaunchPolicyEdits.allowImageUsers(rules.launchPolicyText(), role)
-                .filter(any -> !noImageUsers);
-        var edited = LaunchPolicyEdits.grant(withUsers.orElse(rules.launchPolicyText()), role, hosts, webhooks)
-                .or(() -> withUsers);
+        var reserved = reserveIds(rules.launchPolicyText(), role);
+        var policy = reserved.orElse(rules.launchPolicyText());
+        var withUsers = LaunchPolicyEdits.allowImageUsers(policy, role).filter(any -> !noImageUsers);
+        var edited = LaunchPolicyEdits.grant(withUsers.orElse(policy), role, hosts, webhooks)
+                .or(() -> withUsers)
+                .or(() -> reserved);
         if (edited.isPresent()) {
             require(ApiRequest.of(RulesApi.APPLY_RULES)
                     .with(new RulesApi.RuleTexts(
@@ -153,6 +160,17 @@ public final class TeamVerb extends OwnerVerb {
         if (withUsers.isPresent() && !json()) {
             note("Added '%s' to the launch policy's 'image_users': its images keep their users from their next update."
                     .formatted(name));
+        }
+    }
+
+    private Optional<String> reserveIds(String policy, Role role) {
+        try {
+            return LaunchPolicyEdits.reserveIds(policy, role, idPrefixes);
+        } catch (InvalidTextException e) {
+            throw FailedException.refused(
+                    failure(),
+                    String.valueOf(e.getMessage()).replaceFirst("^Line \\d+", "Its IDs cannot be reserved"),
+                    "Choose another prefix for the team's IDs with --id-prefix.");
         }
     }
 

@@ -150,7 +150,11 @@ class SetupEndToEndTest {
 
         ok(laptop.run("masters"));
         assertThat(laptop.run("team", "add", "other").exitCode()).isEqualTo(1);
+        assertThat(first.run("team", "add", "shop-eu").errors())
+                .contains("Its IDs cannot be reserved", "overlaps prefix '/shop'", "--id-prefix");
+        ok(first.run("team", "add", "shop-eu", "--id-prefix", "europe"));
+        ok(first.run("team", "add", "shop-eu"));
         assertThat(first.run("rules", "show", "launch-policy").output())
-                .contains("shop.example.org", "protect_services");
+                .contains("europe", "shop.example.org", "protect_services");
     }
 }

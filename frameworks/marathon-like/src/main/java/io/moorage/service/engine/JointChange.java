@@ -12,6 +12,7 @@ import io.moorage.service.engine.rules.IpProtocolRules;
 import io.moorage.service.engine.rules.NativeRules;
 import io.moorage.service.engine.rules.ResidentRules;
 import io.moorage.service.engine.rules.RestartCycles;
+import io.moorage.service.engine.rules.SharedNames;
 import io.moorage.service.engine.rules.SingleInstanceRules;
 import io.moorage.service.engine.rules.TemplatePorts;
 import io.moorage.service.engine.stored.App;
@@ -179,6 +180,9 @@ final class JointChange {
         DefinitionRules.everyAgent(given, before).ifPresent(this::refuse);
         SingleInstanceRules.check(given, before).ifPresent(this::refuse);
         addresses.check(given, before).ifPresent(this::refuse);
+        if (state.defaults().sharesOwnIds()) {
+            SharedNames.check(turn.caller(), given, before).ifPresent(this::refuse);
+        }
         // An automatic rollback has no caller, and so no policy to check against.
         if (!rollback && !turn.fromForeignClient()) {
             Admission.notifyViolation(turn.caller(), given.spec(), before.map(AppDefinition::spec))

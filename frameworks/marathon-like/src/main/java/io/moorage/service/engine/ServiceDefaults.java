@@ -10,9 +10,15 @@ import java.time.Duration;
  * @param deleteWipes whether a DELETE without {@code wipe} deletes persistent volumes at once
  * @param pathsNeedOptIn whether new apps route by path only if they opt in
  * @param routesQueue whether a route stays with the app that has it, and does not go to the lowest ID
+ * @param sharesOwnIds whether a tenant can show a service to other tenants only under an ID of its own
  */
 public record ServiceDefaults(
-        Duration volumeRetention, boolean deleteWipes, boolean pathsNeedOptIn, boolean routesQueue, Packing packing) {
+        Duration volumeRetention,
+        boolean deleteWipes,
+        boolean pathsNeedOptIn,
+        boolean routesQueue,
+        boolean sharesOwnIds,
+        Packing packing) {
     static final ServiceDefaults LATEST =
-            new ServiceDefaults(DetachedVolumes.RETENTION_DEFAULT, false, false, true, Packing.OFF);
+            new ServiceDefaults(DetachedVolumes.RETENTION_DEFAULT, false, false, true, true, Packing.OFF);
 }

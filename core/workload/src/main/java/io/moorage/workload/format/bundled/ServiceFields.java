@@ -219,7 +219,7 @@ final class ServiceFields {
             Field.text(
                             "visibleTo",
                             Cursor.NAME_LENGTH_MAX,
-                            "Other roles that see the service's name and addresses, or '*' for all.")
+                            "Other roles that see the service's name and addresses, or '*' for all. A team can share only IDs of its own, such as TEAM/db.")
                     .list(32),
             Field.text("labels", "Labels with text values.").map("NAME", 256),
             Field.object(
