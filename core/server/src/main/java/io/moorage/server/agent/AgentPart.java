@@ -25,7 +25,9 @@ import io.moorage.agent.runtime.process.ProcessConfig;
 import io.moorage.agent.runtime.process.ProcessContainerizer;
 import io.moorage.agent.runtime.reclaim.ReclaimSupport;
 import io.moorage.agent.runtime.secret.TaskSecrets;
+import io.moorage.api.ContainerId;
 import io.moorage.api.Resources;
+import io.moorage.api.Role;
 import io.moorage.api.Value;
 import io.moorage.api.containerizer.Containerizer;
 import io.moorage.api.scheduler.ClusterDefaults;
@@ -45,7 +47,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -66,6 +68,7 @@ public final class AgentPart {
     private final Optional<PrivateViews> views;
     private final List<Containerizer> runtimes;
     private volatile Supplier<ClusterDefaults> defaults;
+    private volatile Function<ContainerId, Optional<Role>> roles = id -> Optional.empty();
 
     /**
      * Creates the runtimes, which needs no master.
@@ -96,13 +99,18 @@ public final class AgentPart {
         if (keeperAhead) {
             processes.ifPresent(ProcessContainerizer::startKeeperAhead);
         }
-        var docker = DockerPart.runtime(flags, data, ip, plugins.prepared(), secrets, names.source());
+        var docker = DockerPart.runtime(flags, data, ip, plugins.prepared(), secrets, names.source(), images -> {
+            images.enableIf(this::separatesTeams);
+            images.findRolesWith(id -> roles.apply(id));
+        });
         views = processes.map(ProcessContainerizer::views);
-        BooleanSupplier separatesTeams = () -> defaults.get().atLeast(5);
-        views.ifPresent(own -> own.enableIf(separatesTeams));
-        docker.ifPresent(runtime -> runtime.imageAccess().enableIf(separatesTeams));
+        views.ifPresent(own -> own.enableIf(this::separatesTeams));
         host = new HostRuntimes(cgroups, docker, extensions, plugins, names);
         runtimes = runtimes(processes, ip);
+    }
+
+    private boolean separatesTeams() {
+        return defaults.get().atLeast(5);
     }
 
     /** Closes the runtimes of an agent that was not started. */
@@ -178,9 +186,7 @@ public final class AgentPart {
             fileUpdates.connect(id -> agent.image().roleOf(id), agent::filesChanged);
             fetcher.cache().follow(() -> agent.defaults().releaseDefaults());
             fetcher.connect(id -> agent.image().roleOf(id));
-            host.docker()
-                    .ifPresent(docker -> docker.imageAccess()
-                            .findRolesWith(id -> agent.image().roleOf(id)));
+            roles = id -> agent.image().roleOf(id);
             fetcher.inputs().connect(agent::openInput);
             fetcher.bundles().connect(agent.bundles()::copy);
             agent.forwardPortsWith(new TaskSockets(users, settings.ip())::connect);

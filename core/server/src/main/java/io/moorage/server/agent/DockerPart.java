@@ -5,6 +5,7 @@ import io.moorage.agent.runtime.docker.DockerContainerizer;
 import io.moorage.agent.runtime.docker.DockerDiscovery;
 import io.moorage.agent.runtime.docker.DockerEngine;
 import io.moorage.agent.runtime.docker.EngineUnavailableException;
+import io.moorage.agent.runtime.docker.ImageAccess;
 import io.moorage.agent.runtime.docker.LeftContainers;
 import io.moorage.agent.runtime.isolation.PortsIsolator;
 import io.moorage.agent.runtime.names.TaskNames;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 /**
  * The Docker runtime of an agent. Its containers carry the agent's owner label, which lies in the agent's data: an agent that
@@ -34,13 +36,25 @@ public final class DockerPart {
 
     /** Returns the runtime, unless --runtime disables it. */
     static Optional<DockerDiscovery> runtime(
-            AgentFlags flags, Path data, String ip, Isolator plugins, TaskSecrets secrets, TaskNames.Source names) {
+            AgentFlags flags,
+            Path data,
+            String ip,
+            Isolator plugins,
+            TaskSecrets secrets,
+            TaskNames.Source names,
+            Consumer<ImageAccess> imageRules) {
         var choice = flags.runtime();
         if (choice == RuntimeChoice.process) {
             return Optional.empty();
         }
         var docker = new DockerDiscovery(
-                () -> probe(choice, data), () -> start(data, ip, flags, plugins, secrets, names), usedBefore(data));
+                () -> probe(choice, data),
+                () -> {
+                    var runtime = start(data, ip, flags, plugins, secrets, names);
+                    imageRules.accept(runtime.imageAccess());
+                    return runtime;
+                },
+                usedBefore(data));
         if (choice == RuntimeChoice.docker && !docker.status().available() && !usedBefore(data)) {
             docker.close();
             throw FailedException.refused(

@@ -130,7 +130,7 @@ final class EngineWork implements AutoCloseable {
                         pullConfigs.apply(container.containerId()),
                         forced || present,
                         progress,
-                        (ownLogin, pull) -> access.pull(container, ownLogin, pull)));
+                        (login, pull) -> access.pull(container, login, pull)));
     }
 
     private ExecutorService starters(ContainerConfig container) {

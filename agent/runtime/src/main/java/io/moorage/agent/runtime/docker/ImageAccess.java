@@ -73,10 +73,9 @@ public final class ImageAccess {
     /**
      * Runs a container's pull, and records what its success proves.
      *
-     * @param ownLogin whether the pull uses the task's credentials
      * @return why it failed
      */
-    Optional<String> pull(ContainerConfig container, boolean ownLogin, ImageCollector.Addition pull)
+    Optional<String> pull(ContainerConfig container, RegistryCredentials.Login login, ImageCollector.Addition pull)
             throws EngineUnavailableException, InterruptedException {
         if (!enabled.getAsBoolean()) {
             return pull.run();
@@ -88,10 +87,14 @@ public final class ImageAccess {
                             .formatted(name));
         }
         var repository = LocalImage.repository(LocalImage.normalize(name));
+        boolean ownLogin = login.ofTask();
         boolean succeeded = false;
         try {
             begin(repository, ownLogin);
             var error = pull.run();
+            if (error.isEmpty() && name.contains("@")) {
+                error = checkDigest(name, login);
+            }
             if (error.isEmpty()) {
                 grant(name, ownLogin ? owner(container) : PrivateImages.EVERYONE);
                 succeeded = true;
@@ -104,6 +107,22 @@ public final class ImageAccess {
         } finally {
             end(repository, ownLogin && !succeeded);
         }
+    }
+
+    /** Docker answers a pull by digest from its cache, without asking the registry. Podman always asks, and lacks this call. */
+    private Optional<String> checkDigest(String name, RegistryCredentials.Login login)
+            throws EngineUnavailableException {
+        if (!restricts()
+                || inspect(name)
+                        .filter(image -> records.allows(image, PrivateImages.EVERYONE))
+                        .isPresent()
+                || engine.json("/version").path("Components").toString().contains("Podman")) {
+            return Optional.empty();
+        }
+        return ImagePull.checkAccess(engine, name, login.credentials())
+                .map(why ->
+                        "the registry does not confirm access to image '%s' (%s; %s). Give the workload a pull secret"
+                                .formatted(name, why, login.description()));
     }
 
     private void begin(String repository, boolean ownLogin) throws EngineUnavailableException, IOException {

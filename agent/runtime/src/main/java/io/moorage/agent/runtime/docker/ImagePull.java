@@ -107,6 +107,31 @@ final class ImagePull {
         var request = DockerHttpClient.Request.builder()
                 .method(DockerHttpClient.Request.Method.POST)
                 .path("/images/create?fromImage=" + URLEncoder.encode(withTag(image), StandardCharsets.UTF_8));
+        return withLogin(request, credentials);
+    }
+
+    /** Asks the registry, through the engine, for an image's manifest. Returns why that failed. */
+    static Optional<String> checkAccess(DockerEngine engine, String image, Optional<AuthConfig> credentials)
+            throws EngineUnavailableException {
+        var request = DockerHttpClient.Request.builder()
+                .method(DockerHttpClient.Request.Method.GET)
+                .path("/distribution/" + image + "/json");
+        return engine.call(docker -> {
+            try (var response = engine.execute(withLogin(request, credentials))) {
+                return response.getStatusCode() == 200
+                        ? Optional.empty()
+                        : Optional.of(JSON.readTree(response.getBody())
+                                .path("message")
+                                .asText()
+                                .strip());
+            } catch (IOException e) {
+                return Optional.of(String.valueOf(e.getMessage()));
+            }
+        });
+    }
+
+    private static DockerHttpClient.Request withLogin(
+            DockerHttpClient.Request.Builder request, Optional<AuthConfig> credentials) throws IOException {
         if (credentials.isPresent()) {
             request.putHeader(
                     "X-Registry-Auth",

@@ -51,12 +51,12 @@ final class Images {
     Optional<String> pull(
             String image, Path sandbox, Optional<Blob> pullConfig, boolean forced, Consumer<String> progress)
             throws EngineUnavailableException, InterruptedException {
-        return pull(image, sandbox, pullConfig, forced, progress, (ownLogin, pull) -> pull.run());
+        return pull(image, sandbox, pullConfig, forced, progress, (login, pull) -> pull.run());
     }
 
-    /** Runs a pull once it is known whether that uses the task's own credentials. */
+    /** Runs a pull once its login is known. */
     interface Recorder {
-        Optional<String> run(boolean ownLogin, ImageCollector.Addition pull)
+        Optional<String> run(RegistryCredentials.Login login, ImageCollector.Addition pull)
                 throws EngineUnavailableException, InterruptedException;
     }
 
@@ -81,7 +81,7 @@ final class Images {
         } catch (IOException e) {
             return Optional.of("the credentials for image '%s' cannot be read: %s".formatted(image, e.getMessage()));
         }
-        return recorder.run(login.ofTask(), () -> pullWith(login, image, forced, progress));
+        return recorder.run(login, () -> pullWith(login, image, forced, progress));
     }
 
     private Optional<String> pullWith(

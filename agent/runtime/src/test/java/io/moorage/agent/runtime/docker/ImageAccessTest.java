@@ -30,8 +30,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Which roles may run an image that a real engine pulled from a registry with a password. */
 @Tag("docker")
+@Tag("registry")
 class ImageAccessTest {
-    private static final String PASSWORD = "right";
+    private static final String PASSWORD = LoopbackRegistry.PASSWORD;
 
     private final String owner = "test-" + UUID.randomUUID();
     private final Events events = new Events();
@@ -42,19 +43,26 @@ class ImageAccessTest {
     Path directory;
 
     private DockerEngine engine;
-    private MockRegistry registry;
+    private LoopbackRegistry registry;
     private DockerContainerizer runtime;
     private String name;
+    private String imageId;
 
     @BeforeEach
     void start() throws Exception {
         TestEngine.require();
         engine = new DockerEngine(Optional.empty(), Duration.ofSeconds(60));
-        registry = new MockRegistry(directory);
-        registry.requireLogin(Optional.of(login(PASSWORD)));
-        var image = registry.add(MockRegistry.Delay.SLOW);
-        image.release();
-        name = image.name();
+        registry = new LoopbackRegistry(directory, true);
+        TestEngine.image(engine);
+        var source = engine.streams()
+                .createContainerCmd(TestEngine.IMAGE)
+                .withCmd(owner)
+                .exec()
+                .getId();
+        imageId = engine.streams().commitCmd(source).exec();
+        engine.streams().removeContainerCmd(source).exec();
+        name = registry.push(engine, imageId);
+        engine.streams().removeImageCmd(name).exec();
         open();
         assertRuns(launch("red", name, PASSWORD));
     }
@@ -76,7 +84,7 @@ class ImageAccessTest {
             runtime.close();
             registry.close();
             TestEngine.sweep(engine, owner);
-            engine.streams().removeImageCmd(name).withForce(true).exec();
+            engine.streams().removeImageCmd(imageId).withForce(true).exec();
             engine.close();
         }
     }
@@ -97,7 +105,7 @@ class ImageAccessTest {
             assertThat(events.failed(launch("blue", id, "")).sentence()).contains("for an image ID");
         }
         assertThat(events.failed(launch("blue", name, "wrong")).sentence()).contains("used the pull secret");
-        assertRuns(launch("blue", name, PASSWORD));
+        assertRuns(launch("blue", image.getRepoDigests().getFirst(), PASSWORD));
         registry.close();
         assertRuns(launch("red", name, "rotated"));
         assertThat(events.failed(launch("green", name, PASSWORD)).sentence()).contains("cannot be pulled");
@@ -107,9 +115,9 @@ class ImageAccessTest {
     @Tag("full")
     @Tag("scenarios")
     void shouldOpenAnImageThatNeedsNoCredentials() throws Exception {
-        registry.requireLogin(Optional.empty());
-        assertRuns(launch("blue", name, ""));
-        registry.close();
+        try (var withoutLogin = new LoopbackRegistry(directory, false)) {
+            assertRuns(launch("blue", withoutLogin.push(engine, name), ""));
+        }
 
         assertRuns(launch("green", name, ""));
     }
@@ -118,7 +126,6 @@ class ImageAccessTest {
     @Tag("full")
     @Tag("scenarios")
     void shouldRestrictNeitherLocalImagesNorClustersWithEarlierDefaults() throws Exception {
-        TestEngine.image(engine);
         assertRuns(launch("blue", TestEngine.IMAGE, ""));
 
         runtime.imageAccess().enableIf(() -> false);

@@ -14,7 +14,6 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -50,7 +49,6 @@ final class MockRegistry implements AutoCloseable {
     private final HttpServer server;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Map<String, Content> repositories = new ConcurrentHashMap<>();
-    private volatile Optional<String> login = Optional.empty();
 
     MockRegistry(Path directory) throws IOException {
         this.directory = directory;
@@ -91,11 +89,6 @@ final class MockRegistry implements AutoCloseable {
         return image;
     }
 
-    /** Sets the Base64 form of the only accepted user and password. */
-    void requireLogin(Optional<String> required) {
-        login = required;
-    }
-
     List<Image> images() {
         return repositories.values().stream().map(Content::image).toList();
     }
@@ -111,13 +104,6 @@ final class MockRegistry implements AutoCloseable {
     }
 
     private void serve(HttpExchange exchange) throws IOException, InterruptedException {
-        if (login.filter(required -> !("Basic " + required)
-                        .equals(exchange.getRequestHeaders().getFirst("Authorization")))
-                .isPresent()) {
-            exchange.getResponseHeaders().add("WWW-Authenticate", "Basic realm=\"test\"");
-            exchange.sendResponseHeaders(401, -1);
-            return;
-        }
         var path = List.of(exchange.getRequestURI().getPath().split("/"));
         var content = path.size() == 5 ? repositories.get(path.get(2)) : null;
         var body = content == null ? null : content.files().get(path.getLast());

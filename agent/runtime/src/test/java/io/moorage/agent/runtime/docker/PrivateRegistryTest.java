@@ -7,18 +7,12 @@ import static io.moorage.agent.runtime.docker.RegistryCredentialsTest.login;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
-import com.github.dockerjava.api.model.AuthConfig;
 import io.moorage.api.Blob;
-import io.moorage.testing.Await;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,8 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("registry")
 class PrivateRegistryTest {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
-    private static final String PASSWORD = "s3:cret";
-    private static final String PASSWORD_BCRYPT = "$2b$04$YY83WpnxFfzVf17HcNtCE.tMenTZL6t47hQBPG5BlBkcAgT6.dZKm";
+    private static final String PASSWORD = LoopbackRegistry.PASSWORD;
 
     @TempDir
     Path home;
@@ -40,19 +33,12 @@ class PrivateRegistryTest {
     @Test
     void shouldReadCredentialsAtEachPull() throws Exception {
         TestEngine.require();
-        var registry = startRegistry();
-        try (var engine = new DockerEngine(Optional.empty(), DEADLINE)) {
-            Await.until("the registry listens", () -> address().isPresent());
-            var address = address().orElseThrow();
-            var repository = address + "/acme/my--app__1";
+        try (var registry = new LoopbackRegistry(home, true);
+                var engine = new DockerEngine(Optional.empty(), DEADLINE)) {
+            var address = registry.address();
             TestEngine.image(engine);
-            engine.streams().tagImageCmd(TestEngine.IMAGE, repository, "latest").exec();
+            var repository = registry.push(engine, TestEngine.IMAGE);
             try {
-                engine.streams()
-                        .pushImageCmd(repository)
-                        .withAuthConfig(new AuthConfig().withUsername("user").withPassword(PASSWORD))
-                        .start()
-                        .awaitCompletion();
                 var images = new Images(engine, DEADLINE, credentials(home));
                 checkLogins(
                         address,
@@ -70,8 +56,6 @@ class PrivateRegistryTest {
             } finally {
                 engine.streams().removeImageCmd(repository).withForce(true).exec();
             }
-        } finally {
-            registry.destroyForcibly().waitFor();
         }
     }
 
@@ -90,32 +74,5 @@ class PrivateRegistryTest {
 
         configure(sandbox, login(address, PASSWORD));
         assertThat(pullError.call()).isEmpty();
-    }
-
-    private Process startRegistry() throws IOException {
-        Files.writeString(home.resolve("htpasswd"), "user:" + PASSWORD_BCRYPT + "\n");
-        var config = Files.writeString(home.resolve("registry.yml"), """
-                version: 0.1
-                storage: {inmemory: {}}
-                http: {addr: "127.0.0.1:0"}
-                auth: {htpasswd: {realm: test, path: htpasswd}}
-                """);
-        return new ProcessBuilder("docker-registry", "serve", config.toString())
-                .directory(home.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(home.resolve("log").toFile())
-                .start();
-    }
-
-    private Optional<String> address() {
-        try {
-            return Pattern.compile("listening on ([0-9.:]+)\"")
-                    .matcher(Files.readString(home.resolve("log")))
-                    .results()
-                    .map(match -> match.group(1))
-                    .findFirst();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }
