@@ -22,6 +22,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Lets a task run an image that came with a task's credentials only after its own role has pulled it, as in Kubernetes'
  * KEP-2535. The agent's own credentials serve every role. Blocks; thread-safe.
+ *
+ * <p>A role keeps its access until the image is removed, even if its login is revoked. Agents that share an engine do not
+ * know of each other's pulls.
  */
 public final class ImageAccess {
     private static final Logger LOG = LoggerFactory.getLogger(ImageAccess.class);
