@@ -1,10 +1,12 @@
 import { ActionButton, DialogButton, Field, FormDialog, Notice, toast } from '../components';
 import { apiPath, call } from '../data/http';
 import { useRights } from '../data/rights';
+import { useData } from '../data/use-data';
 import { plural, shortTaskId } from '../format';
-import type { AgentDetail, DrainRequest } from '../schema';
+import type { AgentDetail, DrainPlan, DrainRequest } from '../schema';
 
 function DrainDialog({ agent, onClose }: { agent: AgentDetail; onClose: () => void }) {
+  const plan = useData<DrainPlan>(apiPath('agents', agent.id, 'drain-plan')).data;
   const drain = async (values: FormData) => {
     const seconds = (name: string) => (values.get(name) ? Number(values.get(name)) : undefined);
     const body: DrainRequest = { deadlineSeconds: seconds('deadline'), maxGracePeriodSeconds: seconds('grace'), markGone: agent.drain?.markGone };
@@ -14,8 +16,8 @@ function DrainDialog({ agent, onClose }: { agent: AgentDetail; onClose: () => vo
   return (
     <FormDialog title={`Drain ${agent.hostname}?`} submit="Drain agent" danger onSubmit={drain} onClose={onClose}>
       <p>
-        This agent runs {plural(agent.tasks, 'task')}. Service instances move to other agents first, and the remaining tasks are killed. A
-        drain cannot be canceled; you can reactivate the agent when it is empty.
+        This agent runs {plural(agent.tasks, 'task')}. Service instances and named volumes move to other agents first, and the remaining tasks are
+        killed. You can reactivate the agent when it is empty, or while named volumes are left.
       </p>
       {agent.tasksWithVolumes?.length ? (
         <Notice tone="warn">
@@ -23,6 +25,14 @@ function DrainDialog({ agent, onClose }: { agent: AgentDetail; onClose: () => vo
           {agent.tasksWithVolumes.slice(0, 10).map(shortTaskId).join(', ')}. Such tasks stay stopped until you reactivate the agent.
         </Notice>
       ) : null}
+      {plan?.volumes
+        .filter(({ obstacle }) => obstacle)
+        .slice(0, 10)
+        .map(({ volume, obstacle }) => (
+          <Notice key={volume.id} tone="warn">
+            Volume {volume.name} is blocked: {obstacle}
+          </Notice>
+        ))}
       <Field label="Deadline in seconds" hint="How long services have to move, and jobs to finish. 0 kills all tasks at once.">
         <input name="deadline" type="number" min={0} required defaultValue="300" />
       </Field>
@@ -41,12 +51,12 @@ export function AgentActions({ agent }: { agent: AgentDetail }) {
   const mayToggle = may(toggle === 'Reactivate' ? 'reactivateAgents' : 'deactivateAgents');
   const markGone = {
     title: `Mark ${agent.hostname} as gone?`,
-    text: "This cannot be undone. The agent's tasks, reservations and volumes are lost, and it cannot register again.",
+    text: "This cannot be undone. The agent's tasks, reservations and persistent volumes are lost, and it cannot register again. Named volumes recover from their snapshots, without later writes, or wait if they have none.",
     action: 'Remove agent permanently',
   };
   return (
     <>
-      {mayToggle && agent.drain?.state !== 'DRAINING' && <ActionButton label={toggle} run={post(toggle.toLowerCase())} />}
+      {mayToggle && (agent.drain?.state !== 'DRAINING' || !!agent.drain.namedVolumes) && <ActionButton label={toggle} run={post(toggle.toLowerCase())} />}
       {may('drainAgents') && agent.drain?.state !== 'DRAINED' && <DialogButton text="Drain">{(close) => <DrainDialog agent={agent} onClose={close} />}</DialogButton>}
       {may('markAgentsGone') && (!agent.connected || agent.drain?.state === 'DRAINED') && <ActionButton class="danger" label="Mark gone" question={markGone} run={post('gone')} />}
     </>

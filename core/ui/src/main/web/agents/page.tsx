@@ -9,6 +9,7 @@ import type { AgentDetail } from '../schema';
 import { TaskTable } from '../tasks/list';
 import { EvictionTable } from '../usage/evictions';
 import { UsagePlots } from '../usage/plots';
+import { NamedVolumes } from '../volumes/named';
 import { AgentActions } from './actions';
 import { DiskCards } from './disk';
 import { ExecutorTable, ReservationTable } from './holdings';
@@ -67,6 +68,7 @@ function Overview({ agent }: { agent: AgentDetail }) {
         </Card>
       </div>
       {agent.disk && <DiskCards disk={agent.disk} />}
+      <NamedVolumes filter={{ agentId: agent.id }} />
     </>
   );
 }

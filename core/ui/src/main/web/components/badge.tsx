@@ -8,7 +8,7 @@ const STATUSES: [Tone, string[]][] = [
   ['bad', ['failed', 'failure', 'failing', 'error', 'lost', 'dropped', 'gone', 'unreachable', 'unhealthy', 'disconnected', 'crashing', 'stuck', 'critical']],
   ['warn', ['waiting', 'queued', 'delayed', 'degraded', 'paused', 'draining', 'maintenance', 'killing', 'restarting', 'unschedulable', 'limited', 'warning']],
   ['warn', ['awaiting promotion']],
-  ['info', ['staging', 'starting', 'deploying', 'scaling', 'updating', 'loading', 'live', 'removing', 'stopping', 'terminating']],
+  ['info', ['staging', 'starting', 'deploying', 'scaling', 'updating', 'loading', 'live', 'removing', 'stopping', 'terminating', 'moving', 'restoring']],
 ];
 
 export const statusTone = (status: string): Tone => STATUSES.find(([, words]) => words.includes(humanize(status)))?.[0] ?? 'neutral';

@@ -14,6 +14,7 @@ const BY_TYPE: Record<Problem['type'], string> = {
   certificate: '#/manual/workloads/networking?section=automatic-certificates',
   ingress: '#/manual/operate/access?section=renewed-tokens',
   disk: '#/manual/operate/agents?section=disk-pressure',
+  volume: '#/manual/workloads/storage',
   notification: '#/manual/guides/notifications',
   master: '#/manual/operate/recovery',
   restore: '#/manual/operate/recovery?section=the-hold',

@@ -10,6 +10,7 @@ import { LastFailure } from '../tasks/failure';
 import { logSearchTab } from '../logs/search';
 import { pastTasksTab } from '../tasks/history';
 import { UsagePlots } from '../usage/plots';
+import { NamedVolumes } from '../volumes/named';
 import { Reasons, WorkloadStatus, useCauseTone, useCauses } from '../workloads/status';
 import { Addresses } from './addresses';
 import { type Service, currentCrash, servicePath } from './api';
@@ -46,6 +47,7 @@ export function ServicePage({ id }: { id: string }) {
             {service.deployment && <DeploymentCard service={service} deployment={service.deployment} />}
             <Addresses key={service.version} id={service.id} role={service.role} />
             <Tabs label="Service details" tabs={tabs(service, definition)} />
+            <NamedVolumes filter={{ workload: service.id, role: service.role }} />
           </>
         )}
       </Loaded>

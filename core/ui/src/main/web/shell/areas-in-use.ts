@@ -1,9 +1,9 @@
 import { STORED_PATH } from '../batches/api';
-import { apiPath, listPath } from '../data/http';
+import { apiPath, listPath, withQuery } from '../data/http';
 import { useIdentity, useRights } from '../data/rights';
 import { useSummary } from '../data/summary';
 import { useData } from '../data/use-data';
-import type { FrameworkPage, SecretList, StoredBatch, VolumePage } from '../schema';
+import type { FrameworkPage, NamedVolumePage, SecretList, StoredBatch, VolumePage } from '../schema';
 
 const ALWAYS = ['cluster', 'problems', 'usage', 'manual', 'tasks'];
 const LIST_OF_KIND = new Map(Object.entries({ service: 'services', pod: 'services', cron: 'jobs', batch: 'batches', engine: 'engines', pool: 'pools' }));
@@ -16,10 +16,11 @@ export function useAreasInUse(): (area: string) => boolean {
   const { may, viewsKind } = useRights();
   const useList = <T>(path: string, allowed = true) => useData<T>(tenant && allowed ? path : undefined, { intervalMillis: 30_000 }).data;
   const lists = Object.keys(useSummary().data?.workloads ?? {}).map((kind) => LIST_OF_KIND.get(kind) ?? 'workloads');
+  const namedVolumes = useList<NamedVolumePage>(withQuery(apiPath('named-volumes'), { limit: 0 }), may('viewRoles'))?.total;
   const counts: Record<string, number | undefined> = {
     batches: useList<{ stored: StoredBatch[] }>(STORED_PATH, viewsKind('batch'))?.stored.length,
     frameworks: useList<FrameworkPage>(listPath('frameworks', { limit: FRAMEWORKS_MAX }))?.items.filter(({ plugin }) => !plugin).length,
-    volumes: useList<VolumePage>(listPath('volumes', { limit: 1 }), may('viewRoles'))?.total,
+    volumes: useList<VolumePage>(listPath('volumes', { limit: 1 }), may('viewRoles'))?.total || namedVolumes,
     secrets: useList<SecretList>(apiPath('secrets'), may('viewRoles'))?.secrets.length,
   };
   return (area) => !tenant || ALWAYS.includes(area) || lists.includes(area) || !!counts[area];

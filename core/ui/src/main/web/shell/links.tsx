@@ -25,6 +25,7 @@ export function subjectHref({ type, id, kind = '', frameworkId = '' }: Subject):
     case 'agent':
     case 'framework':
     case 'role':
+    case 'volume':
       return href([`${type}s`, id]);
     case 'plugin':
     case 'secret':

@@ -30,6 +30,7 @@ import { TaskPage } from '../tasks/page';
 import { UsagePage } from '../usage/page';
 import { SavingsPage } from '../usage/savings';
 import { VolumesPage } from '../volumes/list';
+import { VolumePage } from '../volumes/page';
 import { EnginesPage, WorkloadsPage } from '../workloads/list';
 import { WorkloadPage } from '../workloads/page';
 
@@ -83,7 +84,7 @@ export function Page({ parts }: { parts: string[] }) {
     case 'frameworks':
       return id ? <FrameworkPage id={id} /> : <FrameworksPage />;
     case 'volumes':
-      return <VolumesPage />;
+      return id ? <VolumePage id={id} /> : <VolumesPage />;
     case 'secrets':
       return <SecretsPage />;
     case 'rules':

@@ -1,10 +1,11 @@
 /** All persistent volumes. Those without a workload can be restored or deleted. */
-import { ActionButton, type Column, DialogButton, Field, FormDialog, PageHeader, ServerTable, roleColumn, statusColumn, timeColumn, toast } from '../components';
+import { ActionButton, type Column, DialogButton, Field, FormDialog, PageHeader, Section, ServerTable, roleColumn, statusColumn, timeColumn, toast } from '../components';
 import { apiPath, call, listPath } from '../data/http';
 import { useRights } from '../data/rights';
 import { formatResource } from '../format';
 import type { VolumePage, VolumeRow } from '../schema';
 import { Bundles } from './bundles';
+import { NamedVolumes } from './named';
 import { Store } from './store';
 
 /** The volumes of one instance differ only in the number at the end of their IDs, and are changed together. */
@@ -58,9 +59,11 @@ const COLUMNS: Column<VolumeRow>[] = [
 export function VolumesPage() {
   return (
     <>
-      <PageHeader title="Volumes" description="Persistent volumes. Those of a removed service are kept until they expire." />
-      <ServerTable title="Volumes" path={listPath('volumes')} defaultSort="id" columns={COLUMNS} rowKey={(row) => `${row.agentId} ${row.role} ${row.id}`} empty="No volumes."
-      />
+      <PageHeader title="Volumes" description="Named volumes have snapshots and can move. Persistent volumes stay on their host, and expire after their service is removed." />
+      <NamedVolumes />
+      <Section title="Persistent volumes">
+        <ServerTable title="Volumes" path={listPath('volumes')} defaultSort="id" columns={COLUMNS} rowKey={(row) => `${row.agentId} ${row.role} ${row.id}`} empty="No persistent volumes." />
+      </Section>
       <Store />
       <Bundles />
     </>
