@@ -112,7 +112,9 @@ import io.moorage.master.usage.report.UsageReports;
 import io.moorage.master.volumes.ReservationRoutes;
 import io.moorage.master.volumes.VolumeIndex;
 import io.moorage.master.volumes.VolumeRoutes;
+import io.moorage.master.volumes.named.DrainPlanRoute;
 import io.moorage.master.volumes.named.NamedVolumeRoutes;
+import io.moorage.master.volumes.named.VolumeViews;
 import io.moorage.master.zookeeper.LeaderPublication;
 import io.moorage.protocol.Operation;
 import io.moorage.trust.MasterTrust;
@@ -385,6 +387,8 @@ final class MasterFeatures {
                 secrets.resolver(),
                 automaticCertificates);
         var disks = new MasterDisks(context, config.dataDir());
+        var namedVolumes = new VolumeViews(
+                config.limits().engine(), resources.archiveStore().isPresent());
         var sources = new Lists.Sources(
                 loop,
                 chronicle,
@@ -401,6 +405,7 @@ final class MasterFeatures {
                         .or(bundles::problem)
                         .or(snapshots::problem),
                 () -> storeBackups.status().problem(),
+                namedVolumes,
                 authority,
                 excluded);
         var lists = new Lists(vertx, sources);
@@ -421,7 +426,8 @@ final class MasterFeatures {
                 new MaintenanceRoutes(),
                 new ReservationRoutes(),
                 new VolumeRoutes(context, volumes),
-                new NamedVolumeRoutes(),
+                new NamedVolumeRoutes(namedVolumes),
+                new DrainPlanRoute(namedVolumes),
                 new SecretRoutes(context, secrets, certificates),
                 certificates,
                 automaticCertificates.start(),
@@ -470,6 +476,7 @@ final class MasterFeatures {
                         links.usage(),
                         () -> archive.map(Archive::waiting).orElse(0L),
                         storeBackups::status,
+                        namedVolumes,
                         config.dataDir()));
     }
 

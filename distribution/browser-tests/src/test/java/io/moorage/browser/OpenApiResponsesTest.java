@@ -76,6 +76,7 @@ class OpenApiResponsesTest {
     private static void configureCluster(String agentId) throws Exception {
         api.call("PUT", "/quota/shop", "{'guarantees':{'cpus':0.1},'limits':{'cpus':4}}");
         api.call("POST", "/tokens", "{'principal':'ann','ttlSeconds':600,'roles':['shop'],'readOnly':true}");
+        api.call("POST", "/named-volumes/ray/create", "{'sizeMib':8}");
         api.call("PUT", "/weights/shop", "{'weight':2}");
         api.call("PUT", "/priorities/shop", "{'priority':5,'preemptible':false}");
         api.call("POST", "/agents/" + agentId + "/reserve", """

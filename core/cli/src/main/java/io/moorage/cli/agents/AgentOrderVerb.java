@@ -3,6 +3,7 @@ package io.moorage.cli.agents;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
+import io.moorage.cli.volumes.named.VolumeNotes;
 import io.moorage.protocol.Empty;
 import io.moorage.protocol.Operation;
 import io.moorage.protocol.api.AgentApi;
@@ -66,7 +67,11 @@ public abstract class AgentOrderVerb extends AskingVerb {
     @Command(
             name = "mark-gone",
             description = "Permanently remove an agent with its tasks, reservations and volumes.",
-            footer = {"", "This cannot be undone. If the agent reconnects, it kills its tasks and exits."})
+            footer = {
+                "",
+                "This cannot be undone. If the agent reconnects, it kills its tasks and exits.",
+                "Its named volumes recover on other agents from their snapshots. To keep their latest writes, drain it first."
+            })
     public static final class MarkGone extends AgentOrderVerb {
         @Mixin
         private VolumeLossWarning volumes = new VolumeLossWarning();
@@ -77,7 +82,7 @@ public abstract class AgentOrderVerb extends AskingVerb {
 
         @Override
         void check(String id, String name) {
-            volumes.confirm(this, master(), id, name);
+            volumes.confirm(this, master(), id, name, VolumeNotes.afterLossOf(this, master(), id));
         }
 
         @Override

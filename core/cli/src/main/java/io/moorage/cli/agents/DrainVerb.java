@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "drain",
         description =
-                "Stop offering an agent's resources, move its service instances, wait for its jobs, then kill its other tasks.",
+                "Stop offering an agent's resources, move its service instances and named volumes, wait for its jobs, then kill its other tasks.",
         footer = {"", "Return a drained agent to service with 'moor reactivate AGENT'."})
 public final class DrainVerb extends AskingVerb {
     private static final int TASKS_LISTED_MAX = 10;
@@ -58,6 +58,11 @@ public final class DrainVerb extends AskingVerb {
     private boolean detach;
 
     @Option(
+            names = "--dry-run",
+            description = "only show the plan for its tasks and volumes; exit with 1 if the drain would be blocked")
+    private boolean dryRun;
+
+    @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
             description =
@@ -77,8 +82,13 @@ public final class DrainVerb extends AskingVerb {
         var agents = new Agents(master());
         String id = agents.find(agent);
         var name = agents.names().apply(id);
+        if (dryRun) {
+            boolean killsAtOnce =
+                    request.deadlineSeconds().filter(Duration::isZero).isPresent();
+            return new DrainPlans(this, id).preview(name, killsAtOnce) ? ExitCode.OK : ExitCode.REFUSED;
+        }
         if (markGone) {
-            volumes.confirm(this, master(), id, name);
+            volumes.confirm(this, master(), id, name, List.of());
         }
         var stranded = Json.elements(agents.one(id).path("tasksWithVolumes"));
         var capacity = detach ? new ServiceCapacity(List.of()) : ServiceCapacity.read(master());
@@ -138,6 +148,7 @@ public final class DrainVerb extends AskingVerb {
         var outage = new Outage(master, Duration.ofSeconds(timeoutSeconds), this::say);
         Instant until = now().plusSeconds(timeoutSeconds);
         int before = -1;
+        var plans = new DrainPlans(this, id);
         while (true) {
             var now = outage.bridge(() -> new Agents(master).one(id));
             if (over(now)) {
@@ -148,13 +159,23 @@ public final class DrainVerb extends AskingVerb {
                 say("Draining agent '%s': %s left.".formatted(name, Words.count(tasks, "task")));
                 before = tasks;
             }
+            var volumesLeft =
+                    now.path("drain").has("namedVolumes") ? outage.bridge(plans::printProgress) : List.<String>of();
             if (now().isAfter(until)) {
                 throw FailedException.refused(
                         "Timed out waiting for agent '%s' to drain.".formatted(name),
                         "After %d s, %s still on the agent%s."
-                                .formatted(
-                                        timeoutSeconds, tasks == 1 ? "1 task is" : tasks + " tasks are", waitsFor(now)),
-                        "Draining continues. Check progress with 'moor agents', or use a shorter --deadline or --grace.");
+                                        .formatted(
+                                                timeoutSeconds,
+                                                tasks == 1 ? "1 task is" : tasks + " tasks are",
+                                                waitsFor(now))
+                                + volumesLeft.stream()
+                                        .findFirst()
+                                        .map(" "::concat)
+                                        .orElse(""),
+                        volumesLeft.isEmpty()
+                                ? "Draining continues. Check progress with 'moor agents', or use a shorter --deadline or --grace."
+                                : "Draining continues. Check progress with 'moor drain %s --dry-run'.".formatted(name));
             }
             Thread.sleep(LOOK_EVERY);
         }

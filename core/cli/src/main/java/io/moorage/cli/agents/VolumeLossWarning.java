@@ -7,6 +7,7 @@ import io.moorage.cli.command.Verb;
 import io.moorage.cli.text.TerminalText;
 import io.moorage.cli.text.Words;
 import io.moorage.protocol.api.VolumeApi;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -14,16 +15,27 @@ import picocli.CommandLine.Option;
 final class VolumeLossWarning {
     private static final int LISTED_MAX = 50;
 
-    @Option(names = "--yes", description = "do not ask before persistent volumes are lost; only a terminal is asked")
+    @Option(names = "--yes", description = "do not ask before volumes are lost; only a terminal is asked")
     private boolean yes;
 
-    void confirm(Verb verb, MasterClient master, String id, String name) {
+    /** Takes a line for each named volume that is given up. */
+    void confirm(Verb verb, MasterClient master, String id, String name, List<String> named) {
+        if (!named.isEmpty()) {
+            verb.warn("Agent '%s' has %s:\n  %s"
+                    .formatted(name, Words.count(named.size(), "named volume"), String.join("\n  ", named)));
+        }
+        if (warnOfPersistent(verb, master, id, name) || !named.isEmpty()) {
+            ask(name);
+        }
+    }
+
+    private static boolean warnOfPersistent(Verb verb, MasterClient master, String id, String name) {
         var page = master.get(
                 VolumeApi.PAGE_VOLUMES.url() + "?limit=%d&agentId=%s".formatted(LISTED_MAX, MasterClient.query(id)));
         int total = page.ok() ? page.json().path("total").asInt() : 0;
         // Releases before 0.3 have no such list.
         if (page.notFound() || (page.ok() && total == 0)) {
-            return;
+            return false;
         }
         var text = new StringBuilder(
                 page.ok()
@@ -36,6 +48,10 @@ final class VolumeLossWarning {
             text.append(total > LISTED_MAX ? "\n  and more; see 'moor volume list'" : "");
         }
         verb.warn(text + "\nA service starts elsewhere with an empty volume, unless it has 'onVolumeLoss: hold'.");
+        return true;
+    }
+
+    private void ask(String name) {
         if (!yes && TerminalText.readsKeyboard() && TerminalText.showsOutput() && !agrees(name)) {
             throw FailedException.refused(
                     "Agent '%s' was not marked gone.".formatted(name),

@@ -10,6 +10,7 @@ import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.tasks.client.PastTasks;
 import io.moorage.cli.usage.OversizedHint;
+import io.moorage.cli.volumes.named.VolumeNotes;
 import io.moorage.cli.workload.batch.StoredDefinitions;
 import io.moorage.cli.workload.definition.YamlWriter;
 import io.moorage.cli.workload.kind.SingleTask;
@@ -57,6 +58,12 @@ public final class DescribeVerb extends AskingVerb {
             NodePool.orOther(workload.get()).describe(this);
             printFailure(workload.get());
             if (!json()) {
+                VolumeNotes.ofWorkload(
+                                this,
+                                master,
+                                workload.get().plugin(),
+                                workload.get().id())
+                        .describe();
                 printDefinition(workload.get());
                 OversizedHint.ofWorkload(master, workload.get().id()).ifPresent(this::say);
             }
@@ -66,7 +73,9 @@ public final class DescribeVerb extends AskingVerb {
             throw FailedException.refused(
                     unknown.what(), unknown.why(), unknown.remedy() + " List agents with 'moor agents'.");
         } else {
-            new AgentDescription(this, master, agents.one(agents.find(id))).print();
+            var agentId = agents.find(id);
+            new AgentDescription(this, master, agents.one(agentId)).print();
+            VolumeNotes.ofAgent(this, master, agentId).describe();
         }
         return ExitCode.OK;
     }

@@ -5,6 +5,7 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.volumes.VolumeCommands;
+import io.moorage.cli.volumes.named.VolumeNotes;
 import io.moorage.cli.workload.service.ServiceGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -15,7 +16,7 @@ public final class RmVerb extends AskingVerb {
     @Parameters(paramLabel = "ID", description = "workload ID, KIND:ID, or the full ID of a group")
     private String id = "";
 
-    @Option(names = "--purge", description = "also delete its persistent volumes at once")
+    @Option(names = "--purge", description = "also delete its persistent volumes at once; named volumes always stay")
     private boolean purge;
 
     @Option(names = "--detach", description = "do not wait while the workload is stopping")
@@ -48,11 +49,15 @@ public final class RmVerb extends AskingVerb {
             return ExitCode.OK;
         }
         if (found.isPresent()) {
+            var named = VolumeNotes.ofWorkload(
+                    this, master(), found.get().plugin(), found.get().id());
             found.get().remove(this, purge, detach);
+            named.reportKept();
         } else {
             ServiceGroup.find(master(), id)
                     .orElseThrow(() -> resolver.unknown(id))
                     .remove(this, purge);
+            VolumeNotes.ofGroup(this, master(), id).reportKept();
         }
         return ExitCode.OK;
     }

@@ -22,7 +22,9 @@ public record Subject(Type type, String id, String scope) {
         SECRET,
         TOKEN,
         WORKLOAD,
-        TASK;
+        TASK,
+        /** A named volume, whose ID is its role, a slash and its name. */
+        VOLUME;
 
         public String label() {
             return name().toLowerCase(Locale.ROOT);

@@ -111,7 +111,15 @@ final class AgentRoutes implements Feature {
                 "reclaim", new JsonObject(ReclaimStatus.of(known).toJson().toString())));
         live.flatMap(LiveAgent::disk).ifPresent(disk -> json.put("disk", DiskJson.of(disk)));
         agent.deactivatedAt().ifPresent(at -> json.put("deactivatedAt", at.toString()));
-        agent.drain().ifPresent(drain -> json.put("drain", DrainJson.of(drain, live)));
+        agent.drain()
+                .ifPresent(drain -> json.put(
+                        "drain",
+                        DrainJson.of(
+                                drain,
+                                live,
+                                state.decided().volumes().on(agent.id()).stream()
+                                        .filter(volume -> volume.heldBy(agent.id()) && !volume.lost())
+                                        .count())));
         live.filter(known -> withMaintenance)
                 .flatMap(known -> state.decided().maintenance().windowOf(known.info()))
                 .ifPresent(window -> json.put("maintenance", MaintenanceRoutes.json(window)));

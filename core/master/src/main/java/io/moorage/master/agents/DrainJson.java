@@ -12,7 +12,7 @@ import java.util.Optional;
 final class DrainJson {
     private DrainJson() {}
 
-    static JsonObject of(DrainInfo drain, Optional<LiveAgent> agent) {
+    static JsonObject of(DrainInfo drain, Optional<LiveAgent> agent, long namedVolumes) {
         var json = new JsonObject()
                 .put("state", drain.state().name())
                 .put("since", drain.since().toString())
@@ -24,6 +24,9 @@ final class DrainJson {
         agent.filter(known -> drain.state() == DrainInfo.State.DRAINING)
                 .flatMap(DrainJson::waitsFor)
                 .ifPresent(sentence -> json.put("waitsFor", sentence));
+        if (namedVolumes > 0) {
+            json.put("namedVolumes", namedVolumes).put("waitsFor", "its named volumes to move");
+        }
         return json;
     }
 

@@ -85,6 +85,7 @@ public final class RestoreReport {
                 volumes.reattached(),
                 volumes.unowned(),
                 volumes.destroyed(),
+                RestoredNamedVolumes.of(state),
                 repeatedWork(workloads.rows()),
                 unavailable.distinct().toList());
     }

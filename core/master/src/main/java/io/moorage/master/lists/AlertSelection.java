@@ -19,7 +19,9 @@ final class AlertSelection {
         var found = new ArrayList<Findings.Finding>();
         for (var problem : problems) {
             var subject = problem.subject();
-            if (problem.alertKey().equals(Problem.CONNECTION)) {
+            boolean unreachableVolume =
+                    subject.type() == Subject.Type.VOLUME && problem.alertKey().isEmpty();
+            if (unreachableVolume || problem.alertKey().equals(Problem.CONNECTION)) {
                 unknown.add(List.of(subject.type().label(), subject.id()));
             }
             if (!problem.alertKey().isEmpty()) {

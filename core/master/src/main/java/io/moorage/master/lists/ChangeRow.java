@@ -69,7 +69,7 @@ record ChangeRow(Instant at, Notice notice, String agent, String kind, String wo
             case CLUSTER -> sight.maintenance();
             case FRAMEWORK -> sight.framework(viewer.state(), new FrameworkId(subject.id()));
             case ROLE -> sight.role(new Role(subject.id())) && sight.quota(new Role(subject.id()));
-            case PLUGIN, SECRET, TOKEN, WORKLOAD, TASK -> false;
+            case PLUGIN, SECRET, TOKEN, WORKLOAD, TASK, VOLUME -> false;
         };
     }
 

@@ -14,6 +14,7 @@ import io.moorage.master.identity.Caller;
 import io.moorage.master.identity.ProxyPolls;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.plugins.PluginHost;
+import io.moorage.master.volumes.named.VolumeViews;
 import io.moorage.protocol.api.MembershipApi;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -52,6 +53,7 @@ public final class Lists {
             Supplier<Optional<String>> zooKeeperProblem,
             Supplier<Optional<String>> storageProblem,
             Supplier<Optional<String>> backupProblem,
+            VolumeViews volumes,
             Authority authority,
             Set<String> excluded) {}
 
@@ -198,6 +200,7 @@ public final class Lists {
                 .plugins(plugins)
                 .certificates(sources.certificates.apply(read.caller))
                 .cluster(read.viewer)
+                .volumes(sources.volumes.rows(read.viewer.state(), read.viewer.sight()))
                 .ingresses(sources.proxyPolls, read.viewer)
                 .workloads(workloads, explain, Instant.now())
                 .problems();

@@ -38,6 +38,7 @@ record Problem(
             "agent",
             "ingress",
             "disk",
+            "volume",
             "crashing",
             "stuck",
             "unschedulable",

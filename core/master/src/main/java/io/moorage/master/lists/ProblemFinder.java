@@ -11,6 +11,7 @@ import io.moorage.master.identity.ProxyPolls;
 import io.moorage.master.plugins.status.PluginState;
 import io.moorage.master.plugins.status.PluginStatus;
 import io.moorage.protocol.api.MembershipApi;
+import io.moorage.protocol.api.NamedVolumeApi;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -108,6 +109,18 @@ final class ProblemFinder {
                 "Host name '%s' needs a new certificate"
                         .formatted(one.certificate().host()),
                 one.certificate().message())));
+        return this;
+    }
+
+    /** A disconnected agent has an alert of its own. */
+    ProblemFinder volumes(List<NamedVolumeApi.NamedVolumeRow> volumes) {
+        for (var volume : volumes) {
+            var subject = new Subject(Subject.Type.VOLUME, volume.role() + "/" + volume.name());
+            volume.problems()
+                    .forEach(found -> problems.add(
+                            new Problem(found.critical(), "volume", subject, found.title(), found.message())
+                                    .alertedAs(found.kind().equals("unreachable") ? "" : found.kind())));
+        }
         return this;
     }
 

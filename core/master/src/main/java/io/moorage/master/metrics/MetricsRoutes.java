@@ -15,6 +15,7 @@ import io.moorage.master.server.Feature;
 import io.moorage.master.server.MasterContext;
 import io.moorage.master.server.Routes;
 import io.moorage.master.usage.UsageTable;
+import io.moorage.master.volumes.named.VolumeViews;
 import io.moorage.protocol.Operation;
 import io.moorage.protocol.Permission;
 import io.moorage.protocol.StandbyMode;
@@ -37,6 +38,7 @@ public record MetricsRoutes(
         UsageTable usage,
         LongSupplier waitingUploads,
         Supplier<BackupApi.BackupStatus> backups,
+        VolumeViews volumes,
         Path dataDirectory)
         implements Feature {
     @Override
@@ -78,6 +80,7 @@ public record MetricsRoutes(
         var scrape = new Scrape();
         var authority = master.authority();
         WorkloadMetrics.collect(scrape, workloads);
+        VolumeMetrics.collect(scrape, volumes.rows(master.loop().published().state(), authority.sight(caller)));
         if (!caller.roles().isEmpty()) {
             PluginMetrics.collectForTenant(scrape, plugins.host(), authority, caller);
             return scrape;

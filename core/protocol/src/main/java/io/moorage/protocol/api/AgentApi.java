@@ -10,6 +10,7 @@ import io.moorage.protocol.Empty;
 import io.moorage.protocol.Operation;
 import io.moorage.protocol.json.Field;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** Agents and draining. */
@@ -28,6 +29,11 @@ public final class AgentApi {
                     "/agents/{agentId}/drain", WRITE, "Move all tasks off an agent")
             .accepts(DrainRequest.class)
             .commits();
+
+    public static final Operation<Empty, DrainPlan> GET_DRAIN_PLAN = Operation.get(
+                    "/agents/{agentId}/drain-plan", READ, "Show what a drain would do, or still has to do")
+            .needs(TASKS)
+            .returns(DrainPlan.class);
 
     public static final Operation<Empty, Empty> DEACTIVATE_AGENT = Operation.post(
                     "/agents/{agentId}/deactivate", WRITE, "Stop offering an agent's resources")
@@ -51,6 +57,25 @@ public final class AgentApi {
             Optional<Duration> deadlineSeconds,
 
             @Field(acceptsNull = true) Optional<Duration> maxGracePeriodSeconds) {}
+
+    public record DrainPlan(boolean connected, List<DrainedTask> tasks, List<DrainedVolume> volumes) {}
+
+    public record DrainedTask(
+            String id,
+            String frameworkId,
+            String role,
+
+            @Field(
+                    value =
+                            "The plugin of an asked task may let it finish or move it. A stopped one has a persistent volume.",
+                    oneOf = {"replaced", "follows-volume", "asked", "stopped", "killed"})
+            String outcome) {}
+
+    public record DrainedVolume(
+            NamedVolumeApi.NamedVolumeRow volume,
+            Optional<String> targetAgentId,
+            Optional<String> targetHostname,
+            @Field("Why it cannot move now.") Optional<String> obstacle) {}
 
     private AgentApi() {}
 }

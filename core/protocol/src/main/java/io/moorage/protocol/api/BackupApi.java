@@ -118,6 +118,7 @@ public final class BackupApi {
             List<RestoredVolume> reattachedVolumes,
             List<RestoredVolume> unownedVolumes,
             List<RestoredVolume> destroyedVolumes,
+            List<RestoredVolume> namedVolumes,
             List<RepeatedWork> repeatedWork,
 
             @Field("The kinds and plugins that did not respond, whose work and volumes the report may lack.")

@@ -106,6 +106,13 @@ public final class NamedVolumeApi {
             @Field("The latest ones, oldest first.") List<VolumeEvent> events,
             List<KeptVolumeCopy> keptCopies,
 
+            @Field(
+                    "What a recovery uses by default: the newest snapshot that was taken together with its tasks' other volumes.")
+            Optional<SnapshotRow> recoverySnapshot,
+
+            @Field("Whether a recovery starts empty by default.")
+            boolean recoversEmpty,
+
             @Field("Which of snapshot, move, recover, destroy and restore the caller may request.")
             List<String> allowed) {}
 
@@ -129,6 +136,7 @@ public final class NamedVolumeApi {
                         "restore",
                         "drain",
                         "snapshot",
+                        "no-store",
                         "damaged",
                         "full",
                         "too-large",

@@ -91,3 +91,4 @@ components:
         maxGracePeriodSeconds: {type: number}
         movingUntil: {type: string, format: date-time}
         waitsFor: {type: string}
+        namedVolumes: {type: integer, description: How many named volumes have yet to leave the agent.}

@@ -243,7 +243,7 @@ components:
       type: object
       required: [type, id]
       properties:
-        type: {type: string, enum: [cluster, master, agent, framework, plugin, role, secret, token, workload, task]}
+        type: {type: string, enum: [cluster, master, agent, framework, plugin, role, secret, token, workload, task, volume]}
         id: {type: string}
         kind: {type: string}
         frameworkId: {type: string}
@@ -252,7 +252,7 @@ components:
       required: [status, type, title, message, subject]
       properties:
         status: {type: string, enum: [critical, warning]}
-        type: {type: string, enum: [master, restore, storage, backup, plugin, agent, disk, ingress, crashing, stuck, unschedulable, unhealthy, failed, certificate, notification, framework]}
+        type: {type: string, enum: [master, restore, storage, backup, plugin, agent, disk, volume, ingress, crashing, stuck, unschedulable, unhealthy, failed, certificate, notification, framework]}
         title: {type: string}
         message: {type: string}
         since: {type: string, format: date-time}

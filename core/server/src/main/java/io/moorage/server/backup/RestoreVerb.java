@@ -165,6 +165,7 @@ public final class RestoreVerb extends AskingVerb {
         volumes("Volumes that return to their workload", report.path("reattachedVolumes"));
         volumes("Volumes that lose their owner, and are not deleted", report.path("unownedVolumes"));
         volumes("Volumes that no longer exist", report.path("destroyedVolumes"));
+        volumes("Named volumes", report.path("namedVolumes"));
         report.path("unavailable")
                 .forEach(name -> warn(
                         "'%s' did not respond, so the report may lack its work and volumes.".formatted(name.asText())));

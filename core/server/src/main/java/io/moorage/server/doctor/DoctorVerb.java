@@ -119,6 +119,8 @@ public final class DoctorVerb extends AskingVerb {
             rules.ifPresent(this::rules);
             new ProtectionCheck(master, agents, this::warning).run(rules);
             List.of("backup", "disk", "ingress", "certificate").forEach(type -> problems(master, type));
+            new VolumeCheck(text -> good("volume", text), text -> warning("volume", text), text -> bad("volume", text))
+                    .run(master, now());
             PreemptionCheck.warning(master).ifPresent(warning -> warning("sharing", warning));
             OversizedHint.ofCluster(master).ifPresent(hint -> good("usage", hint));
         }

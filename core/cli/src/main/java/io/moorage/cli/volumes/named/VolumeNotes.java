@@ -1,5 +1,6 @@
 package io.moorage.cli.volumes.named;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.command.Verb;
@@ -9,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** What the commands for workloads and agents print about their named volumes. */
 public record VolumeNotes(Verb verb, List<NamedVolumeRow> volumes) {
@@ -35,6 +38,35 @@ public record VolumeNotes(Verb verb, List<NamedVolumeRow> volumes) {
 
     public static VolumeNotes ofAgent(Verb verb, MasterClient master, String id) {
         return read(verb, master, Map.of("agentId", id), volume -> true);
+    }
+
+    /** Reads the volumes that a definition in the format {@code moorage: 1} names, including those of its instances. */
+    public static VolumeNotes ofDefinition(Verb verb, MasterClient master, String role, JsonNode definition) {
+        var names = definition.findValues("volumes").stream()
+                .flatMap(JsonNode::valueStream)
+                .filter(mount -> mount.has("name"))
+                .map(mount -> Pattern.quote(mount.get("name").asText())
+                        + (mount.path("perInstance").asBoolean() ? "-\\d+" : ""))
+                .collect(Collectors.joining("|"));
+        return names.isEmpty()
+                ? new VolumeNotes(verb, List.of())
+                : read(
+                        verb,
+                        master,
+                        Map.of("role", role),
+                        volume -> volume.role().equals(role) && volume.name().matches(names));
+    }
+
+    /** Returns a line for each volume of an agent, with what becomes of it once the agent is marked gone. */
+    public static List<String> afterLossOf(Verb verb, MasterClient master, String agentId) {
+        return ofAgent(verb, master, agentId).volumes().stream()
+                .map(volume -> volume.state().equals("LOST")
+                        ? "%s (role '%s') is already lost, and waits for 'moor volume recover'"
+                                .formatted(volume.name(), volume.role())
+                        : new VolumeText(verb.now())
+                                .afterLoss(new NamedVolumeClient(master, volume.name(), Optional.of(volume.role()))
+                                        .read()))
+                .toList();
     }
 
     /** A failure must not fail the command, whose subject is something else. */

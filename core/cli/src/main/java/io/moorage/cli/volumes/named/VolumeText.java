@@ -103,18 +103,19 @@ public record VolumeText(Instant now) {
     }
 
     /** Says what becomes of a volume when its agent is marked gone. */
-    public String afterLoss(NamedVolumeRow volume) {
+    String afterLoss(NamedVolumeDetail detail) {
+        var volume = detail.volume();
         return "%s (role '%s') %s"
                 .formatted(
                         volume.name(),
                         volume.role(),
-                        volume.newestSnapshot()
+                        detail.recoverySnapshot()
                                 .map(snapshot -> "recovers on another agent from %s, without later writes"
                                         .formatted(snapshot(snapshot)))
                                 .orElse(
-                                        volume.settings().emptyIfLost()
+                                        detail.recoversEmpty()
                                                 ? "has no snapshot, and starts empty"
-                                                : "has no snapshot, so its workloads wait for 'moor volume recover'"));
+                                                : "has no intact snapshot, so its workloads wait for 'moor volume recover'"));
     }
 
     String snapshot(SnapshotRow snapshot) {

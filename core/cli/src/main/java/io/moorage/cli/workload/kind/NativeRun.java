@@ -7,6 +7,7 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.command.Verb;
 import io.moorage.cli.volumes.VolumeCommands;
+import io.moorage.cli.volumes.named.VolumeNotes;
 import io.moorage.cli.workload.definition.Definition;
 import io.moorage.cli.workload.definition.Rejections;
 import io.moorage.workload.format.FieldTable;
@@ -169,12 +170,15 @@ public final class NativeRun implements Submission {
 
     @Override
     public JsonNode await() throws InterruptedException {
-        return outcome.await(new Submitted(
+        var role = response.path("role").asText("*");
+        var result = outcome.await(new Submitted(
                 kind,
                 id(),
                 response.path("created").asBoolean(),
                 changed,
-                complete().put("role", response.path("role").asText("*"))));
+                complete().put("role", role)));
+        VolumeNotes.ofDefinition(verb, kind.master(), role, definition.json()).warnOfProblems();
+        return result;
     }
 
     /** Returns the kind {@code cron} if it still has this job, whose file has lost its schedule. */

@@ -33,7 +33,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** The routes that show and change named volumes. */
-public final class NamedVolumeRoutes implements Feature {
+public record NamedVolumeRoutes(VolumeViews views) implements Feature {
     private static final Listing<NamedVolumeRow> LIST = new Listing<>(
                     "name",
                     Comparator.comparing(NamedVolumeRow::role)
@@ -62,10 +62,10 @@ public final class NamedVolumeRoutes implements Feature {
 
     @Override
     public void mount(Routes routes) {
-        routes.handle(NamedVolumeApi.PAGE_NAMED_VOLUMES, NamedVolumeRoutes::list);
+        routes.handle(NamedVolumeApi.PAGE_NAMED_VOLUMES, this::list);
         routes.read(NamedVolumeApi.GET_NAMED_VOLUME, call -> {
             var volume = VolumeLookup.find(call);
-            return VolumeView.of(call).detail(volume, allowed(call, volume.role(), volume.name()));
+            return views.of(call).detail(volume, allowed(call, volume.role(), volume.name()));
         });
         routes.command(
                 NamedVolumeApi.CREATE_NAMED_VOLUME, (call, ticket) -> new Command.ChangeVolume(ticket, create(call)));
@@ -91,7 +91,7 @@ public final class NamedVolumeRoutes implements Feature {
                 routes,
                 NamedVolumeApi.RESTORE_NAMED_VOLUME,
                 (call, volume) -> new VolumeChange.Undestroy(volume.role(), volume.name()));
-        change(routes, NamedVolumeApi.RECOVER_NAMED_VOLUME, NamedVolumeRoutes::recover);
+        change(routes, NamedVolumeApi.RECOVER_NAMED_VOLUME, this::recover);
     }
 
     private static <Q> void change(
@@ -103,11 +103,11 @@ public final class NamedVolumeRoutes implements Feature {
                 (call, ticket) -> new Command.ChangeVolume(ticket, change.apply(call, VolumeLookup.find(call))));
     }
 
-    private static void list(Call<?, ?> call) {
+    private void list(Call<?, ?> call) {
         var context = call.context();
         var query = LIST.parse(new QueryStringDecoder(context.request().uri()).parameters());
         context.vertx()
-                .executeBlocking(() -> query.page(VolumeView.of(call).rows(), RecordWriter::write), false)
+                .executeBlocking(() -> query.page(views.of(call).rows(), RecordWriter::write), false)
                 .onSuccess(page -> Answers.json(context, 200, page))
                 .onFailure(context::fail);
     }
@@ -158,7 +158,7 @@ public final class NamedVolumeRoutes implements Feature {
                 agent(call, request.agent()));
     }
 
-    private static VolumeChange recover(Call<VolumeRecoverRequest, ?> call, NamedVolume volume) {
+    private VolumeChange recover(Call<VolumeRecoverRequest, ?> call, NamedVolume volume) {
         var request = call.body();
         var empty = request.empty().filter(Boolean::booleanValue);
         if (Stream.of(request.snapshot(), empty, request.copyOn())
@@ -180,8 +180,8 @@ public final class NamedVolumeRoutes implements Feature {
                 volume.role(), volume.name(), source, target, request.force().orElse(false));
     }
 
-    private static VolumeSource keptCopy(Call<?, ?> call, NamedVolume volume, AgentId agent) {
-        return VolumeView.of(call).keptCopies(volume).stream()
+    private VolumeSource keptCopy(Call<?, ?> call, NamedVolume volume, AgentId agent) {
+        return views.of(call).keptCopies(volume).stream()
                 .filter(copy -> copy.agentId().equals(agent.value()))
                 .map(KeptVolumeCopy::generation)
                 .max(Comparator.naturalOrder())

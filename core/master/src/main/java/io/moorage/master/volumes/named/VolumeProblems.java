@@ -8,28 +8,26 @@ import io.moorage.link.volume.VolumeSnapshot;
 import io.moorage.protocol.api.NamedVolumeApi.KeptVolumeCopy;
 import io.moorage.protocol.api.NamedVolumeApi.VolumeProblem;
 import io.moorage.workload.format.Units;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Finds what needs a person's attention in one volume. Each problem ends by itself once its cause is fixed. */
 final class VolumeProblems {
     private static final int NEARLY_FULL_PERCENT = 90;
-    private static final Duration LATENESS_MIN = Duration.ofMinutes(10);
 
     private final VolumeView view;
     private final NamedVolume volume;
-    private final Instant now;
+
     private final List<VolumeProblem> found = new ArrayList<>();
 
-    VolumeProblems(VolumeView view, NamedVolume volume, Instant now) {
+    VolumeProblems(VolumeView view, NamedVolume volume) {
         this.view = view;
         this.volume = volume;
-        this.now = now;
     }
 
     List<VolumeProblem> find() {
@@ -56,9 +54,17 @@ final class VolumeProblems {
         } else if (volume.state() == NamedVolume.State.RESTORING) {
             restore();
         } else if (volume.holder().isPresent()) {
-            snapshots();
+            view.drain(volume)
+                    .flatMap(any -> view.drainObstacle(volume))
+                    .ifPresent(cause -> add(
+                            "drain",
+                            false,
+                            "blocks a drain",
+                            "It cannot leave agent '%s': %s The master keeps trying."
+                                    .formatted(view.holder(volume), cause)));
             view.current(volume).ifPresent(this::size);
         }
+        snapshots();
         damage();
         keptCopies();
         return found;
@@ -73,14 +79,33 @@ final class VolumeProblems {
     }
 
     private void snapshots() {
-        var last = volume.snapshots().isEmpty()
-                ? volume.createdAt()
-                : volume.snapshots().getLast().at();
-        var failure = volume.lastEvent(Event.Kind.SNAPSHOT_FAILED)
-                .filter(event -> event.at().isAfter(last));
-        if (failure.isPresent()) {
-            add("snapshot", false, "has a failed snapshot", failure.get().message() + " " + newest());
+        if (volume.lost() || volume.settings().snapshotEvery().isZero()) {
+            return;
         }
+        if (!view.hasStore()) {
+            add(
+                    "no-store",
+                    false,
+                    "gets no snapshots",
+                    "The masters have no store, so its data is lost with its host. Start them with --archive, or set 'snapshots: off'.");
+            return;
+        }
+        var last = volume.snapshots().isEmpty()
+                ? Instant.MIN
+                : volume.snapshots().getLast().at();
+        Function<Event.Kind, Optional<Event>> sinceLast =
+                kind -> volume.lastEvent(kind).filter(event -> event.at().isAfter(last));
+        sinceLast
+                .apply(Event.Kind.SNAPSHOT_FAILED)
+                .ifPresentOrElse(
+                        failure -> add("snapshot", false, "has a failed snapshot", failure.message() + " " + newest()),
+                        () -> sinceLast
+                                .apply(Event.Kind.SNAPSHOT_LATE)
+                                .ifPresent(late -> add(
+                                        "snapshot",
+                                        false,
+                                        "has a late snapshot",
+                                        "%s To start another, run %s.".formatted(newest(), command("snapshot", "")))));
     }
 
     private void size(VolumeCopy copy) {

@@ -5,13 +5,16 @@ import io.moorage.api.PluginId;
 import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.DecidedFramework;
+import io.moorage.engine.state.DrainInfo;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.Sight;
+import io.moorage.engine.volumes.RecoveryPreview;
+import io.moorage.engine.volumes.VolumePlacement;
 import io.moorage.link.volume.AgentVolumes;
 import io.moorage.link.volume.NamedVolume;
 import io.moorage.link.volume.VolumeCopy;
 import io.moorage.link.volume.VolumeSnapshot;
-import io.moorage.master.server.Call;
+import io.moorage.link.volume.VolumeSource;
 import io.moorage.protocol.api.NamedVolumeApi.KeptVolumeCopy;
 import io.moorage.protocol.api.NamedVolumeApi.NamedVolumeDetail;
 import io.moorage.protocol.api.NamedVolumeApi.NamedVolumeRow;
@@ -20,7 +23,6 @@ import io.moorage.protocol.api.NamedVolumeApi.VolumeEvent;
 import io.moorage.protocol.api.NamedVolumeApi.VolumeMove;
 import io.moorage.protocol.api.NamedVolumeApi.VolumeProtection;
 import io.moorage.protocol.api.NamedVolumeApi.VolumeUser;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,10 +33,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Joins the records of named volumes with the agents' reports, for one caller and one request. */
-public final class VolumeView {
+final class VolumeView {
     private final ClusterState state;
     private final Sight sight;
-    private final Instant now;
+    private final VolumeViews views;
+    private final Map<AgentId, List<VolumePlacement.Step>> drainPlans = new HashMap<>();
     private final Map<String, List<Located>> copies = new HashMap<>();
 
     private record Located(AgentId agent, VolumeCopy copy) {
@@ -46,10 +49,10 @@ public final class VolumeView {
     }
 
     /** Takes the unfiltered state. */
-    public VolumeView(ClusterState state, Sight sight, Instant now) {
+    VolumeView(VolumeViews views, ClusterState state, Sight sight) {
         this.state = state;
         this.sight = sight;
-        this.now = now;
+        this.views = views;
         if (!state.decided().volumes().all().isEmpty()) {
             for (var agent : state.agents()) {
                 for (var copy : agent.volumes().orElse(AgentVolumes.NONE).copies()) {
@@ -60,12 +63,8 @@ public final class VolumeView {
         }
     }
 
-    public static VolumeView of(Call<?, ?> call) {
-        return new VolumeView(call.published().state(), call.sight(), Instant.now());
-    }
-
     /** Returns the volumes that the caller may see, including destroyed ones. */
-    public List<NamedVolumeRow> rows() {
+    List<NamedVolumeRow> rows() {
         return state.decided().volumes().all().stream()
                 .filter(volume -> sight.role(volume.role()))
                 .map(this::row)
@@ -73,6 +72,9 @@ public final class VolumeView {
     }
 
     NamedVolumeDetail detail(NamedVolume volume, List<String> allowed) {
+        var source = volume.destroyedAt().isPresent()
+                ? Optional.<VolumeSource>empty()
+                : RecoveryPreview.source(state, volume);
         return new NamedVolumeDetail(
                 row(volume),
                 volume.snapshots().stream().map(VolumeView::row).toList(),
@@ -81,6 +83,12 @@ public final class VolumeView {
                                 event.number(), event.at(), event.kind().name(), event.message()))
                         .toList(),
                 keptCopies(volume),
+                volume.snapshots().stream()
+                        .filter(snapshot ->
+                                source.equals(Optional.of(new VolumeSource.Snapshot(volume.id(), snapshot.id()))))
+                        .findFirst()
+                        .map(VolumeView::row),
+                source.filter(VolumeSource.Empty.class::isInstance).isPresent(),
                 allowed);
     }
 
@@ -121,7 +129,7 @@ public final class VolumeView {
                         settings.lease(),
                         settings.emptyIfLost()),
                 workloads(volume),
-                new VolumeProblems(this, volume, now).find(),
+                new VolumeProblems(this, volume).find(),
                 volume.createdAt(),
                 volume.destroyedAt().map(at -> at.plus(NamedVolume.RETENTION)));
     }
@@ -179,6 +187,37 @@ public final class VolumeView {
                 .map(at -> "waiting until %s for the previous agent's lease to expire"
                         .formatted(at.truncatedTo(ChronoUnit.SECONDS)))
                 .orElseGet(() -> "being restored on agent '%s'".formatted(holder(volume)));
+    }
+
+    boolean hasStore() {
+        return views.hasStore();
+    }
+
+    List<VolumePlacement.Step> drainPlan(AgentId agent) {
+        return drainPlans.computeIfAbsent(agent, id -> VolumePlacement.plan(state, views.config(), id));
+    }
+
+    Optional<DrainInfo> drain(NamedVolume volume) {
+        return volume.holder().flatMap(state.decided()::agent).flatMap(AdmittedAgent::drain);
+    }
+
+    /** Returns why the volume cannot leave its agent, which may be the last failure during a drain. */
+    Optional<String> drainObstacle(NamedVolume volume) {
+        if (unreachable(volume)) {
+            return Optional.of("its agent is disconnected.");
+        }
+        return volume.holder().stream()
+                .flatMap(agent -> drainPlan(agent).stream())
+                .filter(step -> step.target().isEmpty()
+                        && step.volumes().stream()
+                                .anyMatch(member -> member.id().equals(volume.id())))
+                .map(step -> step.obstacle() + ".")
+                .findFirst()
+                .or(() -> drain(volume)
+                        .filter(any -> volume.move().isEmpty())
+                        .flatMap(drain -> volume.lastEvent(NamedVolume.Event.Kind.MOVE_FAILED)
+                                .filter(event -> event.at().isAfter(drain.since())))
+                        .map(NamedVolume.Event::message));
     }
 
     boolean unreachable(NamedVolume volume) {
