@@ -18,6 +18,7 @@ import java.util.TreeMap;
  * @param heldFor the ID of the {@link io.moorage.api.demand.Demand} for which the master set these resources aside. Launch only that
  *     workload on the offer, or decline it; since 0.3
  * @param devices what is free on the agent's devices, which a task must fit as well as the resources; since 0.3
+ * @param volumeSupport whether the agent can hold named volumes; since 0.5
  */
 public record Offer(
         OfferId id,
@@ -47,8 +48,12 @@ public record Offer(
         Optional<String> heldFor,
 
         @Compatible("Without it, a scheduler places tasks by totals.")
-        Devices devices) {
+        Devices devices,
+
+        @Compatible("Only used by schedulers that mount named volumes.")
+        VolumeSupport volumeSupport) {
     public Offer {
+        volumeSupport = volumeSupport == null ? VolumeSupport.NONE : volumeSupport;
         devices = devices == null ? Devices.NONE : devices;
         heldFor = heldFor == null ? Optional.empty() : heldFor;
         quotaLimits = quotaLimits == null || quotaLimits.isEmpty()
@@ -61,6 +66,44 @@ public record Offer(
         domain = domain == null ? Optional.empty() : domain;
         unavailability = unavailability == null ? Optional.empty() : unavailability;
         executorIds = executorIds == null ? List.of() : List.copyOf(executorIds);
+    }
+
+    /** Creates an offer of an agent that cannot hold named volumes. */
+    public Offer(
+            OfferId id,
+            FrameworkId frameworkId,
+            AgentId agentId,
+            String hostname,
+            String ip,
+            Role role,
+            Resources resources,
+            SortedMap<String, Value> attributes,
+            Optional<FaultDomain> domain,
+            Optional<Unavailability> unavailability,
+            List<String> missingRuntimes,
+            List<ExecutorId> executorIds,
+            Optional<Resources> agentResources,
+            SortedMap<String, Value.Scalar> quotaLimits,
+            Optional<String> heldFor,
+            Devices devices) {
+        this(
+                id,
+                frameworkId,
+                agentId,
+                hostname,
+                ip,
+                role,
+                resources,
+                attributes,
+                domain,
+                unavailability,
+                missingRuntimes,
+                executorIds,
+                agentResources,
+                quotaLimits,
+                heldFor,
+                devices,
+                VolumeSupport.NONE);
     }
 
     /** Creates an offer of an agent without devices. */
@@ -244,6 +287,7 @@ public record Offer(
                 agentResources,
                 quotaLimits,
                 heldFor,
-                otherDevices);
+                otherDevices,
+                volumeSupport);
     }
 }

@@ -13,6 +13,7 @@ import io.moorage.api.scheduler.SchedulerCall.Reconcile;
 import io.moorage.api.scheduler.SchedulerCall.TaskReference;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.tenancy.Requester;
+import io.moorage.workload.mount.KnownVolumes;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -31,30 +32,37 @@ public final class Turn {
     private final Requester caller;
     private final int launchesMax;
     private final List<SchedulerCall> calls = new ArrayList<>();
+    private final KnownVolumes volumes;
     private boolean foreign;
 
     public Turn(Delivery delivery) {
-        this(delivery, RoundLimit.NONE);
+        this(delivery, RoundLimit.NONE, new KnownVolumes());
     }
 
-    Turn(Delivery delivery, int launchesMax) {
+    Turn(Delivery delivery, int launchesMax, KnownVolumes volumes) {
         this(
                 delivery.now(),
                 delivery.entropy(),
                 delivery.event() instanceof SchedulerEvent.Requested requested
                         ? requested.request().caller()
                         : Requester.UNRESTRICTED,
-                launchesMax);
+                launchesMax,
+                volumes);
         foreign = delivery.event() instanceof SchedulerEvent.Requested requested
                 && !requested.request().path().startsWith("/moorage/")
                 && !requested.request().headers().containsKey(Request.NATIVE_CLIENT_HEADER);
     }
 
     public Turn(Instant time, long randomBits) {
-        this(time, randomBits, Requester.UNRESTRICTED, RoundLimit.NONE);
+        this(time, randomBits, new KnownVolumes());
     }
 
-    private Turn(Instant time, long randomBits, Requester caller, int launchesMax) {
+    Turn(Instant time, long randomBits, KnownVolumes volumes) {
+        this(time, randomBits, Requester.UNRESTRICTED, RoundLimit.NONE, volumes);
+    }
+
+    private Turn(Instant time, long randomBits, Requester caller, int launchesMax, KnownVolumes volumes) {
+        this.volumes = volumes;
         this.launchesMax = launchesMax;
         this.caller = caller;
         // Times are stored and shown in milliseconds; what is compared must be what is stored.
@@ -88,6 +96,15 @@ public final class Turn {
      */
     public boolean fromForeignClient() {
         return foreign;
+    }
+
+    /**
+     * Returns the named volumes of the framework's roles. All turns of a {@link TurnScheduler} return the same object.
+     *
+     * @since 0.5
+     */
+    public KnownVolumes volumes() {
+        return volumes;
     }
 
     public Entropy entropy() {

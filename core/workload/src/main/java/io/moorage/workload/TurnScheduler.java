@@ -7,6 +7,7 @@ import io.moorage.api.FrameworkCapability;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Role;
 import io.moorage.api.scheduler.Batch;
+import io.moorage.api.scheduler.ClusterVolume;
 import io.moorage.api.scheduler.Delivery;
 import io.moorage.api.scheduler.IoDelivery;
 import io.moorage.api.scheduler.IoEvent;
@@ -23,6 +24,7 @@ import io.moorage.workload.clock.ClockCorrection;
 import io.moorage.workload.clock.StoredTime;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.json.JsonText;
+import io.moorage.workload.mount.KnownVolumes;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -68,6 +70,7 @@ public abstract class TurnScheduler implements Scheduler, IoListener {
     private static final SchedulerEvent CORRECTION_CONTINUES = new SchedulerEvent.TimerFired(ClockCorrection.TIMER);
 
     private final Logger log = System.getLogger(getClass().getName());
+    private final KnownVolumes volumes = new KnownVolumes();
     private final RoundLimit roundLimit = new RoundLimit();
     private final ClockCorrection clock = new ClockCorrection();
     private final List<TurnParticipant> participants = new ArrayList<>();
@@ -91,15 +94,16 @@ public abstract class TurnScheduler implements Scheduler, IoListener {
                 FrameworkCapability.TASK_KILLING_STATE,
                 FrameworkCapability.RESERVATION_REFINEMENT);
         var framework = new FrameworkInfo(name, "", List.of(Role.DEFAULT), FAILOVER_TIMEOUT, capabilities, "", "");
-        return new SchedulerDescription(framework, pathPrefixes);
+        return new SchedulerDescription(framework, pathPrefixes).withLabel(ClusterVolume.LABEL, "true");
     }
 
     @Override
     public final Batch on(Delivery delivery) {
-        var turn = new Turn(delivery, roundLimit.launchesMax());
+        var turn = new Turn(delivery, roundLimit.launchesMax(), volumes);
         if (delivery.event() instanceof Requested requested) {
             respond(turn, requested);
         } else if (!delivery.event().equals(CORRECTION_CONTINUES)
+                && !volumes.take(delivery.event())
                 && participants.stream().noneMatch(participant -> participant.take(turn, delivery.event()))) {
             if (delivery.event() instanceof SchedulerEvent.Subscribed && this instanceof AdmittedWorkloads stored) {
                 turn.call(stored.declaration());
@@ -133,6 +137,7 @@ public abstract class TurnScheduler implements Scheduler, IoListener {
     private void settleAll(Turn turn) {
         settle(turn);
         participants.forEach(participant -> participant.settle(turn));
+        volumes.endTurn();
     }
 
     /**
@@ -141,7 +146,7 @@ public abstract class TurnScheduler implements Scheduler, IoListener {
      * @since 0.3
      */
     protected final Batch runInTurn(Instant now, long entropy, Consumer<Turn> action) {
-        var turn = new Turn(now, entropy);
+        var turn = new Turn(now, entropy, volumes);
         action.accept(turn);
         settleAll(turn);
         return clock.addWrites(turn.toBatch(), turn.now());

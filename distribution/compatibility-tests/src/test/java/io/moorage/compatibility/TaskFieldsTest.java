@@ -147,7 +147,8 @@ class TaskFieldsTest {
                         "devices",
                         "configFiles",
                         "submission",
-                        "restartsAlone");
+                        "restartsAlone",
+                        "volumes");
     }
 
     @Test
@@ -171,7 +172,8 @@ class TaskFieldsTest {
                         "devices",
                         "configFiles",
                         "submission",
-                        "restartsAlone");
+                        "restartsAlone",
+                        "volumes");
     }
 
     private static TaskInfo copy(TaskInfo task) throws CodecException {

@@ -133,6 +133,25 @@ public sealed interface SchedulerEvent {
     }
 
     /**
+     * Changes to the named volumes of the framework's roles, for plugins that have {@link ClusterVolume#LABEL}. Each subscription
+     * starts from an empty set. Offers can overtake this event; the master drops a launch on the wrong agent.
+     *
+     * @param removed the IDs of volumes that were destroyed, or whose role the framework has left
+     * @since 0.5
+     */
+    @TypeName("VolumesChanged")
+    @Compatible("Only sent to frameworks that opt in with a label.")
+    record VolumesChanged(List<ClusterVolume> volumes, List<String> removed) implements SchedulerEvent {
+        /** The most volumes that the master names in one event. */
+        public static final int VOLUMES_MAX = 50;
+
+        public VolumesChanged {
+            volumes = List.copyOf(volumes);
+            removed = List.copyOf(removed);
+        }
+    }
+
+    /**
      * The response to {@link SchedulerCall.SurveyCapacity}.
      *
      * @since 0.3

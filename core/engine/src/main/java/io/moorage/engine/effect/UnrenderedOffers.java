@@ -2,12 +2,15 @@ package io.moorage.engine.effect;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
+import io.moorage.api.Devices;
 import io.moorage.api.Offer;
 import io.moorage.api.OfferId;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.RuntimeStatus;
 import io.moorage.api.Value.Scalar;
+import io.moorage.api.VolumeMount;
+import io.moorage.api.VolumeSupport;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.ServiceProtection;
@@ -15,6 +18,7 @@ import io.moorage.engine.change.Claimant;
 import io.moorage.engine.change.ClaimantOffers;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.LiveAgent;
+import io.moorage.link.volume.AgentVolumes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -148,6 +152,15 @@ public record UnrenderedOffers(ClusterState state, List<Column> columns, List<Co
                                 .toList(),
                 Optional.of(info.resources()),
                 limits,
-                heldFor);
+                heldFor,
+                Devices.NONE,
+                volumeSupport(agent));
+    }
+
+    private static VolumeSupport volumeSupport(LiveAgent agent) {
+        if (!agent.info().capabilities().contains(VolumeMount.CAPABILITY)) {
+            return VolumeSupport.NONE;
+        }
+        return agent.volumes().filter(AgentVolumes::clones).isPresent() ? VolumeSupport.CLONES : VolumeSupport.COPIES;
     }
 }

@@ -60,6 +60,7 @@ final class Engine {
     private final EmptiedAgents emptied = new EmptiedAgents();
     private final AgentsToVacate vacate;
     private final AgentSetEvents agentSet = new AgentSetEvents();
+    private final VolumeFeed volumeFeed = new VolumeFeed();
     private final AddressFeed addresses;
     private final ProtectionFeed protection = new ProtectionFeed();
     private final RentedAgents rented = new RentedAgents();
@@ -167,6 +168,7 @@ final class Engine {
         emptied.take().forEach(agentId -> handlers.settleDrain(parts, agentId, now));
         handlers.settleInverseOffers(parts, vacate.take(), now);
         parts.accept(agentSet.settle(parts.view()));
+        parts.accept(volumeFeed.settle(parts.view()));
         if (!state.decided().held()) {
             parts.accept(sharing.settle(parts::view, now));
             addresses.settle(effects, now);
@@ -186,6 +188,7 @@ final class Engine {
         emptied.follow(before, change, state);
         vacate.follow(change, state);
         agentSet.follow(before, change);
+        volumeFeed.follow(before, change);
         addresses.follow(change);
         protection.follow(change);
     }

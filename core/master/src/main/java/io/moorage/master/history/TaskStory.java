@@ -71,6 +71,7 @@ public record TaskStory(
                 .executor(info.executor()
                         .map(executor -> ExecutorInfo.process(executor.executorId(), executor.resources(), FORGOTTEN)))
                 .data(Blob.EMPTY)
+                .volumes(List.of())
                 .files(Optional.empty())
                 .submission(Optional.empty())
                 .configFiles(new TreeMap<>())

@@ -115,6 +115,10 @@ public final class DemandReporter {
     /** Sends the changes, if there are any. It does nothing before the first subscription. */
     public void settle(Turn turn) {
         correctForClock(turn.now());
+        agents.use(turn.volumes());
+        if (!turn.volumes().changedRoles().isEmpty()) {
+            changed.addAll(dependOnAgents);
+        }
         if (!subscribed || !(firstReport || pending())) {
             return;
         }

@@ -4,9 +4,12 @@ import io.moorage.api.AgentId;
 import io.moorage.api.Experimental;
 import io.moorage.api.Offer;
 import io.moorage.api.Resources;
+import io.moorage.api.VolumeSupport;
 import io.moorage.api.demand.AgentChoice;
 import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.workload.mount.KnownVolumes;
 import io.moorage.workload.offer.AgentOffer;
+import io.moorage.workload.offer.VolumeLocations;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -25,6 +28,7 @@ public final class SeenAgents {
 
     private final Map<AgentId, Seen> agents = new LinkedHashMap<>();
     private final Map<String, Integer> agentsByHost = new HashMap<>();
+    private KnownVolumes volumes = new KnownVolumes();
     private long reads;
 
     private record Seen(Offer offer, Instant at) {
@@ -56,6 +60,21 @@ public final class SeenAgents {
     Optional<Resources> resources(AgentId id) {
         reads++;
         return Optional.ofNullable(agents.get(id)).map(seen -> seen.idle().remaining());
+    }
+
+    void use(KnownVolumes known) {
+        volumes = known;
+    }
+
+    VolumeLocations volumes() {
+        reads++;
+        return new VolumeLocations(volumes);
+    }
+
+    /** Returns whether an agent is known to need no staging space for snapshots. */
+    boolean clones(AgentId id) {
+        var seen = agents.get(id);
+        return seen != null && seen.offer().volumeSupport() == VolumeSupport.CLONES;
     }
 
     /** Returns how often the agents were examined, which shows whether a demand depends on them. */
@@ -91,6 +110,7 @@ public final class SeenAgents {
         return one.hostname().equals(other.hostname())
                 && one.attributes().equals(other.attributes())
                 && one.domain().equals(other.domain())
+                && one.volumeSupport() == other.volumeSupport()
                 && one.agentResources().equals(other.agentResources());
     }
 

@@ -8,9 +8,10 @@ import io.moorage.api.Role;
 import io.moorage.api.RuntimeStatus;
 import io.moorage.api.demand.AgentChoice;
 import io.moorage.api.demand.Shape;
-import io.moorage.api.machine.MachineAttributes;
+import io.moorage.api.scheduler.ClusterVolume;
 import io.moorage.workload.offer.AgentOffer;
 import io.moorage.workload.offer.RoleClaim;
+import io.moorage.workload.offer.VolumeLocations;
 import io.moorage.workload.spec.AgentConditions;
 import io.moorage.workload.spec.HomeRegion;
 import io.moorage.workload.spec.TaskSpec;
@@ -36,8 +37,6 @@ import java.util.stream.Stream;
  */
 @Experimental(since = "0.3")
 public final class ShapeBuilder {
-    private static final OfferConstraints.Constraint NOT_INTERRUPTIBLE = new OfferConstraints.Constraint(
-            new OfferConstraints.Attribute(MachineAttributes.INTERRUPTIBLE), new OfferConstraints.NotExists());
 
     private final TaskSpec spec;
     private final SeenAgents agents;
@@ -50,6 +49,7 @@ public final class ShapeBuilder {
     private List<Map<String, String>> locations = List.of();
     private List<AgentId> proven = List.of();
     private int wanted;
+    private long volumeDiskMib;
     private int perAgentMax = Integer.MAX_VALUE;
 
     /**
@@ -64,6 +64,16 @@ public final class ShapeBuilder {
         this.spec = spec;
         this.agents = agents;
         resources = spec.sizes().toResources();
+        if (!spec.mounts().isEmpty()) {
+            followVolumes(agents.volumes(), spec.claim().role());
+        }
+    }
+
+    private void followVolumes(VolumeLocations volumes, Role role) {
+        var holder = volumes.holder(role, spec.mounts()).map(ClusterVolume.Holder::agentId);
+        only = volumes.obstacle(role, spec.mounts()).isPresent() ? Optional.of(List.of()) : holder.map(List::of);
+        volumeDiskMib = volumes.addedDiskMib(
+                role, spec.mounts(), holder.filter(agents::clones).isPresent());
     }
 
     /**
@@ -174,7 +184,8 @@ public final class ShapeBuilder {
         boolean separate = conditions.tasksPerHostMax().isPresent() && !agents.shareHosts();
         return shape(
                 conditions,
-                !spec.dependsOnPeers() || separate ? count : 1,
+                // The first task creates the named volumes, which decides where the others run.
+                (!spec.dependsOnPeers() || separate) && volumeDiskMib == 0 ? count : 1,
                 conditions.tasksPerHostMax().orElse(Integer.MAX_VALUE));
     }
 
@@ -212,10 +223,7 @@ public final class ShapeBuilder {
         if (allowed.filter(excluded::containsAll).isPresent() || excluded.size() > AgentChoice.AGENTS_MAX / 2) {
             return Optional.empty();
         }
-        var required = new ArrayList<>(conditions.translated());
-        if (!spec.machines().interruptible()) {
-            required.add(NOT_INTERRUPTIBLE);
-        }
+        var required = conditions.required();
         var groups = alternatives.stream()
                 .map(extra -> Stream.concat(required.stream(), extra.stream()).toList())
                 .filter(all -> !all.isEmpty())
@@ -230,6 +238,9 @@ public final class ShapeBuilder {
                 Math.min(perAgentMax, perHostMax),
                 List.of(spec.image().isPresent() ? RuntimeStatus.DOCKER : RuntimeStatus.PROCESS));
         var needed = claim.revocable() ? resources.asRevocable().plus(resources.minus(resources.scalars())) : resources;
+        if (volumeDiskMib > 0 && !claim.revocable()) {
+            needed = needed.plus(Resources.of(0, 0, (double) Math.ceilDiv(volumeDiskMib, count)));
+        }
         return Optional.of(new Shape(needed, count, choice));
     }
 

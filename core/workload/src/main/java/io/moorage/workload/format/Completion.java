@@ -114,7 +114,11 @@ final class Completion {
                     .filter(names -> !names.isEmpty())
                     .map(names -> specified.deepCopy().retain(names));
             Optional<JsonNode> value = inherited.optional(field.name()).map(JsonNode::deepCopy);
-            if (given.hasNonNull(field.name()) && field.listed()) {
+            if (field.presence() instanceof Field.Presence.Dependent(var sibling, var message)
+                    && given.hasNonNull(field.name())
+                    && !given.hasNonNull(sibling)) {
+                problems.value(at, "%s", message);
+            } else if (given.hasNonNull(field.name()) && field.listed()) {
                 var own = value(field.type(), given.get(field.name()), at, new Scope(scope, passedOn));
                 value = field.type() instanceof FieldType.MapOf && value.orElse(null) instanceof ObjectNode merged
                         ? own.map(entries -> merged.setAll((ObjectNode) entries))

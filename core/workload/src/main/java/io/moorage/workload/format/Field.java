@@ -45,6 +45,8 @@ public final class Field {
 
         record Rejected() implements Presence {}
 
+        record Dependent(String sibling, String message) implements Presence {}
+
         record Layered(Presence last) implements Presence {}
 
         record Constant(JsonNode value) implements Presence {}
@@ -165,6 +167,11 @@ public final class Field {
 
     public Field required() {
         return with(new Presence.Required());
+    }
+
+    /** Returns a field without a default that is rejected with this message unless its object also has another field. */
+    public Field needs(String sibling, String message) {
+        return with(new Presence.Dependent(sibling, message));
     }
 
     /** Returns a field that stays absent if it is omitted. */

@@ -141,6 +141,7 @@ public final class FieldTable {
             case Field.Presence.Constant(var value) -> value.isArray() ? value.toString() : value.asText();
             case Field.Presence.Absent absent -> "";
             case Field.Presence.Rejected rejected -> "";
+            case Field.Presence.Dependent dependent -> "";
         };
     }
 }

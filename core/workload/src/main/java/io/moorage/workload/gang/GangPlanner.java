@@ -65,6 +65,7 @@ final class GangPlanner {
                                 member.spec().claim(),
                                 member.spec().constraints(),
                                 member.spec().machines(),
+                                member.spec().mounts(),
                                 member.spec().image().isPresent()))
                         .toList());
     }
@@ -113,6 +114,17 @@ final class GangPlanner {
 
     private GangPlan attempt(
             Optional<String> region, Gang gang, List<AgentOffer> offers, Entropy entropy, boolean spread) {
+        if (!offers.isEmpty()
+                && gang.members().stream()
+                        .anyMatch(member -> !member.spec().mounts().isEmpty())) {
+            var layout = offers.getFirst().volumes().copy();
+            offers.replaceAll(offer -> offer.withVolumes(layout));
+            if (!spread) {
+                // The first member places a new volume, and those that share it must fit the same agent.
+                var claim = gang.members().getFirst().spec().claim();
+                offers.sort(Comparator.comparing(offer -> !offer.free(claim).contains(gang.total())));
+            }
+        }
         var candidates = new HashMap<String, TaskCandidate>();
         var placed = new ArrayList<Assignment>();
         int start = 0;
@@ -150,6 +162,7 @@ final class GangPlanner {
                     choosePorts(offer.free(claim).ports(), member, entropy),
                     work.candidate().place(offer));
             offers.set(at, offer.afterLaunch(assignment.resources(), claim));
+            offers.get(at).mount(member.spec().mounts());
             placed.add(assignment);
             start = spread ? at + 1 : 0;
         }
@@ -163,6 +176,7 @@ final class GangPlanner {
                         .map(VolumeRequest::key)
                         .flatMap(volumes::find)
                         .isPresent())
+                .thenComparing(member -> !member.spec().mounts().isEmpty())
                 .thenComparing(member -> !member.preferredPorts().isEmpty())
                 .thenComparingInt(member -> member.excludedAgents().size())
                 .thenComparingInt(member -> member.spec().sizes().others().size())

@@ -185,7 +185,7 @@ final class GangQueue {
         var fresh = new ArrayList<Offer>();
         var direct = new LinkedHashMap<String, List<Offer>>();
         for (var offer : given) {
-            agents.observe(offer, turn.now());
+            agents.observe(offer, turn);
             quotaLimits = offer.quotaLimits();
             offer.heldFor()
                     .map(id -> contains(id) ? direct.computeIfAbsent(id, absent -> new ArrayList<>()) : rest)
@@ -201,7 +201,7 @@ final class GangQueue {
 
     /** Responds to the offers that the master held for a gang, and returns the number of members launched. */
     private int launchOnHeld(Turn turn, String id, List<Offer> offers, int room) {
-        var combined = AgentOffer.combine(offers, turn.now());
+        var combined = AgentOffer.combine(offers, turn.now(), turn.volumes());
         var entry = waiting.get(id);
         if (entry != null && hasRoom(turn, entry.gang, room)) {
             var plan = planner.plan(entry.gang, combined, turn.entropy());
@@ -248,7 +248,7 @@ final class GangQueue {
 
     private int offeredToAll(Turn turn, List<Offer> fresh, Predicate<Gang> eligible, int room, List<Offer> rest) {
         var all = Stream.concat(hold.takeOffers().stream(), fresh.stream()).toList();
-        var combined = AgentOffer.combine(all, turn.now());
+        var combined = AgentOffer.combine(all, turn.now(), turn.volumes());
         var available = new ArrayList<>(combined);
         var held = new HashSet<AgentId>();
         int left = place(turn, available, eligible, held, room);
@@ -405,7 +405,7 @@ final class GangQueue {
     /** Handles the deadlines, and returns whether the role's filters should be cleared. */
     boolean settle(Turn turn) {
         hold.expire(turn);
-        if (turn.now().isBefore(reviveAt)) {
+        if (turn.now().isBefore(reviveAt) && turn.volumes().changedRoles().isEmpty()) {
             return false;
         }
         agents.expire(turn.now());

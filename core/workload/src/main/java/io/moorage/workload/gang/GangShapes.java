@@ -52,6 +52,7 @@ final class GangShapes {
         var claim = member.spec().claim();
         var conditions = conditions(member);
         return member.volumes().isEmpty()
+                && member.spec().mounts().isEmpty()
                 && !claim.revocable()
                 && (claim.reserved() == RoleClaim.Reserved.TOO
                         || (claim.reserved() == RoleClaim.Reserved.NEVER
@@ -62,6 +63,9 @@ final class GangShapes {
 
     /** Returns whether the master can choose the agent of one member without regard to the others. */
     private boolean independent(Member member, AgentConditions conditions) {
+        if (!member.spec().mounts().isEmpty() && gang.members().size() > 1) {
+            return false;
+        }
         if (!member.spec().dependsOnPeers() || inComponent(member) == 1) {
             return true;
         }

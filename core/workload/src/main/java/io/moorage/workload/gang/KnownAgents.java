@@ -5,8 +5,10 @@ import io.moorage.api.Offer;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.workload.Entropy;
+import io.moorage.workload.Turn;
 import io.moorage.workload.offer.AgentOffer;
 import io.moorage.workload.offer.RoleClaim;
+import io.moorage.workload.offer.VolumeLocations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -31,14 +33,20 @@ final class KnownAgents {
         this.planner = planner;
     }
 
-    void observe(Offer offer, Instant now) {
+    void observe(Offer offer, Turn turn) {
         var before = Optional.ofNullable(agents.get(offer.agentId()))
                 .map(seen -> seen.idle().remaining())
                 .orElse(Resources.NONE);
         var total = offer.agentResources()
                 .map(all -> idle(all, offer.role()))
                 .orElseGet(() -> before.plus(offer.resources().minusUpTo(before)));
-        agents.put(offer.agentId(), new Seen(new AgentOffer(offer, now).withRemaining(total), now));
+        agents.put(
+                offer.agentId(),
+                new Seen(
+                        new AgentOffer(offer, turn.now())
+                                .withRemaining(total)
+                                .withVolumes(new VolumeLocations(turn.volumes())),
+                        turn.now()));
         if (!total.equals(before)) {
             plans.clear();
         }

@@ -19,6 +19,7 @@ import io.moorage.workload.spec.NotifyField;
 import io.moorage.workload.spec.NotifySpec;
 import io.moorage.workload.spec.Origin;
 import io.moorage.workload.spec.SpecReader;
+import io.moorage.workload.spec.TaskFields;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -147,6 +148,7 @@ record FormatRoutes(WorkloadKind kind, KindFormat format, Optional<Notifier> not
         Runnable action = () -> {
             prepared.action().run();
             notifier.get().watch(call.resource(), change.id(), role, spec);
+            notifier.get().watchVolumes(change.id(), TaskFields.volumeNames(after));
         };
         return new KindFormat.Prepared(after, action, prepared.warnings());
     }

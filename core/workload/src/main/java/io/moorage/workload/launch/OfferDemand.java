@@ -93,7 +93,8 @@ public final class OfferDemand {
                 if (suppressed.add(role)) {
                     idle.add(role);
                 }
-            } else if (suppressed.contains(role)) {
+            } else if (suppressed.contains(role)
+                    || turn.volumes().changedRoles().contains(role)) {
                 wanted.add(role);
             }
         }

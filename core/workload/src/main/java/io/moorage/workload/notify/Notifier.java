@@ -16,6 +16,7 @@ import io.moorage.workload.state.StateReader;
 import io.moorage.workload.state.StateWriter;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -25,6 +26,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Sends the notifications of one scheduler's workloads. It polls the workloads that have {@code notify}, and a scheduler
@@ -91,6 +94,28 @@ public final class Notifier implements TurnParticipant {
         }
         writer.put(WATCH + id, watch::write);
         submitted.add(id);
+    }
+
+    /**
+     * Sets the named volumes whose problems are reported as the event {@code failure}. Call it after {@link #watch}.
+     *
+     * @param names consumed only if the workload has {@code notify}
+     * @since 0.5
+     */
+    public void watchVolumes(String id, Stream<String> names) {
+        Optional.ofNullable(watches.get(id))
+                .ifPresent(watch -> watch.volumes.follow(names.collect(Collectors.toSet())));
+    }
+
+    /**
+     * Returns the names that {@link #watchVolumes} has set.
+     *
+     * @since 0.5
+     */
+    public Set<String> watchedVolumes(String id) {
+        return Optional.ofNullable(watches.get(id))
+                .map(watch -> watch.volumes.names())
+                .orElse(Set.of());
     }
 
     /** Takes note that a workload was removed. Its stored notifications are still delivered. */
@@ -182,7 +207,9 @@ public final class Notifier implements TurnParticipant {
                             if (resubmitted) {
                                 watch.resubmitted(seen);
                             }
-                            return watch.observe(seen, turn.now());
+                            var alerts = new ArrayList<>(watch.volumes.observe(turn, watch.role));
+                            alerts.addAll(watch.observe(seen, turn.now()));
+                            return alerts;
                         }),
                         () -> forget(id));
     }

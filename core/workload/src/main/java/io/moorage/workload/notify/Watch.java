@@ -29,6 +29,7 @@ final class Watch {
 
     final String kind;
     final Role role;
+    final VolumeWatch volumes = new VolumeWatch();
     NotifySpec spec;
     Optional<String> error = Optional.empty();
 
@@ -154,6 +155,7 @@ final class Watch {
                 .put("outageReported", outageReported);
         crashes.write(json);
         downtime.write(json);
+        volumes.write(json);
         dataLoss.ifPresent(text -> json.put("dataLoss", text));
         spec.write(json);
         reported.forEach(event -> json.withArrayProperty("reported").add(event.name()));
@@ -172,6 +174,7 @@ final class Watch {
         watch.outageReported = json.path("outageReported").asBoolean();
         watch.crashes.read(json);
         watch.downtime.read(json);
+        watch.volumes.read(json);
         watch.dataLoss = json.optional("dataLoss").map(JsonNode::asText);
         watch.waitingSince = StoredJson.optionalTime(json, "waitingSince");
         watch.error = json.optional("error").map(JsonNode::asText);

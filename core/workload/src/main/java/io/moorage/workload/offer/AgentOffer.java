@@ -12,10 +12,13 @@ import io.moorage.api.Role;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.Unavailability;
 import io.moorage.api.Value;
+import io.moorage.api.VolumeSupport;
 import io.moorage.api.machine.MachineAttributes;
 import io.moorage.api.scheduler.ClusterAgent;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerCall.Convert;
+import io.moorage.workload.mount.KnownVolumes;
+import io.moorage.workload.mount.NamedMount;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -60,6 +63,7 @@ public final class AgentOffer {
     private final Map<RoleClaim, Resources> free = new HashMap<>();
     private Resources left = Resources.NONE;
     private Devices devices;
+    private VolumeLocations volumes;
     private String label = "";
 
     /**
@@ -68,6 +72,11 @@ public final class AgentOffer {
      * @param first the offer that identifies the agent and role; pass it to {@link #add} to include its resources
      */
     public AgentOffer(Offer first, Instant now) {
+        this(first, now, new VolumeLocations(new KnownVolumes()));
+    }
+
+    private AgentOffer(Offer first, Instant now, VolumeLocations volumes) {
+        this.volumes = volumes;
         this.first = first;
         devices = first.devices();
         leaving = first.unavailability()
@@ -81,6 +90,7 @@ public final class AgentOffer {
 
     private AgentOffer(AgentOffer original, Resources remaining) {
         first = original.first;
+        volumes = original.volumes;
         leaving = original.leaving;
         attributeChars = original.attributeChars;
         left = remaining;
@@ -91,11 +101,21 @@ public final class AgentOffer {
 
     /** Combines offers by agent, role and {@link #heldFor}. They keep their order, except that leaving agents come last. */
     public static List<AgentOffer> combine(List<Offer> given, Instant now) {
+        return combine(given, now, new KnownVolumes());
+    }
+
+    /**
+     * Combines offers on which tasks with named volumes can be placed.
+     *
+     * @since 0.5
+     */
+    public static List<AgentOffer> combine(List<Offer> given, Instant now, KnownVolumes known) {
+        var volumes = new VolumeLocations(known);
         var byAgent = new LinkedHashMap<AgentRole, AgentOffer>();
         for (var offer : given) {
             byAgent.computeIfAbsent(
                             new AgentRole(offer.agentId(), offer.role(), offer.heldFor()),
-                            agent -> new AgentOffer(offer, now))
+                            agent -> new AgentOffer(offer, now, volumes))
                     .add(offer);
         }
         return byAgent.values().stream()
@@ -122,7 +142,7 @@ public final class AgentOffer {
      *     names its exact resources instead
      */
     public void launch(TaskInfo task, RoleClaim claim) {
-        launches.add(task.with(allocate(task.taskId().value(), task.resources(), claim)));
+        launches.add(allocate(task, claim));
     }
 
     /**
@@ -142,9 +162,51 @@ public final class AgentOffer {
         var id = group.executor().executorId();
         groups.add(new SchedulerCall.LaunchGroup(
                 ExecutorInfo.builtIn(id, allocate(id.value(), group.executor().resources(), claim)),
-                group.tasks().stream()
-                        .map(task -> task.with(allocate(task.taskId().value(), task.resources(), claim)))
-                        .toList()));
+                group.tasks().stream().map(task -> allocate(task, claim)).toList()));
+    }
+
+    private TaskInfo allocate(TaskInfo task, RoleClaim claim) {
+        var allocated = task.with(allocate(task.taskId().value(), task.resources(), claim));
+        if (!task.volumes().isEmpty()) {
+            mount(task.volumes().stream().map(NamedMount::of).toList());
+        }
+        return allocated;
+    }
+
+    /**
+     * Places named volumes on this agent and subtracts their disk, for a trial placement. A launch does this by itself.
+     *
+     * @since 0.5
+     */
+    public void mount(List<NamedMount> mounts) {
+        if (!mounts.isEmpty()) {
+            left = left.minusUpTo(Resources.of(0, 0, (double) volumes.mount(this, mounts)));
+            free.clear();
+        }
+    }
+
+    /**
+     * Returns the named volumes, which all offers of one {@link #combine} share.
+     *
+     * @since 0.5
+     */
+    public VolumeLocations volumes() {
+        return volumes;
+    }
+
+    /**
+     * Returns a copy with other named volumes, for a trial placement.
+     *
+     * @since 0.5
+     */
+    public AgentOffer withVolumes(VolumeLocations other) {
+        var trial = withRemaining(left);
+        trial.volumes = other;
+        return trial;
+    }
+
+    VolumeSupport volumeSupport() {
+        return first.volumeSupport();
     }
 
     private Resources allocate(String id, Resources wanted, RoleClaim claim) {

@@ -103,7 +103,7 @@ public final class OfferRound<K, G, W> {
         this.ledgers = ledgers;
         this.placement = placement;
         this.turn = turn;
-        all = AgentOffer.combine(given, turn.now());
+        all = AgentOffer.combine(given, turn.now(), turn.volumes());
         offers = all.stream().filter(offer -> offer.heldFor().isEmpty()).toList();
         all.forEach(offer -> offer.heldFor()
                 .ifPresent(id ->

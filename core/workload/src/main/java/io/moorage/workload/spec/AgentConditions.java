@@ -8,6 +8,7 @@ import io.moorage.api.OfferConstraints.TextMatches;
 import io.moorage.api.OfferConstraints.TextNotEquals;
 import io.moorage.api.OfferConstraints.TextNotMatches;
 import io.moorage.api.Value;
+import io.moorage.api.machine.MachineAttributes;
 import io.moorage.workload.offer.AgentOffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,6 +26,9 @@ public final class AgentConditions {
     private static final int CONDITIONS_MAX = OfferConstraints.CONSTRAINTS_MAX / 2 - 2;
 
     private static final Pattern DECIMAL = Pattern.compile("\\d{1,12}(\\.\\d{1,12})?");
+
+    private static final OfferConstraints.Constraint NOT_INTERRUPTIBLE = new OfferConstraints.Constraint(
+            new OfferConstraints.Attribute(MachineAttributes.INTERRUPTIBLE), new OfferConstraints.NotExists());
 
     private final TaskSpec spec;
     private final Map<String, Groups> peers = new HashMap<>();
@@ -51,6 +55,19 @@ public final class AgentConditions {
     /** Returns conditions that all must hold. They compare an attribute of any type as text. */
     public List<OfferConstraints.Constraint> translated() {
         return List.copyOf(translated);
+    }
+
+    /**
+     * Returns the {@link #translated} conditions, and the one against interruptible machines unless the workload allows them.
+     *
+     * @since 0.5
+     */
+    public List<OfferConstraints.Constraint> required() {
+        var required = new ArrayList<>(translated);
+        if (!spec.machines().interruptible()) {
+            required.add(NOT_INTERRUPTIBLE);
+        }
+        return required;
     }
 
     /** Returns whether every agent that meets the conditions is allowed. */

@@ -7,12 +7,14 @@ import io.moorage.api.ContainerInfo;
 import io.moorage.api.ExecutorId;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.Experimental;
+import io.moorage.api.OfferConstraints;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskFiles;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskSubmission;
 import io.moorage.api.Value;
+import io.moorage.api.VolumeMount;
 import io.moorage.api.tenancy.ImageUser;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,6 +31,7 @@ public final class TaskBuilder {
     private final TaskSpec spec;
     private final NavigableMap<String, String> env;
     private TaskCommand command;
+    private Optional<String> workload = Optional.empty();
     private Resources resources;
     private List<ContainerInfo.PortMapping> mappings = List.of();
     private TaskSubmission submission = TaskSubmission.EMPTY;
@@ -83,6 +86,16 @@ public final class TaskBuilder {
         return this;
     }
 
+    /**
+     * Sets the workload's ID, which named volumes list as their user. The default is the task's name.
+     *
+     * @since 0.5
+     */
+    public TaskBuilder workload(String id) {
+        workload = Optional.of(id);
+        return this;
+    }
+
     /** Returns a shell command with the task's environment and user, for a health check. */
     public CommandInfo checkCommand(String line) {
         return CommandInfo.shell(line, env).as(hostUser());
@@ -96,6 +109,12 @@ public final class TaskBuilder {
                 .killGracePeriod(spec.options().stopTimeout())
                 .configFiles(spec.files());
         spec.secrets().addTo(task, spec.options().token());
+        if (!spec.mounts().isEmpty()) {
+            var placement = placement(workload.orElse(name));
+            task.volumes(spec.mounts().stream()
+                    .map(mount -> mount.toLaunch(placement))
+                    .toList());
+        }
         if (!spec.constraints().isEmpty()) {
             task.submission(Optional.of(submission.withConstraints(spec.constraints().stream()
                     .map(one -> one.field() + ":" + one.operator()
@@ -125,6 +144,21 @@ public final class TaskBuilder {
         return task.executor(Optional.of(executor))
                 .data(Blob.utf8(custom.taskData(command)))
                 .build();
+    }
+
+    private VolumeMount.Placement placement(String id) {
+        var required = new AgentConditions(spec, 1, List.of()).required();
+        return new VolumeMount.Placement(
+                id,
+                required.isEmpty()
+                        ? OfferConstraints.NONE
+                        : new OfferConstraints(List.of(new OfferConstraints.Group(required))),
+                spec.constraints().stream()
+                        .filter(one -> one.operator() == Constraint.Operator.UNIQUE
+                                || (one.operator() == Constraint.Operator.MAX_PER
+                                        && one.value().equals(Optional.of("1"))))
+                        .map(Constraint::attribute)
+                        .toList());
     }
 
     private CommandInfo commandInfo(TaskCommand given) {

@@ -2,6 +2,7 @@ package io.moorage.workload.spec;
 
 import io.moorage.api.Experimental;
 import io.moorage.api.machine.MachineAttributes;
+import io.moorage.workload.mount.VolumeKey;
 import io.moorage.workload.offer.AgentOffer;
 import io.moorage.workload.offer.Decider;
 import io.moorage.workload.offer.RuntimeDecider;
@@ -28,7 +29,7 @@ public final class TaskCandidate {
 
     private final TaskSpec spec;
     private final Groups noPeers = new Groups(Set.of(), 0);
-    private final Map<String, Groups> peers = new HashMap<>();
+    private final Map<String, Groups> peers;
 
     /**
      * Creates a candidate.
@@ -38,7 +39,7 @@ public final class TaskCandidate {
      * @param locations those of the active tasks; consumed only if a constraint needs them
      */
     public TaskCandidate(TaskSpec spec, int wanted, List<AgentOffer> offers, Stream<Map<String, String>> locations) {
-        this.spec = spec;
+        this(spec, new HashMap<>());
         if (spec.dependsOnPeers()) {
             boolean grouped = spec.constraints().stream()
                     .anyMatch(constraint -> constraint.operator() == Constraint.Operator.GROUP_BY);
@@ -51,6 +52,20 @@ public final class TaskCandidate {
         }
     }
 
+    private TaskCandidate(TaskSpec spec, Map<String, Groups> peers) {
+        this.spec = spec;
+        this.peers = peers;
+    }
+
+    /**
+     * Returns the candidate with one instance's own volumes. Both count the same tasks.
+     *
+     * @since 0.5
+     */
+    public TaskCandidate forInstance(int index) {
+        return new TaskCandidate(spec.forInstance(index), peers);
+    }
+
     /**
      * Returns the deciders for every requirement of a specification.
      *
@@ -59,6 +74,7 @@ public final class TaskCandidate {
     public static <W> List<Decider<W>> deciders(String constraintsName, Function<W, TaskCandidate> candidate) {
         var spec = candidate.andThen(TaskCandidate::spec);
         return List.of(
+                Decider.named("volumes", (work, offer) -> checkVolumes(spec.apply(work), offer)),
                 new RuntimeDecider<>(work -> spec.apply(work).image().isPresent()),
                 new ConstraintDecider<>(constraintsName, candidate),
                 new StayingDecider<>(),
@@ -73,7 +89,7 @@ public final class TaskCandidate {
 
     /**
      * Counts a new task, and returns the location to store with it: the attributes that later rounds compare, the region
-     * if the workload may choose it, and the mark of an interruptible machine.
+     * if the workload may choose it, the mark of an interruptible machine, and its named volumes.
      */
     public Map<String, String> place(AgentOffer offer) {
         var location = new HashMap<String, String>();
@@ -84,6 +100,7 @@ public final class TaskCandidate {
         if (offer.interruptible()) {
             location.putIfAbsent(MachineAttributes.INTERRUPTIBLE, "true");
         }
+        VolumeKey.addTo(location, spec.claim().role(), spec.mounts());
         count(location);
         return Map.copyOf(location);
     }
@@ -107,6 +124,13 @@ public final class TaskCandidate {
                 && spec.constraints().stream()
                         .allMatch(constraint -> constraint.dependsOnPeers()
                                 || constraint.holds(offer.attribute(constraint.attribute()), noPeers));
+    }
+
+    private static Verdict checkVolumes(TaskSpec spec, AgentOffer offer) {
+        return spec.mounts().isEmpty()
+                ? Verdict.YES
+                : offer.volumes()
+                        .decide(offer, spec.claim(), spec.mounts(), spec.sizes().disk());
     }
 
     private static Verdict checkInterruptible(TaskSpec spec, AgentOffer offer) {

@@ -37,9 +37,12 @@ public final class TaskFields {
             .formerly("cmd", "args", "arguments", "exec");
 
     /** The fields of an entry of {@code volumes}. A kind may add more. */
-    public static final List<Field> VOLUME = List.of(
-            Field.text("host", "The path on the agent to mount.").formerly("hostPath"),
-            Field.flag("readOnly", "Whether the task cannot write there.").formerly("mode"));
+    public static final List<Field> VOLUME = Field.merge(
+            List.of(
+                    Field.text("host", "The path on the agent to mount.").formerly("hostPath"),
+                    Field.flag("readOnly", "Whether the task cannot write there.")
+                            .formerly("mode")),
+            MountFields.ALL);
 
     /** What a task runs and needs. The parts of a workload, such as containers and steps, can inherit these. */
     public static final List<Field> PROGRAM = List.of(
@@ -132,14 +135,7 @@ public final class TaskFields {
                     .shortFor("url")
                     .list(SpecLimits.URIS_MAX)
                     .formerly("uris", "artifacts"),
-            Field.object(
-                            "volumes",
-                            "Directories to mount, by path. A relative path is in the sandbox.",
-                            Field.merge(
-                                    VOLUME,
-                                    Field.rejected(
-                                            "size",
-                                            "Only a service can have a persistent volume. Use 'outputs' or a 'host' path.")))
+            Field.object("volumes", "Directories to mount, by path. A relative path is in the sandbox.", VOLUME)
                     .map("PATH", SpecLimits.VOLUMES_MAX),
             Field.text(
                             "user",
@@ -241,5 +237,13 @@ public final class TaskFields {
         writeOwner(definition, spec);
         writeProgram(definition, spec, lost);
         writePlacement(definition, spec, lost);
+    }
+
+    /** Returns the names of the volumes that any part of a definition mounts. */
+    public static Stream<String> volumeNames(JsonNode definition) {
+        return definition.findValues("volumes").stream()
+                .flatMap(JsonNode::valueStream)
+                .flatMap(volume -> volume.optional("name").stream())
+                .map(JsonNode::asText);
     }
 }

@@ -5,6 +5,7 @@ import io.moorage.api.Experimental;
 import io.moorage.api.TokenScope;
 import io.moorage.workload.format.Units;
 import io.moorage.workload.format.Values;
+import io.moorage.workload.mount.NamedMount;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param stopTimeout the time between SIGTERM and SIGKILL; empty for the agent's default. Since 0.5.
  * @param origin present if the definition is in the format {@code moorage: 1}. Since 0.5.
  * @param token the scope of each task's token. Since 0.5.
+ * @param mounts the named volumes. Since 0.5.
  */
 @Experimental(since = "0.4")
 public record TaskOptions(
@@ -26,7 +28,8 @@ public record TaskOptions(
         Optional<NotifySpec> notifications,
         Optional<Duration> stopTimeout,
         Optional<Origin> origin,
-        Optional<TokenScope> token) {
+        Optional<TokenScope> token,
+        List<NamedMount> mounts) {
     public static final TaskOptions NONE = new TaskOptions(List.of(), Optional.empty());
 
     private static final Duration AGENT_STOP_TIMEOUT = Duration.ofSeconds(3);
@@ -43,15 +46,16 @@ public record TaskOptions(
         stopTimeout = Objects.requireNonNullElse(stopTimeout, Optional.empty());
         origin = Objects.requireNonNullElse(origin, Optional.empty());
         token = Objects.requireNonNullElse(token, Optional.empty());
+        mounts = mounts == null ? List.of() : List.copyOf(mounts);
     }
 
-    /** Creates options without a token. */
+    /** Creates options without a token or named volumes. */
     public TaskOptions(
             List<String> outputs,
             Optional<NotifySpec> notifications,
             Optional<Duration> stopTimeout,
             Optional<Origin> origin) {
-        this(outputs, notifications, stopTimeout, origin, Optional.empty());
+        this(outputs, notifications, stopTimeout, origin, Optional.empty(), List.of());
     }
 
     /** Creates the options of a definition in the older syntax. */
@@ -61,7 +65,7 @@ public record TaskOptions(
 
     /** Returns a copy without the options that do not affect tasks, so that a change of those restarts none. */
     public TaskOptions affectingTasks() {
-        return new TaskOptions(outputs, Optional.empty(), stopTimeout, Optional.empty(), token);
+        return new TaskOptions(outputs, Optional.empty(), stopTimeout, Optional.empty(), token, mounts);
     }
 
     /**
@@ -70,7 +74,16 @@ public record TaskOptions(
      * @since 0.5
      */
     public TaskOptions withNotifications(Optional<NotifySpec> other) {
-        return new TaskOptions(outputs, other, stopTimeout, origin, token);
+        return new TaskOptions(outputs, other, stopTimeout, origin, token, mounts);
+    }
+
+    /**
+     * Returns a copy with other named volumes.
+     *
+     * @since 0.5
+     */
+    public TaskOptions withMounts(List<NamedMount> others) {
+        return new TaskOptions(outputs, notifications, stopTimeout, origin, token, others);
     }
 
     static TaskOptions read(Values task) {
@@ -79,10 +92,12 @@ public record TaskOptions(
                 NotifyField.read(task),
                 task.optionalDuration("stopTimeout"),
                 Optional.of(Origin.of(task.root().json())),
-                task.optionalText("token").flatMap(TokenScope::parse));
+                task.optionalText("token").flatMap(TokenScope::parse),
+                MountFields.read(task));
     }
 
     void write(ObjectNode task) {
+        mounts.forEach(mount -> MountFields.write(task, mount));
         outputs.forEach(path -> task.withArrayProperty("outputs").add(path));
         notifications.ifPresent(spec -> NotifyField.write(task, spec));
         token.ifPresent(scope -> task.put("token", scope.word()));

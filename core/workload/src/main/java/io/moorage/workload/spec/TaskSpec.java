@@ -6,9 +6,12 @@ import io.moorage.api.Experimental;
 import io.moorage.api.FetchUri;
 import io.moorage.api.Role;
 import io.moorage.api.SecretReference;
+import io.moorage.workload.mount.KnownVolumes;
+import io.moorage.workload.mount.NamedMount;
 import io.moorage.workload.offer.PlacementNeeds;
 import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.offer.Sizes;
+import io.moorage.workload.offer.VolumeLocations;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -217,6 +220,40 @@ public record TaskSpec(
                 files,
                 machines,
                 options);
+    }
+
+    /**
+     * Returns the named volumes.
+     *
+     * @since 0.5
+     */
+    public List<NamedMount> mounts() {
+        return options.mounts();
+    }
+
+    /**
+     * Returns a copy with one instance's own volumes.
+     *
+     * @since 0.5
+     */
+    public TaskSpec forInstance(int index) {
+        return mounts().isEmpty()
+                ? this
+                : withOptions(options.withMounts(
+                        mounts().stream().map(mount -> mount.forInstance(index)).toList()));
+    }
+
+    /**
+     * Returns a sentence on why the named volumes let no task start now.
+     *
+     * @since 0.5
+     */
+    public Optional<String> volumeObstacle(KnownVolumes known) {
+        return mounts().isEmpty()
+                ? Optional.empty()
+                : new VolumeLocations(known)
+                        .obstacle(claim.role(), mounts())
+                        .map(text -> Character.toUpperCase(text.charAt(0)) + text.substring(1) + ".");
     }
 
     /** Returns the Docker image, or empty for a process. */

@@ -269,6 +269,7 @@ public final class GangSupervisor {
                 .map(at -> {
                     var task = records.get(at.rank());
                     return at.task(variables.apply(task))
+                            .workload(gang.id())
                             .build(task.taskId(), gang.id() + "." + task.name(), at.agentId());
                 })
                 .toList();

@@ -6,6 +6,8 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
 import io.moorage.workload.LaunchedTask;
 import io.moorage.workload.gang.Assignment;
+import io.moorage.workload.mount.VolumeKey;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -55,5 +57,10 @@ public record MemberTask(
 
     boolean stopping() {
         return state == TaskState.TASK_KILLING;
+    }
+
+    @Override
+    public List<VolumeKey> namedVolumes() {
+        return VolumeKey.in(location);
     }
 }

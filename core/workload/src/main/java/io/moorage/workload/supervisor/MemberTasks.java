@@ -68,7 +68,8 @@ final class MemberTasks implements InstanceListener<MemberTask> {
         for (var task : tracker.of(workload)) {
             if (which.test(task) && !task.stopping()) {
                 turn.kill(task);
-                if (task.state() == TaskState.TASK_UNREACHABLE) {
+                if (task.state() == TaskState.TASK_UNREACHABLE
+                        && task.namedVolumes().isEmpty()) {
                     remove(task);
                 } else {
                     put(task.in(TaskState.TASK_KILLING));
@@ -92,7 +93,11 @@ final class MemberTasks implements InstanceListener<MemberTask> {
 
     @Override
     public void unreachable(Turn turn, MemberTask task) {
-        if (task.bound() && !task.stopping()) {
+        boolean mounts = !task.namedVolumes().isEmpty();
+        if (mounts && task.stopping()) {
+            return; // Its successor must not start beside it when the agent returns.
+        }
+        if ((task.bound() || mounts) && !task.stopping()) {
             put(task.in(TaskState.TASK_UNREACHABLE));
         } else {
             turn.kill(task);

@@ -73,6 +73,7 @@ public final class EventDispatcher<I extends LaunchedTask> {
             case SchedulerEvent.ExecutorExited exited -> {}
             case SchedulerEvent.CapacitySurveyed surveyed -> {}
             case SchedulerEvent.AgentsChanged changed -> {}
+            case SchedulerEvent.VolumesChanged changed -> {}
             case SchedulerEvent.ReleaseRequested release -> {}
             case SchedulerEvent.Failure failure -> {}
             case SchedulerEvent.Requested requested -> {}

@@ -44,4 +44,14 @@ public interface InstanceListener<I extends LaunchedTask> {
 
     /** Called when the task's agent first reports in this incarnation, or is found to be unavailable. */
     default void settled(I instance) {}
+
+    /**
+     * Called when another agent holds one of the task's named volumes, and the task's own agent has not reported its end. The
+     * status is that of a drained task. The framework must remove the task from the tracker.
+     *
+     * @since 0.5
+     */
+    default void displaced(Turn turn, I instance, TaskStatus status) {
+        ended(turn, instance, status);
+    }
 }

@@ -34,6 +34,7 @@ public final class Reconciliation<I extends LaunchedTask> {
     private final InstanceListener<I> listener;
     private final Set<AgentId> unsettled;
     private final Deque<I> gone = new ArrayDeque<>();
+    private final DisplacedTasks<I> displaced;
     private boolean subscribed;
     private Instant reconcileAt = Instant.MAX;
 
@@ -45,6 +46,7 @@ public final class Reconciliation<I extends LaunchedTask> {
     public Reconciliation(InstanceTracker<?, I> tracker, InstanceListener<I> listener) {
         this.tracker = tracker;
         this.listener = listener;
+        displaced = new DisplacedTasks<>(tracker, listener);
         unsettled = new HashSet<>(tracker.agents());
     }
 
@@ -112,6 +114,7 @@ public final class Reconciliation<I extends LaunchedTask> {
      * turn, before planning.
      */
     public void settle(Turn turn) {
+        displaced.settle(turn);
         for (int ended = 0; ended < GONE_PER_TURN_MAX && !gone.isEmpty(); ended++) {
             tracker.find(gone.removeFirst().taskId())
                     .ifPresent(instance -> listener.gone(turn, instance, gone(turn, instance)));
@@ -135,6 +138,7 @@ public final class Reconciliation<I extends LaunchedTask> {
 
     /** Returns the time at which reconciliation next needs a turn, or {@link Instant#MAX} for never. */
     public Instant wakeAt(Instant now) {
-        return gone.isEmpty() ? reconcileAt : now;
+        var next = displaced.wakeAt().isBefore(reconcileAt) ? displaced.wakeAt() : reconcileAt;
+        return gone.isEmpty() ? next : now;
     }
 }

@@ -14,6 +14,7 @@ import io.moorage.workload.launch.Alarms;
 import io.moorage.workload.launch.Backoff;
 import io.moorage.workload.launch.Evictions;
 import io.moorage.workload.launch.RoleUse;
+import io.moorage.workload.mount.NamedMount;
 import io.moorage.workload.notify.Notifier;
 import io.moorage.workload.offer.Packing;
 import io.moorage.workload.state.StateWriter;
@@ -184,6 +185,12 @@ public final class BatchState {
                 job.submissionId(),
                 job.definition().role(),
                 job.definition().spec().options().notifications());
+        var ofOtherSteps =
+                job.definition().step().stream().flatMap(step -> notifier.watchedVolumes(job.submissionId()).stream());
+        notifier.watchVolumes(
+                job.submissionId(),
+                Stream.concat(
+                        ofOtherSteps, job.definition().spec().mounts().stream().map(NamedMount::name)));
     }
 
     /** Gives a job or step a definition with the same indices and {@code after}, and keeps its results. */

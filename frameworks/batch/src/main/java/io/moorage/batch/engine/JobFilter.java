@@ -63,6 +63,7 @@ final class JobFilter {
                 spec.claim(),
                 spec.constraints(),
                 spec.machines(),
+                spec.mounts(),
                 spec.image().isPresent());
     }
 

@@ -142,7 +142,7 @@ final class JobQueue {
     /** A gang skips these offers if an array that is ahead of it can use one of them. */
     private List<Offer> offerToGangs(Turn turn, List<Launchable<TaskClass>> ready, List<Offer> offers) {
         var combined = AgentOffer.combine(
-                offers.stream().filter(offer -> offer.heldFor().isEmpty()).toList(), turn.now());
+                offers.stream().filter(offer -> offer.heldFor().isEmpty()).toList(), turn.now(), turn.volumes());
         var first = new HashMap<Role, TaskClass>();
         var filter = new JobFilter(combined);
         for (var entry : ready) {

@@ -5,7 +5,9 @@ import io.moorage.api.FrameworkId;
 import io.moorage.api.TaskId;
 import io.moorage.batch.slot.Slot;
 import io.moorage.workload.LaunchedTask;
+import io.moorage.workload.mount.VolumeKey;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -95,5 +97,10 @@ public record LiveTask(
                 unreachableSince,
                 fallback,
                 slot);
+    }
+
+    @Override
+    public List<VolumeKey> namedVolumes() {
+        return VolumeKey.in(location);
     }
 }

@@ -312,6 +312,7 @@ public final class CronState {
                             .options()
                             .notifications()
                             .map(spec -> spec.withDefaultEvents(Notifications.DEFAULT_EVENTS)));
+            notifier.watchVolumes(job.name().value(), job.definition().volumeNames());
             runs(job.name()).forEach(this::dequeue);
             lateness.set(job.name(), Optional.empty());
             requeue(job.name());

@@ -4,9 +4,11 @@ import io.moorage.api.AgentId;
 import io.moorage.api.TaskId;
 import io.moorage.cron.model.BatchWork;
 import io.moorage.workload.LaunchedTask;
+import io.moorage.workload.mount.VolumeKey;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.zip.CRC32;
@@ -111,5 +113,10 @@ public record Instance(
     private Instance with(Optional<Instant> started, Optional<Instant> unreachable, Optional<Stop> stop) {
         return new Instance(
                 taskId, run, agentId, host, location, stagedAt, started, unreachable, stop, elements, revocable);
+    }
+
+    @Override
+    public List<VolumeKey> namedVolumes() {
+        return VolumeKey.in(location);
     }
 }

@@ -3,15 +3,18 @@ package io.moorage.cron.model;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Role;
 import io.moorage.workload.launch.Evictions;
+import io.moorage.workload.mount.NamedMount;
 import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.offer.Sizes;
 import io.moorage.workload.spec.Constraint;
 import io.moorage.workload.spec.MachineChoice;
+import io.moorage.workload.spec.TaskFields;
 import io.moorage.workload.spec.TaskSpec;
 import io.moorage.workload.spec.UnreachablePolicy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a user wants to have run, with every default filled in.
@@ -66,6 +69,7 @@ public record JobDefinition(
             List<Constraint> constraints,
             boolean image,
             MachineChoice machines,
+            List<NamedMount> mounts,
             Optional<JobName> peersOf) {}
 
     /** Returns the demand of a run that has been evicted this often. */
@@ -76,6 +80,7 @@ public record JobDefinition(
                 spec.constraints(),
                 spec.image().isPresent(),
                 spec.machines(),
+                spec.mounts(),
                 spec.dependsOnPeers() ? Optional.of(name) : Optional.empty());
     }
 
@@ -89,6 +94,13 @@ public record JobDefinition(
         return policy.unreachable()
                 .timeout()
                 .or(() -> Optional.of(LOST_AFTER_DEFAULT).filter(any -> format.isEmpty()));
+    }
+
+    /** Returns the named volumes of the task, or of all steps. */
+    public Stream<String> volumeNames() {
+        return batchWork()
+                .map(work -> TaskFields.volumeNames(work.definition()))
+                .orElseGet(() -> spec.mounts().stream().map(NamedMount::name));
     }
 
     public RoleClaim claim() {

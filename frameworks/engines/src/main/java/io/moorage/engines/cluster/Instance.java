@@ -5,7 +5,9 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
 import io.moorage.engines.template.Supervisor;
 import io.moorage.workload.LaunchedTask;
+import io.moorage.workload.mount.VolumeKey;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -65,5 +67,10 @@ public record Instance(
 
     Instance withGoal(Goal next, Instant now) {
         return new Instance(taskId, agentId, launch, state, report, next, now);
+    }
+
+    @Override
+    public List<VolumeKey> namedVolumes() {
+        return VolumeKey.in(launch.location());
     }
 }

@@ -31,7 +31,9 @@ record Planner(Clusters clusters, Cluster cluster, Turn turn) {
         for (var task : clusters.instances(cluster.id())) {
             var component = components.get(task.launch().component());
             if (task.state() == TaskState.TASK_UNREACHABLE
-                    && (component == null || component.volumeMib() == 0 || task.goal() != Goal.RUN)) {
+                    && (component == null
+                            || (task.namedVolumes().isEmpty()
+                                    && (component.volumeMib() == 0 || task.goal() != Goal.RUN)))) {
                 // Without a record, the task is killed if its agent returns.
                 turn.kill(task);
                 clusters.removeInstance(task);

@@ -66,6 +66,7 @@ record TaskFactory(Clusters clusters, Cluster cluster, Component component) {
         }
         var task = new TaskBuilder(place.member().spec(), variables)
                 .command(command)
+                .workload(cluster.id())
                 .build(taskId, name, place.agentId());
         return withGeneratedSecrets(task)
                 .check(Optional.of(Supervisor.check(

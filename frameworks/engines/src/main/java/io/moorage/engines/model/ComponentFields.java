@@ -82,6 +82,13 @@ final class ComponentFields {
 
     private static int volumeMib(Values json) {
         var volumes = json.objectByName("volumes");
+        Optional.ofNullable(volumes.get(VOLUME))
+                .filter(volume -> volume.has("name") && volume.has("size") && json.flag("scalable"))
+                .ifPresent(
+                        volume -> volume.invalid(
+                                "name",
+                                "All instances would share this volume, but 'data' is where each keeps its own files. Remove 'name', or use another path."));
+        volumes.values().removeIf(volume -> volume.has("name"));
         volumes.forEach((path, volume) -> {
             if (volume.has("size") && (!path.equals(VOLUME) || volume.has("host") || volume.flag("readOnly"))) {
                 volume.invalid(

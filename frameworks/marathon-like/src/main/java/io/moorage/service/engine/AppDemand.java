@@ -18,6 +18,8 @@ import io.moorage.service.model.AppId;
 import io.moorage.workload.Turn;
 import io.moorage.workload.demand.DemandReporter;
 import io.moorage.workload.demand.ShapeBuilder;
+import io.moorage.workload.mount.NamedMount;
+import io.moorage.workload.offer.VolumeLocations;
 import io.moorage.workload.task.TaskEnd;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -175,6 +177,9 @@ final class AppDemand {
         if (definition.resident()) {
             return residentShape(definition, count);
         }
+        if (definition.spec().mounts().stream().anyMatch(NamedMount::perInstance)) {
+            return ownVolumesShape(definition);
+        }
         if (definition.everyAgent()) {
             var vacant =
                     everyAgent.vacant(definition).stream().map(ClusterAgent::id).toList();
@@ -213,6 +218,25 @@ final class AppDemand {
         return volumes.awaited().stream()
                 .flatMap(request -> builder(app).volumes(request, state.volumes()).build(1).stream())
                 .filter(shape -> !shape.resources().scalars().isEmpty())
+                .findFirst();
+    }
+
+    /** Instances with volumes of their own are reported one by one too. */
+    private Optional<Shape> ownVolumesShape(AppDefinition app) {
+        var volumes = new VolumeLocations(state.namedVolumes());
+        return new FreeIndexes(state, app)
+                .specs()
+                .flatMap(spec -> {
+                    var builder = builder(app.withSpec(spec));
+                    if (volumes.holder(app.roles().role(), spec.mounts()).isEmpty()) {
+                        builder.peers(
+                                app.instances(),
+                                state.instances(app.id()).stream()
+                                        .map(peer -> new ShapeBuilder.Peer(
+                                                peer.agentId(), peer.place().location())));
+                    }
+                    return builder.build(1).stream();
+                })
                 .findFirst();
     }
 

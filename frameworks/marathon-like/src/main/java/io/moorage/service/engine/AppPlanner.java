@@ -70,7 +70,7 @@ final class AppPlanner {
         this.now = now;
         wanted = app.definition().instances();
         live = select(instances, instance -> !instance.stopping());
-        counted = select(live, inactive.negate());
+        counted = select(live, inactive.or(this::beyondCount).negate());
         stopping = select(instances, instance -> instance.stopping() && !instance.unreachable())
                 .size();
     }
@@ -105,6 +105,7 @@ final class AppPlanner {
             stop.addAll(live);
             return plan(0, Optional.empty(), 0, live.isEmpty() && stopping == 0);
         }
+        stop.addAll(select(live, this::beyondCount));
         int missing = converge(counted, app::matches, wanted);
         boolean updated = counted.stream().allMatch(app::matches);
         // Moving instances do not delay completion, because there may be no room elsewhere.
@@ -247,6 +248,11 @@ final class AppPlanner {
     private Instant availableAt(Instance instance) {
         int seconds = app.rollout().minHealthySeconds();
         return Collections.max(List.of(instance.provenAt(seconds), observedSince.plusSeconds(seconds)));
+    }
+
+    /** Scaling down stops the highest indexes, so that the first volumes stay in use. */
+    private boolean beyondCount(Instance instance) {
+        return instance.index().orElse(-1) >= wanted;
     }
 
     private boolean restarts(Instance instance) {

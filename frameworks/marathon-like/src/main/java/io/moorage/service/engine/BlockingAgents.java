@@ -7,6 +7,7 @@ import io.moorage.service.model.AppId;
 import io.moorage.workload.Turn;
 import io.moorage.workload.volume.VolumeBinding;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Reports the agents that are out of service or gone and have an instance or a needed volume of an app. */
 public record BlockingAgents(ServiceState state) {
@@ -18,11 +19,21 @@ public record BlockingAgents(ServiceState state) {
     }
 
     public Optional<String> explain(App app) {
-        return state.instances(app.id()).stream()
-                .filter(Instance::unreachable)
-                .findFirst()
-                .map(Explanation::unreachable)
+        return namedVolumes(app)
+                .or(() -> state.instances(app.id()).stream()
+                        .filter(Instance::unreachable)
+                        .findFirst()
+                        .map(Explanation::unreachable))
                 .or(() -> app.definition().resident() ? volumes(app) : Optional.empty());
+    }
+
+    /** Returns why a named volume keeps an instance from running. */
+    Optional<String> namedVolumes(App app) {
+        var spec = app.definition().spec();
+        return IntStream.range(0, spec.mounts().isEmpty() ? 0 : app.definition().instances())
+                .mapToObj(spec::forInstance)
+                .flatMap(task -> task.volumeObstacle(state.namedVolumes()).stream())
+                .findFirst();
     }
 
     private Optional<String> volumes(App app) {

@@ -28,7 +28,7 @@ record DisruptionBudget(AppDefinition app, int count) {
     /** Returns the health capacity. An instance that is bound to its agent must stop before its successor starts. */
     int capacity() {
         int least = (int) Math.ceil(count * app.lifecycle().upgrade().minimumHealthCapacity() - ROUNDING);
-        return app.resident() || app.everyAgent() ? Math.min(least, count - 1) : least;
+        return app.resident() || app.indexed() || app.everyAgent() ? Math.min(least, count - 1) : least;
     }
 
     /** If the strategy allows neither more nor fewer instances, one more is allowed, or nothing could be replaced. */

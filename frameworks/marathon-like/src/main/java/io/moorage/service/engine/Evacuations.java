@@ -110,8 +110,11 @@ final class Evacuations {
         return drains.containsKey(agent) || maintenance.leaving(agent, now);
     }
 
+    /** The master moves an instance with named volumes, together with them. */
     boolean draining(Instance instance) {
-        return drains.containsKey(instance.agentId()) && !stays(instance);
+        return drains.containsKey(instance.agentId())
+                && !stays(instance)
+                && instance.namedVolumes().isEmpty();
     }
 
     /** The agent itself stops such an instance, after its other tasks. */

@@ -144,6 +144,11 @@ final class InstanceFacts implements InstanceListener<Instance> {
         recordExit(turn, instance, status);
     }
 
+    @Override
+    public void displaced(Turn turn, Instance instance, TaskStatus status) {
+        gone(turn, instance, status);
+    }
+
     private void recordExit(Turn turn, Instance instance, TaskStatus status) {
         var app = state.app(instance.appId());
         if (instance.stopping() || app.isEmpty()) {

@@ -50,6 +50,7 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
 
     private final RegionDecider region;
     private final ResidentPlacement residents;
+    private final IndexedPlacement indexes;
     private final OfferRound<AppId, AppId, Candidate> round;
     private final Map<AppId, Candidate> candidates = new HashMap<>();
     private int launched;
@@ -67,8 +68,10 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
         this.state = state;
         this.turn = turn;
         residents = new ResidentPlacement(state, turn);
+        indexes = new IndexedPlacement(state);
         var deciders = Stream.<Decider<Candidate>>concat(
-                        Stream.<Decider<Candidate>>of(moves::decide, region), DECIDERS.stream())
+                        Stream.<Decider<Candidate>>of(moves::decide, region),
+                        DECIDERS.stream().map(indexes::wrap))
                 .toList();
         round = new OfferRound<>(
                 residents.matcher(EveryAgentPlacement.deciders(demands.everyAgent(), deciders)),
@@ -116,8 +119,17 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
                 comparedOffers(definition.spec()),
                 definition.resident()
                         ? residents.of(definition).locations()
-                        : places(app, true).map(Instance.Place::location));
+                        : peers(app).map(Instance.Place::location));
         return new Candidate(definition, task, places(app, false).toList());
+    }
+
+    /** An outdated instance with an index counts too, because its successor stays on its agent. */
+    private Stream<Instance.Place> peers(App app) {
+        return app.definition().indexed()
+                ? state.instances(app.id()).stream()
+                        .filter(instance -> instance.index().isPresent())
+                        .map(Instance::place)
+                : places(app, true);
     }
 
     /** Excludes agents of remote regions, each of which would form an empty group that blocks GROUP_BY. */
@@ -163,7 +175,7 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
         var app = app(id);
         var ports = choosePorts(app, offer);
         var instance = stage(app, offer, ports);
-        var task = submitted(id, InstanceTask.build(app, instance.taskId(), offer, ports));
+        var task = submitted(id, InstanceTask.build(app, instance, offer, ports));
         return residents.attach(
                 app.definition(), instance, offer, EveryAgentPlacement.drainedLast(app.definition(), task));
     }
@@ -201,7 +213,11 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
     private Instance stage(App app, AgentOffer offer, List<Integer> ports) {
         var id = app.id();
         var place = new Instance.Place(
-                offer.agentId(), offer.host(), offer.ip(), PortAssignment.published(ports), offer.attributes());
+                offer.agentId(),
+                offer.host(),
+                offer.ip(),
+                PortAssignment.published(ports),
+                indexes.place(app.definition(), offer));
         if (!residents.returns(app.definition(), offer)) {
             work(id).task().place(offer);
         }

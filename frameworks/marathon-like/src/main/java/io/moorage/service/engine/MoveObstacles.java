@@ -14,6 +14,7 @@ final class MoveObstacles {
         var instances = state.instances(app.id());
         int wanted = new FinishedInstances(state).remaining(app).definition().instances();
         if (definition.resident()
+                || definition.hasNamedVolumes()
                 || definition.tasks().stream()
                         .flatMap(task -> task.spec().container().stream())
                         .anyMatch(MoveObstacles::holdsData)) {

@@ -62,6 +62,7 @@ public final class ServiceEngine {
         if (event instanceof SchedulerEvent.Recovered) {
             planner.recovered(turn.now());
         }
+        state.follow(turn.volumes());
         state.volumes().on(turn, event);
         demands.on(turn, event);
         if (event instanceof SchedulerEvent.AgentRecovered agent && agent.fate() == AgentFate.GONE) {
@@ -235,6 +236,7 @@ public final class ServiceEngine {
                 .plus(new FinishedInstances(state).explain(app))
                 .plus(runner.awaited(app.id()).map("Waiting for its dependency '%s' to start."::formatted))
                 .plus(planner.pause(app, now))
+                .plus(new BlockingAgents(state).namedVolumes(app))
                 .plus(planner.spared(app))
                 .plus(resizeWait(app.id()).map(Resizes.Wait::sentence));
     }

@@ -251,8 +251,13 @@ final class ServicePlanner implements EventDispatcher.Planner {
                 .filter(AppDefinition::resident)
                 .ifPresent(resident -> new ResidentVolumes(state, resident).release());
         var notBefore = app.flatMap(known -> delay(known, now)).map(LaunchDelay::notBefore);
-        wait(turn, id, plan.launch(), notBefore.orElse(now));
-        demands.planned(turn, id, plan.launch(), notBefore);
+        int launches = state.launchVersion(id)
+                .map(App::definition)
+                .filter(AppDefinition::indexed)
+                .map(indexed -> Math.min(plan.launch(), new FreeIndexes(state, indexed).count()))
+                .orElse(plan.launch());
+        wait(turn, id, launches, notBefore.orElse(now));
+        demands.planned(turn, id, launches, notBefore);
         evacuate(turn, id, notBefore);
         wakeAt(plan.reviewAt());
         app.ifPresent(known -> recordHealth(known, now));
@@ -278,6 +283,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
                 state.instances(app.id()),
                 instance -> inactive(app, instance, now),
                 instance -> !app.definition().resident()
+                        && instance.namedVolumes().isEmpty()
                         && !instance.unreachable()
                         && (agents.leaving(instance.agentId(), now) || moves.leaving(instance)),
                 state.quarantinedInstances(app.id()),
@@ -372,6 +378,11 @@ final class ServicePlanner implements EventDispatcher.Planner {
     private void expire(Turn turn, Optional<App> app, Instance instance) {
         if (stopAt(turn, instance, shutdowns.killAt(instance, turn.now())) || !reconciliation.settled(instance)) {
             return;
+        }
+        if (instance.unreachable()
+                && instance.index().isPresent()
+                && app.filter(known -> known.definition().indexed()).isPresent()) {
+            return; // Even if it is being killed, its successor must not start beside it when the agent returns.
         }
         if (instance.unreachable()) {
             var since = instance.unreachableSince().orElse(turn.now());

@@ -18,6 +18,8 @@ import io.moorage.service.model.GroupPath;
 import io.moorage.workload.Turn;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.launch.RoleUse;
+import io.moorage.workload.mount.KnownVolumes;
+import io.moorage.workload.mount.NamedMount;
 import io.moorage.workload.notify.Notifier;
 import io.moorage.workload.state.StateStore;
 import io.moorage.workload.state.StateWriter;
@@ -36,6 +38,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /**
  * All that this framework knows, in memory, and the only way to change it: each change also becomes a put or a delete. Those
@@ -55,6 +58,7 @@ public final class ServiceState {
     private final Map<AppId, AppHistory> histories = new TreeMap<>();
     private final StateWriter writer = new StateWriter();
     private final Notifier notifier = new Notifier();
+    private KnownVolumes namedVolumes = new KnownVolumes();
     private final Quarantine quarantine = new Quarantine(writer, StateCodec.VERSION);
     private final AppVersions versions = new AppVersions(writer, quarantine);
     private final ChangeLog changes = new ChangeLog(writer, quarantine);
@@ -291,6 +295,12 @@ public final class ServiceState {
                 app.id().value(),
                 definition.roles().role(),
                 definition.spec().options().notifications());
+        notifier.watchVolumes(
+                app.id().value(),
+                definition.spec().mounts().stream()
+                        .flatMap(mount -> IntStream.range(0, Math.max(1, definition.instances()))
+                                .mapToObj(mount::forInstance))
+                        .map(NamedMount::name));
         touched.add(app.id());
     }
 
@@ -469,5 +479,13 @@ public final class ServiceState {
         if (deletedRoles.containsKey(id) && !inUse(id)) {
             deletedRoles.remove(id);
         }
+    }
+
+    KnownVolumes namedVolumes() {
+        return namedVolumes;
+    }
+
+    void follow(KnownVolumes known) {
+        namedVolumes = known;
     }
 }

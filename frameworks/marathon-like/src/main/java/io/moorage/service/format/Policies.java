@@ -96,6 +96,9 @@ final class Policies {
         if (app.resident() && !service.is("lostAfter", "never")) {
             service.invalid("lostAfter", "Must be 'never' with persistent volumes, which stay on their agent.");
         }
+        if (app.hasNamedVolumes()) {
+            checkNamedVolumes(service, app);
+        }
         if (Stream.of(service.has("instances"), service.has("scale"), app.everyAgent())
                         .filter(given -> given)
                         .count()
@@ -114,6 +117,30 @@ final class Policies {
         }
         if (app.isPod() && service.has("scale")) {
             service.invalid("scale", "A service with containers cannot scale by itself. Use 'instances'.");
+        }
+    }
+
+    private static void checkNamedVolumes(Values service, AppDefinition app) {
+        if (app.indexed()
+                && (app.lifecycle().upgrade().maximumOverCapacity() > 0
+                        || app.lifecycle().rollout().canaries() > 0)) {
+            service.invalid(
+                    "update",
+                    "'surge' and 'canaries' must be 0, or an instance and its successor would use one volume at once.");
+        }
+        if (!service.is("lostAfter", "never")) {
+            service.invalid("lostAfter", "Must be 'never' with named volumes. Set the volume's 'recover' instead.");
+        }
+        if (app.resident()) {
+            service.invalid(
+                    "volumes",
+                    "Cannot mix named volumes, which move, with persistent ones, which do not. Name all, or run 'moor volume adopt %s' for existing ones.",
+                    app.id());
+        } else if (service.has("onVolumeLoss")) {
+            service.invalid("onVolumeLoss", "Does not apply to named volumes. Set the volume's 'recover' instead.");
+        }
+        if (app.everyAgent()) {
+            service.invalid("everyAgent", "A named volume is on one agent. Use a 'host' path.");
         }
     }
 

@@ -20,6 +20,7 @@ import io.moorage.service.model.ProcessOptions;
 import io.moorage.workload.format.Values;
 import io.moorage.workload.format.bundled.BundledFields;
 import io.moorage.workload.json.JsonText;
+import io.moorage.workload.mount.NamedMount;
 import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.offer.Sizes;
 import io.moorage.workload.spec.ContainerSpec;
@@ -151,6 +152,8 @@ public final class ServiceReader {
     /** Returns a task that is placed as an instance must be. Its command never runs. */
     private TaskSpec wholePod(List<TaskSpec> specs, Sizes total) {
         var first = specs.getFirst();
+        var mounts = specs.stream().flatMap(spec -> spec.mounts().stream()).toList();
+        NamedMount.conflict(mounts).ifPresent(problem -> service.invalid("containers", "%s", problem));
         var image = specs.stream().flatMap(spec -> spec.image().stream()).findFirst();
         return new TaskSpec(
                 TaskCommand.ofShell("pod"),
@@ -168,10 +171,11 @@ public final class ServiceReader {
                 new TreeMap<>(),
                 first.machines(),
                 new TaskOptions(
-                        List.of(),
-                        NotifyField.read(service),
-                        Optional.empty(),
-                        first.options().origin()));
+                                List.of(),
+                                NotifyField.read(service),
+                                Optional.empty(),
+                                first.options().origin())
+                        .withMounts(mounts));
     }
 
     private PodDefinition.Container container(

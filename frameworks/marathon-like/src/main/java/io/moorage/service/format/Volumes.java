@@ -3,17 +3,18 @@ package io.moorage.service.format;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.SharedDirectory;
 import io.moorage.service.model.AppDefinition;
-import io.moorage.service.model.VolumePaths;
 import io.moorage.workload.format.Units;
 import io.moorage.workload.format.Values;
+import io.moorage.workload.mount.VolumePaths;
 import io.moorage.workload.volume.VolumeSpec;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Collects the persistent volumes of a service or of its containers. {@link TaskFields} reads the host's directories. */
+/** Collects the persistent volumes of a service or of its containers. {@link TaskFields} reads named volumes and the host's directories. */
 final class Volumes {
     /** Avoids the names that the executor's sandbox reserves, such as "tasks". */
     private static final String TEMPORARY = "volume-";
@@ -26,7 +27,7 @@ final class Volumes {
 
     /** Reads the volumes of a service without containers. */
     void read(Values service) {
-        service.objectByName("volumes").forEach((path, volume) -> {
+        unnamed(service).forEach((path, volume) -> {
             if (volume.has("shared")) {
                 volume.invalid("shared", "Only the containers of one service share a volume.");
             } else if (volume.has("size")) {
@@ -40,7 +41,7 @@ final class Volumes {
 
     /** Reads the volumes of a container. Call it for all containers before {@link #directories}. */
     void readShared(Values container) {
-        container.objectByName("volumes").forEach((path, volume) -> {
+        unnamed(container).forEach((path, volume) -> {
             if (volume.has("size") || volume.has("shared")) {
                 var name = name(path, volume);
                 if (!name.matches("[A-Za-z0-9][A-Za-z0-9_.-]{0,62}")
@@ -57,7 +58,7 @@ final class Volumes {
         if (!container.isValid()) {
             return List.of();
         }
-        return container.objectByName("volumes").entrySet().stream()
+        return unnamed(container).entrySet().stream()
                 .filter(entry ->
                         entry.getValue().has("size") || entry.getValue().has("shared"))
                 .map(entry -> {
@@ -93,6 +94,12 @@ final class Volumes {
                             volume -> json.put("shared", directory.name()).put("size", Units.size(volume.sizeMib())),
                             () -> json.put("shared", directory.name().substring(TEMPORARY.length())));
         }
+    }
+
+    private static Map<String, Values> unnamed(Values task) {
+        var volumes = task.objectByName("volumes");
+        volumes.values().removeIf(volume -> volume.has("name"));
+        return volumes;
     }
 
     private static String name(String path, Values volume) {

@@ -159,6 +159,16 @@ public record AppDefinition(
         return !options.persistentVolumes().isEmpty();
     }
 
+    /** Returns whether the instances run where their named volumes are. */
+    public boolean hasNamedVolumes() {
+        return !spec.mounts().isEmpty();
+    }
+
+    /** Returns whether each instance has an index that only one task holds at a time, so that no successor shares its named volumes. */
+    public boolean indexed() {
+        return hasNamedVolumes() && spec.mounts().stream().anyMatch(mount -> !mount.readOnly() || mount.perInstance());
+    }
+
     /** Returns whether there is one instance on each matching agent. {@link #instances} is then 1, and not the count. */
     public boolean everyAgent() {
         return options.everyAgent();

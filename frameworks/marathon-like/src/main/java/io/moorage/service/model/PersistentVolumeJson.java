@@ -2,6 +2,7 @@ package io.moorage.service.model;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.workload.json.Cursor;
+import io.moorage.workload.mount.VolumePaths;
 import io.moorage.workload.spec.Constraint;
 import io.moorage.workload.spec.ConstraintReader;
 import io.moorage.workload.spec.SpecLimits;

@@ -65,6 +65,9 @@ final class EventText {
                         .formatted(
                                 surveyed.survey().shortages().size(),
                                 surveyed.survey().agents().size());
+            case SchedulerEvent.VolumesChanged changed ->
+                "VolumesChanged: %d changed, %d removed"
+                        .formatted(changed.volumes().size(), changed.removed().size());
             case SchedulerEvent.AgentsChanged changed ->
                 "AgentsChanged: %d changed, %d removed"
                         .formatted(changed.agents().size(), changed.removed().size());

@@ -163,7 +163,8 @@ public final class NativeRun implements Submission {
         });
         if (created
                 && definition.json().findValues("volumes").stream()
-                        .anyMatch(volumes -> volumes.findValue("size") != null)) {
+                        .flatMap(JsonNode::valueStream)
+                        .anyMatch(volume -> volume.has("size") && !volume.has("name"))) {
             new VolumeCommands(verb, kind.master()).warnOfKept(id());
         }
     }

@@ -28,6 +28,7 @@ final class AlikeTasks {
                         .files(same(before.files(), task.files()))
                         .configFiles(same(before.configFiles(), task.configFiles()))
                         .submission(same(before.submission(), task.submission()))
+                        .volumes(same(before.volumes(), task.volumes()))
                         .build())
                 .orElse(task);
         last = Optional.of(kept);

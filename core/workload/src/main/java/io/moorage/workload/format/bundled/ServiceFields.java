@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The fields of services. */
@@ -27,8 +28,12 @@ final class ServiceFields {
                             Field.size(
                                             "size",
                                             1,
-                                            "Makes it a persistent volume of this size, which outlives the task and binds the instance to its agent.")
+                                            "Creates the named volume, or lets it grow; without a size, it must exist. Without a name, each instance gets a persistent volume that has no snapshots and cannot move.")
                                     .formerly("persistent"),
+                            Field.flag(
+                                            "perInstance",
+                                            "Whether each instance has its own named volume: NAME-0, NAME-1 and so on. Otherwise all share one, on one agent.")
+                                    .withoutDefault(),
                             Field.text(
                                     "shared",
                                     "With containers, the name under which they share the directory. Without a size, it is temporary.")))
@@ -110,13 +115,13 @@ final class ServiceFields {
                     "How a new version replaces the instances.",
                     Field.percent("keep", 0, 1, "The part of the instances that keeps working.")
                             .byDefault(
-                                    "100%, or 50% with persistent volumes",
-                                    service -> Optional.of(isResident(service) ? "50%" : "100%"))
+                                    "100%, or 50% with persistent or writable named volumes",
+                                    service -> Optional.of(stopsFirst(service) ? "50%" : "100%"))
                             .formerly("minimumHealthCapacity"),
                     Field.percent("surge", 0, 1, "The part of the instances that may run in addition.")
                             .byDefault(
-                                    "100%, or 0% with persistent volumes",
-                                    service -> Optional.of(isResident(service) ? "0%" : "100%"))
+                                    "100%, or 0% with persistent or writable named volumes",
+                                    service -> Optional.of(stopsFirst(service) ? "0%" : "100%"))
                             .formerly("maximumOverCapacity", "maxSurge"),
                     Field.duration(
                                     "warmup",
@@ -200,8 +205,11 @@ final class ServiceFields {
                             "When an instance on an unreachable agent is replaced, although it may still be running.")
                     .or("never")
                     .byDefault(
-                            "0s, or never with persistent volumes",
-                            service -> Optional.of(isResident(service) ? "never" : "0s"))
+                            "0s, or never with persistent or named volumes",
+                            service -> Optional.of(
+                                    isResident(service) || hasVolume(service, volume -> volume.has("name"))
+                                            ? "never"
+                                            : "0s"))
                     .formerly("unreachableStrategy"),
             Field.choice(
                             "onVolumeLoss",
@@ -261,8 +269,21 @@ final class ServiceFields {
     }
 
     private static boolean isResident(JsonNode service) {
+        return hasVolume(service, volume -> volume.has("size") && !volume.has("name"));
+    }
+
+    private static boolean stopsFirst(JsonNode service) {
+        return isResident(service)
+                || hasVolume(
+                        service,
+                        volume -> volume.has("name")
+                                && (!volume.path("readOnly").asBoolean()
+                                        || volume.path("perInstance").asBoolean()));
+    }
+
+    private static boolean hasVolume(JsonNode service, Predicate<JsonNode> test) {
         return Stream.concat(Stream.of(service), service.path("containers").valueStream())
                 .flatMap(task -> task.path("volumes").valueStream())
-                .anyMatch(volume -> volume.has("size"));
+                .anyMatch(test);
     }
 }

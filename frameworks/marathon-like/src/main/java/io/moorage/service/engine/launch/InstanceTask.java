@@ -11,6 +11,7 @@ import io.moorage.api.TerminalSize;
 import io.moorage.service.engine.rules.IpProtocolRules;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.ContainerState;
+import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.HealthCheckDefinition;
 import io.moorage.service.model.HealthCheckDefinition.Protocol;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -42,17 +44,24 @@ public final class InstanceTask {
         return ContainerState.taskId(app.id().taskPrefix() + ".instance-" + entropy.uuid(), name);
     }
 
-    public static TaskInfo build(App app, TaskId taskId, AgentOffer offer, List<Integer> hostPorts) {
+    public static TaskInfo build(App app, Instance instance, AgentOffer offer, List<Integer> hostPorts) {
+        var taskId = instance.taskId();
         var definition = app.definition();
         var ports = definition.networking().reachable(hostPorts);
-        var task = new TaskBuilder(
-                        definition.launchSpec(), TaskEnvironment.of(app, taskId.value(), offer.host(), ports))
+        var task = builder(definition, instance, TaskEnvironment.of(app, taskId.value(), offer.host(), ports))
                 .ports(
                         PortAssignment.ranges(PortAssignment.published(hostPorts)),
                         mappings(definition.networking(), hostPorts, index -> true));
         return configure(task.build(taskId, app.id().taskName(), offer.agentId()), definition, ports, task)
                 .discovery(discovery(app, ports, index -> true))
                 .build();
+    }
+
+    /** Starts a task with the instance's own volumes. */
+    static TaskBuilder builder(AppDefinition task, Instance instance, Map<String, String> variables) {
+        instance.index().ifPresent(index -> variables.put("MOORAGE_INDEX", index.toString()));
+        return new TaskBuilder(task.launchSpec().forInstance(instance.index().orElse(0)), variables)
+                .workload(instance.appId().value());
     }
 
     /** Adds the settings that apps and the containers of pods have in common. */

@@ -14,7 +14,6 @@ import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.PodDefinition;
-import io.moorage.workload.spec.TaskBuilder;
 import io.moorage.workload.spec.TaskSpec;
 import java.util.List;
 import java.util.Optional;
@@ -57,7 +56,7 @@ public record PodTasks(App app, Instance instance, List<Integer> hostPorts) {
                     TaskEnvironment.listeningPort(
                             networking, hostPorts, container.ports().getFirst()));
         }
-        var task = new TaskBuilder(definition.launchSpec(), env)
+        var task = InstanceTask.builder(definition, instance, env)
                 .ports(
                         PortAssignment.ranges(List.of()),
                         InstanceTask.mappings(networking, hostPorts, container.ports()::contains));

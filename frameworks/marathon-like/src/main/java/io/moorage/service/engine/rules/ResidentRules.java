@@ -47,6 +47,14 @@ public final class ResidentRules {
                             "/",
                             "Persistent volumes cannot be added, removed or changed, except for the size of one that is not of type 'mount'. Use a new ID."));
         }
+        if (app.indexed()
+                && Math.max(
+                                app.instances(),
+                                app.autoscale().map(Autoscale::maxInstances).orElse(0))
+                        > INSTANCES_MAX) {
+            return Optional.of(Refusals.invalidObject(
+                    "/instances", "Must be at most %d with named volumes.".formatted(INSTANCES_MAX)));
+        }
         if (!app.resident()) {
             return Optional.empty();
         }

@@ -6,6 +6,7 @@ import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.service.model.AppId;
 import io.moorage.workload.LaunchedTask;
+import io.moorage.workload.mount.VolumeKey;
 import io.moorage.workload.offer.AgentOffer;
 import java.time.Instant;
 import java.util.Collections;
@@ -40,6 +41,9 @@ public record Instance(
         InstanceDetails details,
         Serving serving)
         implements LaunchedTask {
+
+    /** The key of {@link #index} among the attributes of its place. */
+    public static final String INDEX = "@instance";
 
     /** How far it has come. The order is the one in which victims are chosen. */
     public enum Condition {
@@ -83,6 +87,11 @@ public record Instance(
     /** Returns Marathon's instance ID. */
     public String id() {
         return AppId.instanceOf(taskId.value());
+    }
+
+    /** Returns its index, if it was launched with writable or own named volumes. */
+    public Optional<Integer> index() {
+        return Optional.ofNullable(place.attributes().get(INDEX)).map(Integer::valueOf);
     }
 
     public boolean isPod() {
@@ -236,5 +245,10 @@ public record Instance(
                 since,
                 details,
                 serving);
+    }
+
+    @Override
+    public List<VolumeKey> namedVolumes() {
+        return VolumeKey.in(place.attributes());
     }
 }

@@ -1,12 +1,14 @@
-package io.moorage.service.model;
+package io.moorage.workload.mount;
 
+import io.moorage.api.Experimental;
 import io.moorage.api.isolation.Mount;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The rules for the path of a persistent volume. Each method returns an error message. */
+/** The rules for the path of a persistent or named volume. Each method returns an error message. */
+@Experimental(since = "0.5")
 public final class VolumePaths {
     private static final Pattern RESERVED = Pattern.compile("/(proc|sys|dev)(/.*)?|/mnt(/mesos(/sandbox(/.*)?)?)?");
 

@@ -1,0 +1,16 @@
+package io.moorage.api;
+
+/**
+ * Whether an agent can hold named volumes.
+ *
+ * @since 0.5
+ */
+@Experimental(since = "0.5")
+public enum VolumeSupport {
+    /** The agent or its master is older than 0.5. */
+    NONE,
+    /** Snapshots need space for a staging copy. */
+    COPIES,
+    /** The file system clones files, so snapshots need no further space. */
+    CLONES
+}

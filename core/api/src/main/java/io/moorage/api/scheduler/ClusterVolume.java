@@ -1,0 +1,68 @@
+package io.moorage.api.scheduler;
+
+import io.moorage.api.AgentId;
+import io.moorage.api.Experimental;
+import io.moorage.api.FrameworkInfo;
+import io.moorage.api.Role;
+import io.moorage.api.VolumeSettings;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A named volume as {@link SchedulerEvent.VolumesChanged} describes it.
+ *
+ * @param id unlike the name, it is never used again
+ * @param events the latest ones, oldest first
+ * @since 0.5
+ */
+@Experimental(since = "0.5")
+public record ClusterVolume(
+        String id,
+        Role role,
+        String name,
+        State state,
+        Optional<Holder> holder,
+        long sizeMib,
+        VolumeSettings settings,
+        List<Event> events) {
+    /** The framework label with which a plugin opts in to {@link SchedulerEvent.VolumesChanged}; its value is {@code true}. */
+    public static final String LABEL = "moorage.events.volumes";
+
+    public ClusterVolume {
+        events = List.copyOf(events);
+    }
+
+    /** Whether tasks can mount the volume. */
+    @Experimental(since = "0.5")
+    public enum State {
+        /** The first task that mounts it chooses the agent. */
+        UNPLACED,
+        /** Tasks can mount it on its holder. */
+        READY,
+        /** Its tasks are stopped for the last pass of a move. */
+        MOVING,
+        /** It waits for an agent or for its data. */
+        RESTORING,
+        /** It waits for a person's decision. */
+        LOST
+    }
+
+    /** The agent with the current copy. */
+    @Experimental(since = "0.5")
+    public record Holder(AgentId agentId, String hostname, boolean connected) {}
+
+    /**
+     * Something that the volume's team should know.
+     *
+     * @param number rises with each event of the volume
+     * @param kind such as SNAPSHOT_FAILED, LOST or RECOVERED; later releases may add kinds
+     */
+    @Experimental(since = "0.5")
+    public record Event(long number, Instant at, String kind, String message) {}
+
+    /** Returns whether the framework has the {@link #LABEL}. */
+    public static boolean requestedBy(FrameworkInfo framework) {
+        return "true".equals(framework.profile().labels().get(LABEL));
+    }
+}

@@ -1,0 +1,82 @@
+package io.moorage.workload.mount;
+
+import io.moorage.api.AgentId;
+import io.moorage.api.Experimental;
+import io.moorage.api.Role;
+import io.moorage.api.scheduler.ClusterVolume;
+import io.moorage.api.scheduler.SchedulerEvent;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The named volumes of a framework's roles. A {@code TurnScheduler} keeps them up to date, and passes them to each turn. */
+@Experimental(since = "0.5")
+public final class KnownVolumes {
+    private final Map<VolumeKey, ClusterVolume> byName = new HashMap<>();
+    private final Map<String, VolumeKey> names = new HashMap<>();
+    private final Set<Role> changedRoles = new HashSet<>();
+
+    /** Observes an event, and returns whether it was only about volumes. */
+    public boolean take(SchedulerEvent event) {
+        if (event instanceof SchedulerEvent.Subscribed) {
+            byName.clear();
+            names.clear();
+        }
+        if (!(event instanceof SchedulerEvent.VolumesChanged changed)) {
+            return false;
+        }
+        changed.removed().forEach(this::remove);
+        changed.volumes().forEach(this::put);
+        return true;
+    }
+
+    private void remove(String id) {
+        var key = names.remove(id);
+        if (key != null) {
+            byName.remove(key);
+            changedRoles.add(key.role());
+        }
+    }
+
+    private void put(ClusterVolume volume) {
+        var key = new VolumeKey(volume.role(), volume.name());
+        var before = byName.put(key, volume);
+        if (before != null) {
+            names.remove(before.id());
+        }
+        names.put(volume.id(), key);
+        if (before == null || !placement(before).equals(placement(volume))) {
+            changedRoles.add(volume.role());
+        }
+    }
+
+    private static List<?> placement(ClusterVolume volume) {
+        return List.of(volume.state(), volume.holder(), volume.sizeMib(), volume.settings());
+    }
+
+    public Optional<ClusterVolume> find(Role role, String name) {
+        return Optional.ofNullable(byName.get(new VolumeKey(role, name)));
+    }
+
+    /** Returns whether another agent than this one holds the volume. */
+    public boolean isElsewhere(VolumeKey key, AgentId agentId) {
+        return find(key.role(), key.name())
+                .flatMap(ClusterVolume::holder)
+                .filter(holder -> !holder.agentId().equals(agentId))
+                .isPresent();
+    }
+
+    /** Returns the roles in which this turn has changed where tasks with volumes can run. */
+    public Set<Role> changedRoles() {
+        return Collections.unmodifiableSet(changedRoles);
+    }
+
+    /** Clears {@link #changedRoles}. */
+    public void endTurn() {
+        changedRoles.clear();
+    }
+}
