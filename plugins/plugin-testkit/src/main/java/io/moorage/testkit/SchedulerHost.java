@@ -99,6 +99,7 @@ public final class SchedulerHost {
     private final FakeSharing sharing = new FakeSharing(this);
     private final FakeCapacity capacity = new FakeCapacity();
     private final FakeIo io = new FakeIo();
+    private final FakeVolumes volumes = new FakeVolumes(this);
     private final Deque<IoEvent> ioEvents = new ArrayDeque<>();
     private final Map<AgentId, SimAgent> agents = new LinkedHashMap<>();
     private final Map<TaskId, SimTask> tasks = new LinkedHashMap<>();
@@ -156,6 +157,7 @@ public final class SchedulerHost {
 
     /** Delivers the waiting events, followed by the state of these agents if the scheduler has opted in. */
     private void announce(Collection<AgentId> ids) {
+        volumes.publish();
         if (roles.wantsAgents()) {
             mailbox.add(new SchedulerEvent.AgentsChanged(
                     ids.stream().flatMap(id -> agent(id).describe().stream()).toList(),
@@ -333,7 +335,7 @@ public final class SchedulerHost {
                 free = free.minusUpTo(held.resources());
             }
         }
-        return free;
+        return free.minusUpTo(volumes.diskOn(agent));
     }
 
     /** Returns the free and reclaimed resources that revocable tasks do not hold. */
@@ -390,7 +392,7 @@ public final class SchedulerHost {
         }
     }
 
-    private SimAgent agent(AgentId id) {
+    SimAgent agent(AgentId id) {
         return Objects.requireNonNull(agents.get(id), () -> "no agent " + id);
     }
 
@@ -411,7 +413,7 @@ public final class SchedulerHost {
         update(taskId, state, Optional.empty(), healthy, exit);
     }
 
-    private void update(
+    void update(
             TaskId taskId,
             TaskState state,
             Optional<StatusReason> reason,
@@ -617,6 +619,7 @@ public final class SchedulerHost {
         scheduler = create();
         recovering = true;
         mailbox.add(new SchedulerEvent.Subscribed(FRAMEWORK));
+        volumes.publish();
         operations.resend();
         drain();
     }
@@ -710,13 +713,14 @@ public final class SchedulerHost {
         sharing.subscribed();
         capacity.subscribed();
         addresses.subscribed();
+        volumes.subscribed();
         roles.subscribed(factory.describe().framework());
         var incarnation = new Incarnation(new Epoch(new ClusterId("test"), 1), ++number);
         var start = new Start(incarnation, store.entries(), clock.now(), random.nextLong(), config);
         return new SerializedScheduler(factory, start);
     }
 
-    private void drain() {
+    void drain() {
         while (!mailbox.isEmpty() || !ioEvents.isEmpty()) {
             var event = mailbox.poll();
             var batch = event == null
@@ -737,6 +741,7 @@ public final class SchedulerHost {
         batch.calls().forEach(call -> apply(call, put));
         applying = false;
         calls.addAll(batch.calls());
+        volumes.publish();
         if (event instanceof SchedulerEvent.Offers && !heldOffersAllowed) {
             assertThat(offers)
                     .as("every offer is accepted or declined in the turn that delivers it")
@@ -849,10 +854,14 @@ public final class SchedulerHost {
             }
             var before = left;
             for (var info : operation.tasks()) {
+                // One record may stand for a whole group; see LaunchedTask.taskIds.
+                var stored = operation instanceof SchedulerCall.LaunchGroup group
+                        ? group.tasks().getFirst()
+                        : info;
                 assertThat(put)
                         .as("task %s is stored in the batch that launches it", info.taskId())
-                        .anyMatch(key -> key.endsWith(":" + info.taskId().value())
-                                || key.endsWith("/" + info.taskId().value()));
+                        .anyMatch(key -> key.endsWith(":" + stored.taskId().value())
+                                || key.endsWith("/" + stored.taskId().value()));
                 assertThat(!known || left.contains(info.resources()))
                         .as("%s in %s", info.resources(), left)
                         .isTrue();
@@ -885,7 +894,8 @@ public final class SchedulerHost {
             live.put(id, task);
             boolean single = operation instanceof SchedulerCall.Launch;
             var problem = single ? problem(info, offer, left) : groupProblem;
-            if (offer.isEmpty()) {
+            if (offer.isEmpty()
+                    || (problem.isEmpty() && !volumes.mount(offer.get(), single ? List.of(info) : operation.tasks()))) {
                 become(task, TaskState.TASK_DROPPED);
                 reportLoss(id, Optional.of(info.agentId()), TaskState.TASK_DROPPED, StatusReason.INVALID_OFFERS);
             } else if (problem.isPresent()) {
@@ -999,6 +1009,23 @@ public final class SchedulerHost {
     /** Returns the scheduler's streams, outbound requests and metrics. */
     public FakeIo io() {
         return io;
+    }
+
+    /**
+     * Returns the named volumes.
+     *
+     * @since 0.5
+     */
+    public FakeVolumes volumes() {
+        return volumes;
+    }
+
+    FrameworkInfo framework() {
+        return roles.info();
+    }
+
+    void post(SchedulerEvent event) {
+        mailbox.add(event);
     }
 
     /**

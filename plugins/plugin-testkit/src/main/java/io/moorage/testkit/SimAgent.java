@@ -2,6 +2,7 @@ package io.moorage.testkit;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
+import io.moorage.api.Devices;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.Offer;
 import io.moorage.api.OfferId;
@@ -9,6 +10,7 @@ import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.Unavailability;
 import io.moorage.api.Value;
+import io.moorage.api.VolumeSupport;
 import io.moorage.api.scheduler.ClusterAgent;
 import io.moorage.link.Capabilities;
 import java.time.Instant;
@@ -25,6 +27,7 @@ final class SimAgent {
     Resources reclaimed = Resources.NONE;
     final SortedMap<String, Value> attributes;
     Optional<FaultDomain> domain = Optional.empty();
+    VolumeSupport volumeSupport = VolumeSupport.COPIES;
     boolean up = true;
     boolean drained;
     boolean gone;
@@ -67,6 +70,8 @@ final class SimAgent {
                 List.of(),
                 Optional.of(total),
                 Collections.emptySortedMap(),
-                heldFor);
+                heldFor,
+                Devices.NONE,
+                volumeSupport);
     }
 }

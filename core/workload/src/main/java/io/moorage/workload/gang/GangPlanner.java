@@ -177,6 +177,7 @@ final class GangPlanner {
                         .flatMap(volumes::find)
                         .isPresent())
                 .thenComparing(member -> !member.spec().mounts().isEmpty())
+                .thenComparing(member -> member.spec().mounts().stream().anyMatch(mount -> mount.sizeMib() > 0))
                 .thenComparing(member -> !member.preferredPorts().isEmpty())
                 .thenComparingInt(member -> member.excludedAgents().size())
                 .thenComparingInt(member -> member.spec().sizes().others().size())

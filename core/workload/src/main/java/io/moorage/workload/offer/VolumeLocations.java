@@ -86,18 +86,14 @@ public final class VolumeLocations {
                                 AgentLabel.suffix(agent(placed.getFirst()))));
     }
 
-    /** Returns the disk that a launch takes for new and growing volumes. */
+    /** Returns the disk that a launch takes for new volumes. One that cannot grow keeps its size, so growth does not count. */
     public long addedDiskMib(Role role, List<NamedMount> mounts, boolean clones) {
-        long added = 0;
-        for (var mount : byVolume(mounts)) {
-            var after = afterLaunch(role, mount, Optional.empty());
-            long before = find(role, mount)
-                    .filter(volume -> volume.holder().isPresent())
-                    .map(volume -> volume.settings().diskMib(volume.sizeMib(), clones))
-                    .orElse(0L);
-            added += Math.max(0, after.settings().diskMib(after.sizeMib(), clones) - before);
-        }
-        return added;
+        return byVolume(mounts).stream()
+                .filter(mount ->
+                        find(role, mount).flatMap(ClusterVolume::holder).isEmpty())
+                .map(mount -> afterLaunch(role, mount, Optional.empty()))
+                .mapToLong(volume -> volume.settings().diskMib(volume.sizeMib(), clones))
+                .sum();
     }
 
     /** Decides whether a task with these volumes and this much sandbox space can use an offer. */

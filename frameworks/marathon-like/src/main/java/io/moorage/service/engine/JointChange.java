@@ -174,6 +174,12 @@ final class JointChange {
         var others = Stream.concat(state.apps().stream().map(App::id), listed.stream())
                 .flatMap(id -> changes.app(id).stream());
         ResidentRules.check(given, current).ifPresent(this::refuse);
+        if (given.indexed()
+                && FinishedInstances.staysFinished(given)
+                && (given.instances() > 1 || given.autoscale().isPresent())) {
+            refuse(Refusals.invalidObject(
+                    "/labels", "With named volumes, only a single instance can stay finished. Use a job."));
+        }
         DefinitionRules.externalVolumes(given, others).ifPresent(this::refuse);
         var before = current.map(App::definition);
         shrink = shrink.or(() -> before.flatMap(old -> ResidentRules.unconfirmedShrink(given, old)));

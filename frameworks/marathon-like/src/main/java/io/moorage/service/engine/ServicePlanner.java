@@ -381,7 +381,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
         }
         if (instance.unreachable()
                 && instance.index().isPresent()
-                && app.filter(known -> known.definition().indexed()).isPresent()) {
+                && app.stream().allMatch(known -> instance.usesVolumeOf(known.definition()))) {
             return; // Even if it is being killed, its successor must not start beside it when the agent returns.
         }
         if (instance.unreachable()) {

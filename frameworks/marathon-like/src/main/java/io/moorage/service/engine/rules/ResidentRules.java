@@ -8,6 +8,7 @@ import io.moorage.service.format.ServiceWriter;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.Autoscale;
 import io.moorage.service.model.Refusals;
+import io.moorage.workload.mount.NamedMount;
 import io.moorage.workload.volume.PersistentVolumes;
 import io.moorage.workload.volume.VolumeSpec;
 import java.util.Map;
@@ -28,14 +29,20 @@ public final class ResidentRules {
 
     private ResidentRules() {}
 
-    /** Gives a resident app without a role one that can reserve. A confined caller gets its own role later. */
+    /** Gives a resident app without a role one that can reserve, and an app with named volumes their role. A confined caller gets its own role later. */
     public static AppDefinition withRole(AppDefinition app, Optional<App> current, Requester caller) {
-        if (!app.resident() || caller.confined() || !app.roles().role().equals(Role.DEFAULT)) {
+        if (!(app.resident()
+                        || current.filter(old -> sharesVolume(old.definition(), app))
+                                .isPresent())
+                || caller.confined()
+                || !app.roles().role().equals(Role.DEFAULT)) {
             return app;
         }
         var role = current.map(stored -> stored.definition().roles().role()).orElse(Role.DEFAULT);
         return app.withSpec(app.spec()
-                .withIdentity(PersistentVolumes.roleFor(role), app.spec().user()));
+                .withIdentity(
+                        app.resident() ? PersistentVolumes.roleFor(role) : role,
+                        app.spec().user()));
     }
 
     public static Optional<Refusal> check(AppDefinition app, Optional<App> current) {
@@ -54,6 +61,13 @@ public final class ResidentRules {
                         > INSTANCES_MAX) {
             return Optional.of(Refusals.invalidObject(
                     "/instances", "Must be at most %d with named volumes.".formatted(INSTANCES_MAX)));
+        }
+        if (sharesVolume(before, app)
+                && !before.roles().role().equals(app.roles().role())) {
+            return Optional.of(Refusals.invalidObject(
+                    "/role",
+                    "Cannot be changed: the named volumes belong to role '%s', so the service would start without its data."
+                            .formatted(before.roles().role().value())));
         }
         if (!app.resident()) {
             return Optional.empty();
@@ -93,6 +107,12 @@ public final class ResidentRules {
                                 "Volume '%s' of '%s' would shrink from %d to %d MiB, and may hold more than that. Check its use with 'du', then repeat with --force or ?force=true. No data is deleted."
                                         .formatted(old.containerPath(), app.id(), old.sizeMib(), next.sizeMib()))))
                 .findFirst();
+    }
+
+    private static boolean sharesVolume(AppDefinition one, AppDefinition other) {
+        return one.spec().mounts().stream()
+                .anyMatch(mount ->
+                        other.spec().mounts().stream().map(NamedMount::name).anyMatch(mount.name()::equals));
     }
 
     /** A reservation cannot ensure that a share and its addition are on the same device. */

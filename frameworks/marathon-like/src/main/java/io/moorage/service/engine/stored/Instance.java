@@ -4,6 +4,7 @@ import io.moorage.api.AgentId;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
+import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppId;
 import io.moorage.workload.LaunchedTask;
 import io.moorage.workload.mount.VolumeKey;
@@ -92,6 +93,13 @@ public record Instance(
     /** Returns its index, if it was launched with writable or own named volumes. */
     public Optional<Integer> index() {
         return Optional.ofNullable(place.attributes().get(INDEX)).map(Integer::valueOf);
+    }
+
+    /** Returns whether its successor under this definition would mount one of its named volumes. */
+    public boolean usesVolumeOf(AppDefinition app) {
+        return app.spec().forInstance(index().orElse(0)).mounts().stream()
+                .anyMatch(mount ->
+                        namedVolumes().contains(new VolumeKey(app.roles().role(), mount.name())));
     }
 
     public boolean isPod() {
