@@ -1,5 +1,6 @@
 package io.moorage.compatibility;
 
+import io.moorage.agent.daemon.volumes.CopyStore;
 import io.moorage.agent.engine.JournalRecord;
 import io.moorage.agent.keeper.KeeperFormats;
 import io.moorage.agent.runtime.extension.CheckpointFormat;
@@ -50,6 +51,7 @@ final class Formats {
     static List<Format<?>> all() {
         List<Format<?>> single = List.of(
                 Format.cbor("journal", JournalRecord.class),
+                Format.cbor("volume-copy", CopyStore.Stored.class),
                 EventFormat.get(),
                 HistoryFormat.get(),
                 CheckpointFormat.get(),

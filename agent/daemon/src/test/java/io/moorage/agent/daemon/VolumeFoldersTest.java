@@ -14,7 +14,16 @@ class VolumeFoldersTest {
     @TempDir
     Path directory;
 
-    private final VolumeFolders folders = new VolumeFolders(Runnable::run, volume -> false);
+    private final VolumeFolders folders = new VolumeFolders(Runnable::run, volume -> volume.endsWith("adopted"));
+
+    @Test
+    void shouldLeaveAVolumeThatIsBeingAdopted() throws IOException {
+        keep("web/adopted");
+
+        keep();
+
+        assertThat(volume("web/adopted")).isDirectory();
+    }
 
     @Test
     void shouldMakeWhatIsWantedAndKeepWhatIsInIt() throws IOException {

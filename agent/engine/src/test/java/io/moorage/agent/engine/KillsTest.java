@@ -8,9 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.Role;
+import io.moorage.api.StatusReason;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskKey;
 import io.moorage.api.TaskState;
+import io.moorage.api.VolumeMount;
 import io.moorage.api.containerizer.SigtermScope;
 import io.moorage.link.ExponentialBackoff;
 import io.moorage.link.LaunchTerms;
@@ -223,5 +225,29 @@ class KillsTest {
 
     private static String kill(EngineHarness harness, Duration grace) {
         return told(harness.say(new ToAgent.Kill(FRAMEWORK, new TaskId("t"), Optional.of(grace))));
+    }
+
+    @Test
+    void shouldStopOnlyTheTasksOfAVolumeAsADrainWould() {
+        var host = EngineHarness.registered();
+        var binding = new VolumeMount.Binding("volume", 1);
+        host.launch(
+                EngineHarness.task("other"),
+                EngineHarness.task("db").toBuilder()
+                        .volumes(List.of(VolumeMount.of("db", "rows", "data", 1).with(binding)))
+                        .build());
+        host.started("db");
+        assertThat(host.engine.image().volumesInUse()).containsExactly(binding);
+
+        var outputs = host.handle(new AgentInput.ReleaseVolume(binding, true, "It moves."));
+        assertThat(host.handle(new AgentInput.ReleaseVolume(binding, true, "It moves.")))
+                .isEmpty();
+        host.exited("db", new ExitStatus.Exited(0));
+
+        assertThat(outputs)
+                .filteredOn(AgentOutput.Signal.class::isInstance)
+                .containsExactly(new AgentOutput.Signal(host.container("db"), 15));
+        assertThat(host.held("db").pending().getLast().reason()).contains(StatusReason.AGENT_DRAINING);
+        assertThat(host.engine.image().volumesInUse()).isEmpty();
     }
 }

@@ -54,6 +54,19 @@ final class ReconcilePass {
                 .collect(Collectors.groupingBy(copy -> copy.stored.volume().id()));
         for (var order : orders) {
             var own = byVolume.getOrDefault(order.id(), List.of());
+            // Also for a copy that has vanished.
+            inUse.stream()
+                    .filter(binding -> isRetired(binding, order))
+                    .sorted(Comparator.comparingLong(Binding::generation))
+                    .forEach(binding -> effects.stopTasks(
+                            binding,
+                            true,
+                            "Volume '%s' was %s."
+                                    .formatted(
+                                            order.name(),
+                                            order.destroyedAt().isPresent()
+                                                    ? "destroyed"
+                                                    : "replaced by another copy")));
             in(own, State.CURRENT).forEach(copy -> retire(copy, order));
             in(own, State.INCOMING).forEach(copy -> settle(copy, order));
             if (in(own, State.CURRENT).isEmpty() && order.destroyedAt().isEmpty()) {
@@ -80,22 +93,19 @@ final class ReconcilePass {
                 .toList();
     }
 
+    private boolean isRetired(Binding copy, NamedVolume order) {
+        boolean givenUp = order.destroyedAt().isPresent() || (!order.heldBy(self) && !order.lost());
+        return copy.volumeId().equals(order.id())
+                && (order.generation() > copy.generation() || (order.generation() == copy.generation() && givenUp));
+    }
+
     private void retire(CopyState copy, NamedVolume order) {
         var stored = copy.stored;
-        boolean destroyed = order.destroyedAt().isPresent();
-        boolean replaced = order.generation() > stored.generation() || (!order.heldBy(self) && !order.lost());
-        if (order.generation() < stored.generation() || !(destroyed || replaced)) {
-            return;
-        }
-        if (inUse.contains(stored.binding())) {
-            effects.stopTasks(
-                    stored.binding(),
-                    true,
-                    "Volume '%s' was %s."
-                            .formatted(order.name(), destroyed ? "destroyed" : "replaced by another copy"));
-        } else if (save(copy, stored.kept(now, stored.committedBy(order)))
-                && !stored.lease().isZero()) {
-            effects.enforceLease(stored, Optional.empty());
+        if (isRetired(stored.binding(), order) && !inUse.contains(stored.binding())) {
+            boolean saved = save(copy, stored.kept(now, stored.committedBy(order)));
+            if (saved && !stored.lease().isZero()) {
+                effects.enforceLease(stored, Optional.empty());
+            }
         }
     }
 

@@ -468,6 +468,22 @@ class HealthCheckerTest {
         }
     }
 
+    @Test
+    void shouldIgnoreAProbeThatOverlapsAFreeze() throws Exception {
+        var task = task(
+                command("test -e thawed && exit; touch begun; until test -e thawed; do sleep 0.01; done; exit 1"),
+                LATE,
+                1);
+        checker.watch(task, "");
+        Await.until("the probe runs", () -> Files.exists(sandbox.resolve("begun")));
+
+        checker.suspend(task.containerId(), true);
+        checker.suspend(task.containerId(), false);
+        Files.createFile(sandbox.resolve("thawed"));
+
+        assertThat(next()).isEqualTo(new HealthReport.Healthy(task.containerId()));
+    }
+
     private static ContainerInfo bridged(int hostPort, int containerPort) {
         var mapping = new ContainerInfo.PortMapping(hostPort, containerPort, "tcp");
         return new ContainerInfo(
