@@ -18,7 +18,7 @@ interface Discovery extends ProxyRoutes {
   /** The service ports that the running proxies open. */
   openPorts: number[];
   /** Present if the launch policy closes the app's ports. */
-  protection?: { metricsPorts: string[]; monitoringRoles: string[]; monitoringAddresses: string[] };
+  protection?: { ownNetwork?: boolean; metricsPorts: string[]; monitoringRoles: string[]; monitoringAddresses: string[] };
 }
 
 /** The name in tasks leads nowhere without a stable port, so such a service shows its Mesos-DNS name instead. */
@@ -42,6 +42,7 @@ function access({ protection }: Discovery): Fact[] {
   const clients = [...protection.monitoringRoles.map((role) => `Role ${role}`), ...protection.monitoringAddresses];
   return [
     ['Ports', 'Protected from other tenants'],
+    ['Other ports', protection.ownNetwork ? 'TCP open by name, UDP closed' : ''],
     ['Monitoring', protection.metricsPorts.length > 0 ? clients.join(', ') || 'Not admitted by the launch policy' : ''],
   ];
 }

@@ -50,7 +50,8 @@ public record AddressEdit(String name, List<PortEdit> ports) {
                     new ArrayList<>(without(port.addresses(), ports.get(i).removed()));
             addresses.addAll(ports.get(i).added());
             addresses.sort(Address.ORDER);
-            edited.add(new Port(port.name(), port.stablePorts(), addresses, port.ingressVariables()));
+            edited.add(
+                    new Port(port.name(), port.stablePorts(), addresses, port.ingressVariables(), port.otherPorts()));
         }
         return new ServiceAddresses(name, service.role(), service.visibleTo(), edited);
     }

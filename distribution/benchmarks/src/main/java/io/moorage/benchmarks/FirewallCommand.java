@@ -1,6 +1,7 @@
 package io.moorage.benchmarks;
 
 import io.moorage.benchmarks.ingress.FirewallBenchmark;
+import io.moorage.benchmarks.ingress.TeamContainerBenchmark;
 import io.moorage.benchmarks.ingress.Wrk;
 import io.moorage.benchmarks.peer.NetworkNamespace;
 import io.moorage.benchmarks.report.Report;
@@ -34,6 +35,11 @@ final class FirewallCommand implements Callable<Integer> {
     @Option(names = "--seconds", paramLabel = "N", description = "length of a run (default: 2)")
     private int seconds = 2;
 
+    @Option(
+            names = "--containers",
+            description = "measure a team's confined container instead, including its start; needs dockerd")
+    private boolean containers;
+
     @Option(names = "--in-namespace", hidden = true)
     private boolean inNamespace;
 
@@ -45,18 +51,29 @@ final class FirewallCommand implements Callable<Integer> {
         var launcher = System.getProperty("moorage.launcher", "moor");
         if (!inNamespace || !NetworkNamespace.isClosed()) {
             var again = List.of(
-                    launcher, "bench", "firewall", "--in-namespace", "--rounds=" + rounds, "--seconds=" + seconds);
+                    launcher,
+                    "bench",
+                    "firewall",
+                    "--in-namespace",
+                    "--rounds=" + rounds,
+                    "--seconds=" + seconds,
+                    "--containers=" + containers);
             return new ProcessBuilder(NetworkNamespace.around(again))
                     .inheritIO()
                     .start()
                     .waitFor();
         }
-        var report = new Report(parent.surroundings(), "firewall");
+        var report = new Report(parent.surroundings(), containers ? "firewall-containers" : "firewall");
         report.put("rounds", rounds);
         report.put("seconds", seconds);
         var home = Files.createTempDirectory("moor-bench-");
         try {
-            new FirewallBenchmark(launcher, home, report).measure(new Wrk(64, seconds), rounds);
+            var wrk = new Wrk(64, seconds);
+            if (containers) {
+                new TeamContainerBenchmark(launcher, home, report).measure(wrk, rounds);
+            } else {
+                new FirewallBenchmark(launcher, home, report).measure(wrk, rounds);
+            }
         } finally {
             DiskFiles.deleteTree(home);
         }

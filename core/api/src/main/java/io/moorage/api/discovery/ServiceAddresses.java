@@ -68,7 +68,9 @@ public record ServiceAddresses(String name, Role role, List<Role> visibleTo, Lis
             bytes += 16 + 3 * other.value().length();
         }
         for (var port : ports) {
-            bytes += 48 + port.name().length() + 4 * port.stablePorts().size();
+            bytes += (port.otherPorts() ? 64 : 48)
+                    + port.name().length()
+                    + 4 * port.stablePorts().size();
             for (var variable : port.ingressVariables()) {
                 bytes += 20 + variable.length();
             }
@@ -103,6 +105,8 @@ public record ServiceAddresses(String name, Role role, List<Role> visibleTo, Lis
      * @param addresses in an order that depends only on the addresses
      * @param ingressVariables empty unless ingresses may reach the port when services are protected. The first of these
      *     variables that an instance has is its host port; since 0.4
+     * @param otherPorts whether the addresses also lead to the instances' undeclared ports while services are protected.
+     *     The instances must be bridged containers with their image's user; since 0.5
      */
     public record Port(
             String name,
@@ -110,7 +114,15 @@ public record ServiceAddresses(String name, Role role, List<Role> visibleTo, Lis
             List<Address> addresses,
 
             @Compatible("An older agent protects no service.")
-            List<String> ingressVariables) {
+            List<String> ingressVariables,
+
+            @Compatible("An older agent forwards only the stable ports.")
+            Boolean otherPorts) {
+        /** Creates a port that leads to no other ports. */
+        public Port(String name, List<Integer> stablePorts, List<Address> addresses, List<String> ingressVariables) {
+            this(name, stablePorts, addresses, ingressVariables, false);
+        }
+
         /** Creates a port that is not published to ingresses. */
         public Port(String name, List<Integer> stablePorts, List<Address> addresses) {
             this(name, stablePorts, addresses, List.of());
@@ -118,6 +130,7 @@ public record ServiceAddresses(String name, Role role, List<Role> visibleTo, Lis
 
         public Port {
             ingressVariables = ingressVariables == null ? List.of() : List.copyOf(ingressVariables);
+            otherPorts = Boolean.TRUE.equals(otherPorts);
             stablePorts = List.copyOf(stablePorts);
             addresses = List.copyOf(addresses);
             if (!isValidName(name)) {

@@ -25,6 +25,18 @@ public interface PortFilter extends Isolator {
      */
     int DOWNLOAD_DSCP = 7;
 
+    /**
+     * The name of a Docker network and of its bridge, on which containers cannot reach each other. A filter moves a bridged
+     * container there with the Docker option {@code network}, and the agent creates the network. Since 0.5.
+     */
+    String TENANT_BRIDGE = "moorage0";
+
+    /**
+     * The upper half of the socket mark of a forwarded connection to a port that a container has not declared. The lower
+     * half is that port, and the connection's destination is another host port of the container. Since 0.5.
+     */
+    int OTHER_PORT_MARK = 0x4d00_0000;
+
     /** Receives the agent's rules, which the filter polls. Called once, after {@link #open}. Must not block. */
     void follow(Rules rules);
 
@@ -36,6 +48,16 @@ public interface PortFilter extends Isolator {
 
         /** Returns whether the agent knows that services are protected. */
         boolean enabled();
+
+        /**
+         * Returns whether every protected task must be killed if its rules are lost and cannot be restored. A container
+         * with {@link ContainerConfig#hasImageUser} is never left open, whatever this returns.
+         *
+         * @since 0.5
+         */
+        default boolean failsClosed() {
+            return false;
+        }
 
         /** Returns who may connect to a container, or empty if everyone may. May block to look up a user. */
         Optional<Access> of(ContainerConfig container);

@@ -191,6 +191,7 @@ public final class AgentPart {
             fetcher.bundles().connect(agent.bundles()::copy);
             agent.forwardPortsWith(new TaskSockets(users, settings.ip())::connect);
             agent.findAddressUseWith(this::addressUse);
+            access.follow(agent::defaults);
             access.connect(id -> agent.image().termsOf(id));
             agent.sendProtectionTo(protection -> {
                 access.receive(protection);

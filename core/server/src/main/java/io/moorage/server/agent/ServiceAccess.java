@@ -3,10 +3,12 @@ package io.moorage.server.agent;
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.discovery.AddressBook;
 import io.moorage.api.ContainerId;
+import io.moorage.api.ContainerInfo;
 import io.moorage.api.Role;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.isolation.PortFilter;
+import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.tenancy.RoleUser;
 import io.moorage.api.tenancy.ServiceProtection;
 import io.moorage.link.LaunchTerms;
@@ -19,13 +21,15 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Decides which users may connect to the instances of services on this agent. Thread-safe. */
+/** Decides which users may connect to the instances of services and the confined containers on this agent. Thread-safe. */
 final class ServiceAccess implements PortFilter.Rules {
     private final AddressBook book;
     private final Map<String, Optional<Integer>> userIds = new ConcurrentHashMap<>();
     private volatile Function<ContainerId, Optional<LaunchTerms>> terms = id -> Optional.empty();
+    private volatile Supplier<ClusterDefaults> defaults = () -> new ClusterDefaults(4, false);
     private volatile Optional<Protection> received = Optional.empty();
 
     ServiceAccess(AddressBook book) {
@@ -35,6 +39,15 @@ final class ServiceAccess implements PortFilter.Rules {
     /** Sets the source of each container's role and framework. Call it before {@link #receive}. */
     void connect(Function<ContainerId, Optional<LaunchTerms>> source) {
         terms = source;
+    }
+
+    void follow(Supplier<ClusterDefaults> source) {
+        defaults = source;
+    }
+
+    @Override
+    public boolean failsClosed() {
+        return defaults.get().atLeast(5);
     }
 
     void receive(Protection protection) {
@@ -58,20 +71,31 @@ final class ServiceAccess implements PortFilter.Rules {
     public Optional<PortFilter.Access> of(ContainerConfig container) {
         var protection = received.filter(known -> known.setting().isPresent());
         var name = container.environment().get("MARATHON_APP_ID");
+        boolean ownNetwork = container.hasImageUser() || (failsClosed() && isBridgedWithoutPorts(container));
         var launch = terms.apply(container.containerId()).orElse(LaunchTerms.UNSTATED);
         var role = launch.role().orElse(Role.DEFAULT);
-        if (name == null
+        if ((name == null && !ownNetwork)
                 || protection.flatMap(Protection::setting).stream().noneMatch(setting -> setting.protects(role))) {
             return Optional.empty();
         }
-        var listed = book.find(name, role).filter(service -> service.tenant().equals(ServiceProtection.topOf(role)));
+        var listed = Optional.ofNullable(name)
+                .flatMap(id -> book.find(id, role))
+                .filter(service -> service.tenant().equals(ServiceProtection.topOf(role)));
         if (listed.isEmpty()
+                && !ownNetwork
                 && launch.framework().filter(ServiceAddresses::publishedBy).isEmpty()) {
             return Optional.empty(); // The original Marathon sets the variable too.
         }
         return Optional.of(listed.orElseGet(() -> new ServiceAddresses("/unlisted", role, List.of(), List.of())))
                 .filter(service -> !service.visibleTo().contains(Role.DEFAULT))
                 .map(service -> access(protection.orElseThrow(), service, container.environment()));
+    }
+
+    private static boolean isBridgedWithoutPorts(ContainerConfig container) {
+        return container.hasImage()
+                && container.networks().isEmpty()
+                && container.hostPorts().count() == 0
+                && container.task().container().orElseThrow().network() == ContainerInfo.Network.BRIDGE;
     }
 
     PortFilter.Access access(Protection protection, ServiceAddresses service, Map<String, String> variables) {

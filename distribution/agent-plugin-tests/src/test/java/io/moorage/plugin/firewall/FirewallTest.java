@@ -3,6 +3,7 @@ package io.moorage.plugin.firewall;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.moorage.api.ContainerInfo;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.Value.Ranges;
@@ -146,11 +147,65 @@ class FirewallTest extends IsolatorContract {
         assertThat(kernel).isEqualTo(before);
     }
 
+    @Test
+    void shouldStartAContainerWithItsImagesUserOnlyOnTheTenantBridgeOfAHealthyFirewall() {
+        var firewall = (PortFilter) start();
+        var rules = new FakeRules();
+        firewall.follow(rules);
+        var container = confined();
+        var moved = container.unchanged().withDockerOption("network", PortFilter.TENANT_BRIDGE);
+
+        assertThat(firewall.prepare(container)).isEqualTo(moved);
+        assertThat(kernel).contains("to_container drop");
+
+        rules.enabled = false;
+        rules.complete = false;
+        assertThat(firewall.prepare(container)).as("before a master responds").isEqualTo(moved);
+
+        broken = true;
+        assertThat(firewall.prepare(confined())).isInstanceOf(Preparation.Refused.class);
+    }
+
+    /** The real kernel never has the fake's table, so the rules count as lost as soon as nft fails. */
+    @ParameterizedTest
+    @CsvSource({"false, false, false", "true, false, true", "false, true, true"})
+    void shouldKillATaskThatLostItsRulesOnlyIfItOrTheClusterIsNew(
+            boolean newCluster, boolean imageUser, boolean killed) {
+        var firewall = (PortFilter) start();
+        var rules = new FakeRules();
+        rules.failsClosed = newCluster;
+        firewall.follow(rules);
+        var task = imageUser ? confined() : task(1000, 31_000, Map.of());
+        firewall.prepare(task);
+        assertThat(firewall.watch(task.config().containerId())).isEmpty();
+
+        broken = true;
+        nanos.addAndGet(HostTable.CHECK_NANOS);
+
+        assertThat(firewall.watch(task.config().containerId()).isPresent()).isEqualTo(killed);
+    }
+
+    private Launch confined() {
+        var plain = task(1_900_000_001, 31_000, Map.of());
+        var info = new ContainerInfo(
+                        "nginx", ContainerInfo.Network.BRIDGE, List.of(), List.of(), List.of(), false, false)
+                .withImageUser(Optional.of(""));
+        var task =
+                plain.config().task().toBuilder().container(Optional.of(info)).build();
+        return new Launch(plain.config().withTask(task), plain.limits(), plain.uid(), Map.of(), List.of());
+    }
+
     private static final class FakeRules implements PortFilter.Rules {
         PortFilter.Access access =
                 new PortFilter.Access(List.of(7), List.of(31_000), List.of(8), List.of("10.0.0.0/8"));
         boolean complete = true;
         boolean enabled = true;
+        boolean failsClosed;
+
+        @Override
+        public boolean failsClosed() {
+            return failsClosed;
+        }
 
         @Override
         public boolean complete() {

@@ -1,7 +1,9 @@
 package io.moorage.service.discovery;
 
+import io.moorage.api.Role;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.discovery.ServiceAddresses.Address;
+import io.moorage.api.tenancy.ImageUser;
 import io.moorage.service.engine.ServiceState;
 import io.moorage.service.engine.launch.TaskEnvironment;
 import io.moorage.service.engine.stored.App;
@@ -34,6 +36,12 @@ final class AppAddresses {
                 .toList();
         var owners = stablePorts(all, tcp);
         var instances = InstanceAddress.of(state, app, Instance::works);
+        boolean otherPorts = isConfined(definition)
+                && !definition.options().visibleTo().contains(Role.DEFAULT)
+                && instances.stream()
+                        .map(InstanceAddress::launched)
+                        .allMatch(launched ->
+                                launched.spec().user().equals(definition.spec().user()) || isConfined(launched));
         var ports = new ArrayList<ServiceAddresses.Port>();
         for (int index : tcp) {
             var port = all.get(index);
@@ -53,13 +61,19 @@ final class AppAddresses {
                             .distinct()
                             .limit(ServiceAddresses.ADDRESSES_MAX / tcp.size())
                             .toList(),
-                    isPublished(definition, index) ? TaskEnvironment.hostPortNames(definition, index) : List.of()));
+                    isPublished(definition, index) ? TaskEnvironment.hostPortNames(definition, index) : List.of(),
+                    otherPorts && index == tcp.getFirst()));
         }
         return new ServiceAddresses(
                 app.id().value(),
                 definition.roles().role(),
                 definition.options().visibleTo(),
                 ports);
+    }
+
+    /** Returns whether the firewall knows the app's instances by their network. */
+    static boolean isConfined(AppDefinition app) {
+        return app.spec().user().flatMap(ImageUser::parse).isPresent();
     }
 
     /** Returns whether the user has asked for ingresses to serve a port. */

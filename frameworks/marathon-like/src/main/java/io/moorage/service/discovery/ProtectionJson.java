@@ -22,6 +22,9 @@ final class ProtectionJson {
     static void write(ObjectNode json, AppDefinition app, LaunchPolicy policy) {
         of(app, policy).filter(setting -> !app.networking().ports().isEmpty()).ifPresent(setting -> {
             var protection = json.putObject("protection");
+            if (AppAddresses.isConfined(app)) {
+                protection.put("ownNetwork", true);
+            }
             app.networking().ports().stream()
                     .flatMap(port -> port.name().stream())
                     .filter(ServiceProtection::isMetricsPort)

@@ -1,7 +1,9 @@
 package io.moorage.service.http;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.Role;
 import io.moorage.api.scheduler.ClusterDefaults;
+import io.moorage.api.tenancy.ImageUser;
 import io.moorage.framework.model.Refusal;
 import io.moorage.service.engine.HostRoutes;
 import io.moorage.service.engine.ServiceEngine;
@@ -21,6 +23,7 @@ import io.moorage.workload.kind.KindFormat;
 import io.moorage.workload.kind.RejectedException;
 import io.moorage.workload.spec.Origin;
 import io.moorage.workload.spec.SharedFields;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -89,6 +92,19 @@ record ServiceFormat(ServiceEngine engine, ClusterDefaults defaults) implements 
     }
 
     private static List<String> warnings(AppDefinition app) {
+        var all = new ArrayList<>(placementWarnings(app));
+        if (app.spec().user().flatMap(ImageUser::parse).isPresent()
+                && !app.options().visibleTo().contains(Role.DEFAULT)
+                && app.networking().ports().stream()
+                        .anyMatch(port -> port.protocol().contains("udp"))) {
+            all.add(
+                    "If the cluster protects services, the UDP ports of '%s' are closed to everyone. To open its ports to everyone, set visibleTo: \"*\"."
+                            .formatted(app.id()));
+        }
+        return all;
+    }
+
+    private static List<String> placementWarnings(AppDefinition app) {
         var shared = app.spec().mounts().stream()
                 .filter(mount -> !mount.readOnly() && !mount.perInstance())
                 .findFirst();

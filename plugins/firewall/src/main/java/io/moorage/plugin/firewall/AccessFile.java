@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 
 /** The last access of a container, which applies after a restart of the agent until a master responds. */
 record AccessFile(Path path) {
+    static final Access OWN_USER = new Access(List.of(), List.of(), List.of(), List.of());
+
     private static final String VERSION = "1";
 
     /** Has three more lines, and is written only if they are needed. */
@@ -62,7 +64,7 @@ record AccessFile(Path path) {
         } catch (NumberFormatException damaged) {
             // Handled below.
         }
-        return Optional.of(new Access(List.of(), List.of(), List.of(), List.of()));
+        return Optional.of(OWN_USER);
     }
 
     private static List<Integer> numbers(String line) {

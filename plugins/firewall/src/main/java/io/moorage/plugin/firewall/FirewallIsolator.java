@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.DockerOptions;
-import io.moorage.api.NamedNetwork;
 import io.moorage.api.Value.Range;
 import io.moorage.api.Value.Ranges;
 import io.moorage.api.containerizer.ContainerConfig;
@@ -28,8 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
@@ -59,10 +56,7 @@ public final class FirewallIsolator implements PortFilter, Configurable {
     private final Path proc;
 
     private final Map<ContainerId, ContainerConfig> configs = new ConcurrentHashMap<>();
-    private final Map<ContainerId, Long> pids = new ConcurrentHashMap<>();
-
-    /** The script that each task's own network namespace has; empty if that is unknown. */
-    private final Map<ContainerId, String> privateScripts = new ConcurrentHashMap<>();
+    private final PrivateNetworks networks;
 
     /** Also held to remove a task, which a refresh would otherwise add again. */
     private final ReentrantLock refreshing = new ReentrantLock();
@@ -84,6 +78,7 @@ public final class FirewallIsolator implements PortFilter, Configurable {
         this.nftables = nftables;
         this.nanos = nanos;
         this.proc = proc;
+        this.networks = new PrivateNetworks(nftables, proc);
     }
 
     @Override
@@ -148,9 +143,9 @@ public final class FirewallIsolator implements PortFilter, Configurable {
                         : config.task().command().user().flatMap(RoleUser::id).orElse(0);
                 var protection = prepared ? Protection.read(config.environment()) : Optional.<Protection>empty();
                 var access = accessFile(id).read();
-                access.ifPresent(any -> privateScripts.put(id, ""));
+                access.ifPresent(any -> networks.recover(id));
                 configs.put(id, config);
-                tasks.put(id, new Ruleset.Task(uid, config.hostPorts(), protection, access));
+                tasks.put(id, new Ruleset.Task(uid, config.hostPorts(), protection, access, isConfined(config)));
             }
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot read the users of the running tasks: %s.".formatted(e), e);
@@ -183,7 +178,7 @@ public final class FirewallIsolator implements PortFilter, Configurable {
         configs.forEach((id, config) -> table().find(id).ifPresent(task -> {
             var access = enabled ? source.of(config) : Optional.<Access>empty();
             if (!access.equals(task.access())) {
-                changed.put(id, new Ruleset.Task(task.uid(), task.ports(), task.protection(), access));
+                changed.put(id, new Ruleset.Task(task.uid(), task.ports(), task.protection(), access, task.confined()));
             }
         }));
         table().protectServices(enabled);
@@ -214,15 +209,26 @@ public final class FirewallIsolator implements PortFilter, Configurable {
         int uid = launch.uid().orElse(0);
         try {
             var protection = Protection.read(config.environment());
-            var access = rules.flatMap(source -> source.of(config));
+            // Until a master responds, a container that may run as root admits only its own user.
+            boolean undecided = config.hasImageUser()
+                    && rules.filter(source -> !source.complete() && !source.enabled())
+                            .isPresent();
+            var access = undecided ? Optional.of(AccessFile.OWN_USER) : rules.flatMap(source -> source.of(config));
+            boolean bridged = isConfined(config)
+                    && (undecided || rules.filter(Rules::enabled).isPresent());
             var obstacle = protection
                     .flatMap(request -> obstacle(config, uid, request))
                     .or(() -> access.flatMap(any -> lowPort(config.hostPorts().ranges().stream())));
             if (obstacle.isEmpty()) {
-                obstacle = add(config, new Ruleset.Task(uid, config.hostPorts(), protection, access));
+                obstacle = add(
+                        config,
+                        new Ruleset.Task(uid, config.hostPorts(), protection, access, isConfined(config)),
+                        bridged);
             }
-            var isolation = withoutForgery(launch, uid);
-            if (protection.isEmpty() && access.isEmpty()) {
+            var isolation = bridged
+                    ? launch.unchanged().withDockerOption("network", TENANT_BRIDGE)
+                    : withoutForgery(launch, uid);
+            if (protection.isEmpty() && access.isEmpty() && !config.hasImageUser()) {
                 return isolation;
             }
             return obstacle.map(FirewallIsolator::refusal)
@@ -234,12 +240,12 @@ public final class FirewallIsolator implements PortFilter, Configurable {
         }
     }
 
-    private Optional<String> add(ContainerConfig config, Ruleset.Task task) throws IOException {
+    private Optional<String> add(ContainerConfig config, Ruleset.Task task, boolean bridged) throws IOException {
         var id = config.containerId();
         if (task.uid() > 0) {
             Files.writeString(userFile(id), Integer.toString(task.uid()));
         }
-        if (task.access().isPresent()) {
+        if (task.access().isPresent() || bridged) {
             accessFile(id).write(task.access());
             recordServices(true);
             table().protectServices(true);
@@ -250,10 +256,12 @@ public final class FirewallIsolator implements PortFilter, Configurable {
 
     /**
      * Drops the capabilities with which a container of a role's user could choose its tag. Newer versions of Docker grant
-     * an image's file capabilities despite {@code no-new-privileges}. What an operator has granted stays.
+     * an image's file capabilities despite {@code no-new-privileges}. What an operator has granted stays. A container with
+     * its image's user never has {@code NET_RAW}, and its tag does not depend on its user.
      */
     private static Preparation.Isolation withoutForgery(Launch launch, int uid) {
         boolean confined = launch.config().hasImage()
+                && !launch.config().hasImageUser()
                 && RoleUser.id(uid + ":" + uid).isPresent()
                 && launch.config().task().container().stream()
                         .noneMatch(container -> DockerOptions.isPrivileged(container)
@@ -297,9 +305,9 @@ public final class FirewallIsolator implements PortFilter, Configurable {
     @Override
     public void isolate(ContainerId containerId, long pid) {
         table().find(containerId).ifPresent(task -> {
-            pids.put(containerId, pid);
+            networks.started(containerId, pid);
             // This happens if the agent is in a container and Docker is not.
-            if (task.protection().isPresent() && privateNetwork(containerId).isPresent()) {
+            if (task.protection().isPresent() && networks.namespace(containerId).isPresent()) {
                 throw new IllegalStateException(message("it is not in the agent's network namespace"));
             }
             updatePrivateNetwork(containerId, task);
@@ -314,67 +322,37 @@ public final class FirewallIsolator implements PortFilter, Configurable {
         task.ifPresent(found -> updatePrivateNetwork(containerId, found));
         return task.flatMap(Ruleset.Task::protection)
                 .flatMap(request -> table().lastingFailure())
+                .or(() -> task.filter(found -> needsHostRules(containerId, found))
+                        .flatMap(found -> table().openFailure()))
                 .map(cause -> Limitation.killed(message(cause)));
     }
 
-    /** Loads the rules of a task's own network namespace, where they disappear with the namespace. */
+    /** Returns whether a task must not run without the host's rules. */
+    private boolean needsHostRules(ContainerId id, Ruleset.Task task) {
+        var config = configs.get(id);
+        return (task.access().isPresent() || task.protection().isPresent())
+                && (failsClosed() || (config != null && config.hasImageUser()))
+                && !networks.isClosed(id);
+    }
+
+    private boolean failsClosed() {
+        return rules.filter(Rules::failsClosed).isPresent();
+    }
+
     private void updatePrivateNetwork(ContainerId id, Ruleset.Task task) {
-        boolean tagged = task.uid() > 0 || table().protectsServices();
-        if (!tagged && !privateScripts.containsKey(id)) {
-            return;
+        var config = configs.get(id);
+        if (config != null) {
+            networks.update(config, task, ruleset, table().protectsServices(), failsClosed());
         }
-        privateNetwork(id).ifPresent(namespace -> {
-            // The members of a task group share a namespace, and can have different users.
-            var own = new Ruleset("moorage_" + task.uid(), ruleset.lowestPort(), ruleset.ephemeral());
-            boolean closed = task.access().isPresent()
-                    && Optional.ofNullable(configs.get(id))
-                            .filter(FirewallIsolator::isBridged)
-                            .isPresent();
-            var script = own.script(new TreeSet<>(tagged ? Set.of(task.uid()) : Set.of()), List.of(), false)
-                    + ServiceRules.bridged(closed);
-            var before = privateScripts.put(id, script);
-            try {
-                if (!script.equals(before)) {
-                    nftables.run(List.of("nsenter", "--net=" + namespace), script);
-                }
-            } catch (IOException e) {
-                if (table().protectsServices()) {
-                    privateScripts.put(id, ""); // The next watch retries.
-                }
-                LOG.log(
-                        Files.exists(namespace) && !"".equals(before) ? Level.WARNING : Level.DEBUG,
-                        "Cannot load the firewall rules of container '%s': %s.".formatted(id.value(), e.getMessage()));
-            }
-        });
     }
 
-    /** On a named network, peers connect to the private address and to ports that get no tag, so it stays open. */
-    private static boolean isBridged(ContainerConfig config) {
-        if (!config.hasImage()) {
-            return config.networks().stream().map(NamedNetwork::name).toList().equals(List.of("mesos-bridge"));
-        }
-        var container = config.task().container().orElseThrow();
-        return DockerOptions.value(container.parameters(), "network")
-                .map(name -> name.equals("bridge") || name.equals("default"))
-                .orElse(config.networks().isEmpty() && container.network() == ContainerInfo.Network.BRIDGE);
-    }
-
-    private Optional<Path> privateNetwork(ContainerId id) {
-        return Optional.ofNullable(pids.get(id))
-                .map(pid -> proc.resolve(pid + "/ns/net"))
-                .filter(namespace -> {
-                    try {
-                        return !Files.isSameFile(namespace, proc.resolve("self/ns/net"));
-                    } catch (IOException exited) {
-                        return false;
-                    }
-                });
+    private static boolean isConfined(ContainerConfig config) {
+        return config.hasImageUser() && PrivateNetworks.isBridged(config);
     }
 
     @Override
     public void cleanup(ContainerId containerId) {
-        pids.remove(containerId);
-        privateScripts.remove(containerId);
+        networks.remove(containerId);
         refreshing.lock();
         try {
             configs.remove(containerId);

@@ -45,7 +45,7 @@ final class HostTable {
         tasks.putAll(added);
         added.values().stream().map(Ruleset.Task::uid).filter(uid -> uid > 0).forEach(users::add);
         return update(added.values().stream()
-                .anyMatch(task -> task.protection().isPresent() || task.access().isPresent()));
+                .anyMatch(task -> task.protection().isPresent() || task.access().isPresent() || task.confined()));
     }
 
     /** Sets whether services are protected, from the next {@link #add} on. */
@@ -78,6 +78,11 @@ final class HostTable {
     /** Like {@link #check}, but returns only a failure that has lasted for the grace period. */
     synchronized Optional<String> lastingFailure() {
         return check().filter(cause -> nanos.getAsLong() - failingSince >= GRACE_NANOS);
+    }
+
+    /** Like {@link #check}, but returns only a failure that leaves the ports of services open. */
+    synchronized Optional<String> openFailure() {
+        return check().filter(cause -> services && RuleProbe.isLost(ruleset.table()));
     }
 
     /** Deletes the table unless tasks need it. Those stay protected while no agent runs. */

@@ -29,14 +29,31 @@ record Ruleset(String table, long lowestPort, Ranges ephemeral) {
 
     /** Tags precede the checks of every agent on the host, and both precede address translation at priority -100. */
     private static final Map<String, String> HOOKS = Map.of(
-            "input", "input priority -10",
-            "output", "output priority -10",
-            "early", "output priority -160",
-            "local", "output priority -150",
-            "arriving", "prerouting priority -150");
+            "input",
+            "input priority -10",
+            "output",
+            "output priority -10",
+            "early",
+            "output priority -160",
+            "local",
+            "output priority -150",
+            "arriving",
+            "prerouting priority -150",
+            "leaving",
+            "postrouting priority -10");
 
-    /** A task with the ports from its offer. It has {@code access} if it is an instance of a protected service. */
-    record Task(int uid, Ranges ports, Optional<Protection> protection, Optional<PortFilter.Access> access) {}
+    /**
+     * A task with the ports from its offer.
+     *
+     * @param access present if the launch policy protects the task
+     * @param confined whether it is a bridged container with {@link ContainerRules}
+     */
+    record Task(
+            int uid,
+            Ranges ports,
+            Optional<Protection> protection,
+            Optional<PortFilter.Access> access,
+            boolean confined) {}
 
     /** Returns a script that replaces the rules in one transaction. The sets keep what they have recorded. */
     String script(SortedSet<Integer> users, Collection<Task> tasks, boolean services) {
@@ -62,6 +79,10 @@ record Ruleset(String table, long lowestPort, Ranges ephemeral) {
                 .forEach(uid -> script.rule(
                         "tag", "meta skuid %d tcp ackseq set %d accept".formatted(uid, ServiceRules.tag(uid))));
         if (services) {
+            script.rule("early", RuleProbe.rule(table));
+            if (tasks.stream().anyMatch(Task::confined)) {
+                BridgeRules.write(tasks, lowestPort, script::rule);
+            }
             ServiceRules.write(tasks, lowestPort, script::rule);
         }
         for (int uid : owners) {
@@ -125,12 +146,12 @@ record Ruleset(String table, long lowestPort, Ranges ephemeral) {
         }
     }
 
-    private static Resources union(Stream<Ranges> all) {
+    static Resources union(Stream<Ranges> all) {
         return Resources.sum(
                 all.map(ports -> Resources.NONE.with(Resources.PORTS, ports)).toList());
     }
 
-    private static String set(Ranges ports) {
+    static String set(Ranges ports) {
         return ports.ranges().stream()
                 .map(range -> range.count() == 1 ? Long.toString(range.begin()) : range.begin() + "-" + range.end())
                 .collect(Collectors.joining(", ", "{ ", " }"));

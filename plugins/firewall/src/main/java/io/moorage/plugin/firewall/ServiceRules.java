@@ -18,12 +18,17 @@ import java.util.stream.Stream;
  */
 final class ServiceRules {
     /** No user has these IDs. Root needs a tag of its own, because 0 means that there is none. */
-    private static final long AGENT = 4_294_967_295L;
+    static final long AGENT = 4_294_967_295L;
 
     private static final long ROOT = 4_294_967_294L;
 
     /** No port admits it. Without a tag, a download could pass as a program at an ingress' address. */
-    private static final long DOWNLOAD = 4_294_967_293L;
+    static final long DOWNLOAD = 4_294_967_293L;
+
+    private static final long PORT_TAG = 0xfffe_0000L;
+
+    /** The agent's tags for a confined container's undeclared ports. The lower half is the port. */
+    static final String PORT_TAGS = "%d-%d".formatted(PORT_TAG + 1, PORT_TAG + 65_535);
 
     private ServiceRules() {}
 
@@ -39,8 +44,13 @@ final class ServiceRules {
                         "origin", "meta skuid 0 %s dscp %d goto download".formatted(family, PortFilter.DOWNLOAD_DSCP)));
         rules.accept("download", "tcp dport >= %d tcp ackseq set %d".formatted(lowestPort, DOWNLOAD));
         rules.accept("download", "accept");
+        tagOtherPorts(rules);
         // Docker relays a published port as root if the client is on the same bridge or on loopback.
-        Stream.of("ip dscp " + PortFilter.AGENT_DSCP, "ip6 dscp " + PortFilter.AGENT_DSCP, "oifname \"docker0\"")
+        Stream.of(
+                        "ip dscp " + PortFilter.AGENT_DSCP,
+                        "ip6 dscp " + PortFilter.AGENT_DSCP,
+                        "oifname \"docker0\"",
+                        "oifname " + BridgeRules.BRIDGE)
                 .forEach(own -> rules.accept("origin", "meta skuid 0 %s goto admit".formatted(own)));
         rules.accept("origin", "tcp dport >= %d jump tag".formatted(lowestPort));
         rules.accept("admit", "tcp ackseq set %d accept".formatted(AGENT));
@@ -55,12 +65,27 @@ final class ServiceRules {
                     .flatMap(task -> admitted(port, task))
                     .distinct()
                     .forEach(match -> rules.accept(chain, match + " goto admit"));
+            if (owners.stream().allMatch(Ruleset.Task::confined)) {
+                rules.accept(chain, "tcp ackseq %s accept".formatted(PORT_TAGS));
+            }
             rules.accept(chain, "drop");
         });
         if (!verdicts.isEmpty()) {
             var rule = "%s fib daddr type local tcp dport vmap { %s }".formatted(SYN, String.join(", ", verdicts));
             Stream.of("arriving", "local").forEach(chain -> rules.accept(chain, rule));
         }
+    }
+
+    /** Copies the port from the socket's mark bit by bit, because nft does not convert a mark to a number. */
+    private static void tagOtherPorts(BiConsumer<String, String> rules) {
+        rules.accept(
+                "origin",
+                "meta skuid 0 meta mark & 0xffff0000 == %d goto other_port".formatted(PortFilter.OTHER_PORT_MARK));
+        rules.accept("other_port", "tcp ackseq set " + PORT_TAG);
+        for (int bit = 0; bit < Short.SIZE; bit++) {
+            rules.accept("other_port", "meta mark & %1$d != 0 tcp ackseq set tcp ackseq | %1$d".formatted(1 << bit));
+        }
+        rules.accept("other_port", "meta mark set 0 accept");
     }
 
     /** The containers of a pod share their ports, and can have different users. */
@@ -99,12 +124,12 @@ final class ServiceRules {
     }
 
     /** Returns the script for a container's network namespace that closes its private address, or opens it. */
-    static String bridged(boolean closed) {
+    static String bridged(boolean closed, boolean failsClosed) {
         return "add table inet moorage_service\ndelete table inet moorage_service\n"
                 + (closed ? """
                 add table inet moorage_service
                 add chain inet moorage_service input { type filter hook input priority -10; }
-                add rule inet moorage_service input %s iifname != "lo" tcp ackseq != %d drop
-                """.formatted(SYN, AGENT) : "");
+                add rule inet moorage_service input %s iifname != "lo" tcp ackseq != %d %s
+                """.formatted(SYN, AGENT, failsClosed ? ContainerRules.REJECT : "drop") : "");
     }
 }

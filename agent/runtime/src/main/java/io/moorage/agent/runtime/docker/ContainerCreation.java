@@ -79,7 +79,7 @@ final class ContainerCreation {
         GroupNetworks.holder(config, container)
                 .ifPresentOrElse(
                         holder -> host.withNetworkMode(GroupNetworks.JOIN + holder),
-                        () -> connect(container, host, create));
+                        () -> connect(container, isolation, host, create));
         var parameters = new DockerParameters(IsolatorOptions.apply(isolation, info.parameters(), host));
         for (var parameter : info.parameters()) {
             DockerLimits.excess(parameter, Limits.of(container.task())).ifPresent(problem -> {
@@ -167,8 +167,10 @@ final class ContainerCreation {
     }
 
     /** Sets the network and the published ports. */
-    void connect(ContainerConfig container, HostConfig host, CreateContainerCmd create) {
-        var mode = networkMode(container);
+    void connect(ContainerConfig container, Isolation isolation, HostConfig host, CreateContainerCmd create) {
+        var mode = isolation.dockerOptions().contains(TenantBridge.OPTION)
+                ? TenantBridge.OPTION.value()
+                : networkMode(container);
         host.withNetworkMode(mode);
         if (container.portMappings().isEmpty()) {
             return;

@@ -92,8 +92,9 @@ final class DockerStart {
             if (access.isClosedTo(container)) {
                 return new Outcome.ImageMissing();
             }
+            TenantBridge.prepare(engine, isolation);
             NamedNetworks.require(engine, container.networks());
-            groups.join(container);
+            groups.join(container, isolation);
             boolean fresh;
             try {
                 fresh = create(container, isolation);

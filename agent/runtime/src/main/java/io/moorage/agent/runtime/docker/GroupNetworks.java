@@ -6,6 +6,7 @@ import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.HostConfig;
 import io.moorage.api.ContainerId;
 import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.api.isolation.Preparation.Isolation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -57,11 +58,11 @@ final class GroupNetworks {
     }
 
     /** Starts the container's holder, if it needs one and none is running. */
-    void join(ContainerConfig container) throws EngineUnavailableException {
+    void join(ContainerConfig container, Isolation isolation) throws EngineUnavailableException {
         var name = holder(config, container);
         if (name.isPresent()) {
             adopt(container);
-            start(container, name.get());
+            start(container, isolation, name.get());
         }
     }
 
@@ -73,14 +74,15 @@ final class GroupNetworks {
         }
     }
 
-    private synchronized void start(ContainerConfig member, String name) throws EngineUnavailableException {
+    private synchronized void start(ContainerConfig member, Isolation isolation, String name)
+            throws EngineUnavailableException {
         var state = EngineState.ask(engine, name);
         if (state instanceof EngineState.Running) {
             return;
         }
         if (state instanceof EngineState.Absent) {
             importImage();
-            create(member, name);
+            create(member, isolation, name);
         }
         NamedNetworks.connectOthers(engine, name, member.networks());
         engine.call(docker -> docker.startContainerCmd(name).exec());
@@ -108,7 +110,7 @@ final class GroupNetworks {
         }
     }
 
-    private void create(ContainerConfig member, String name) throws EngineUnavailableException {
+    private void create(ContainerConfig member, Isolation isolation, String name) throws EngineUnavailableException {
         var host = new HostConfig()
                 .withReadonlyRootfs(true)
                 .withCapDrop(Capability.ALL)
@@ -127,7 +129,7 @@ final class GroupNetworks {
                         config.owner(),
                         ContainerLabels.CONTAINER,
                         member.networkOwner().value()));
-        new ContainerCreation(config).connect(member, host, create);
+        new ContainerCreation(config).connect(member, isolation, host, create);
         engine.call(docker -> create.withHostConfig(host).exec());
     }
 }

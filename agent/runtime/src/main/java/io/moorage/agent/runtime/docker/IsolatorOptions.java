@@ -27,7 +27,7 @@ public final class IsolatorOptions {
     public static void validate(List<Parameter> options) {
         for (var option : options) {
             var name = DockerOptions.name(option);
-            if (name.equals(GPUS)) {
+            if (name.equals(GPUS) || option.equals(TenantBridge.OPTION)) {
                 continue;
             }
             if (!DockerOptions.names().contains(name)

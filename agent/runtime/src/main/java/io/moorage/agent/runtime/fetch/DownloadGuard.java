@@ -11,6 +11,8 @@ import java.net.SocketAddress;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.apache.hc.client5.http.SystemDefaultDnsResolver;
 
 /**
@@ -57,8 +59,11 @@ final class DownloadGuard extends SystemDefaultDnsResolver {
 
     private static List<InterfaceAddress> bridge() throws UnknownHostException {
         try {
-            var bridge = NetworkInterface.getByName("docker0");
-            return bridge == null ? List.of() : bridge.getInterfaceAddresses();
+            return Stream.of(
+                            NetworkInterface.getByName("docker0"), NetworkInterface.getByName(PortFilter.TENANT_BRIDGE))
+                    .filter(Objects::nonNull)
+                    .flatMap(bridge -> bridge.getInterfaceAddresses().stream())
+                    .toList();
         } catch (SocketException e) {
             throw new UnknownHostException("cannot read the addresses of Docker's bridge: " + e.getMessage());
         }

@@ -126,16 +126,23 @@ final class Forwarder {
         var traffic = new Traffic();
         connections.add(traffic);
         try {
-            Relay.run(
-                    client,
-                    instances.getOrDefault(virtual, new Instances(List.of())).connect(traffic, table.marked()),
-                    traffic);
+            Relay.run(client, connect(virtual, traffic), traffic);
         } catch (IOException | InterruptedException e) {
             reject(client, virtual, String.valueOf(e.getMessage()));
         } finally {
             connections.remove(traffic);
             limits.release(caller);
         }
+    }
+
+    private SocketChannel connect(Endpoint virtual, Traffic traffic) throws IOException {
+        var declared = instances.get(virtual);
+        return declared != null
+                ? declared.connect(traffic, table.marked(), 0)
+                : instances
+                        .getOrDefault(
+                                new Endpoint(virtual.host(), ForwardingTable.OTHER_PORTS), new Instances(List.of()))
+                        .connect(traffic, true, virtual.port());
     }
 
     private void reject(SocketChannel client, Endpoint virtual, String cause) {

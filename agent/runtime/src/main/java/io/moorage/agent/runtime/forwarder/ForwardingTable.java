@@ -34,6 +34,12 @@ public record ForwardingTable(
     /** A forwarder that cannot mark connections rejects this version, and is therefore replaced. */
     private static final String MARKED_HEADER = "moorage-forwarding-table 2";
 
+    /** The same for a forwarder that does not know {@link #OTHER_PORTS}. */
+    private static final String OTHER_PORTS_HEADER = "moorage-forwarding-table 3";
+
+    /** The port of a route that stands for all ports without a route. It applies only to marked connections. */
+    public static final int OTHER_PORTS = 65_536;
+
     /** A host without white space, and a TCP port. */
     public record Endpoint(String host, int port) {
         @Override
@@ -66,7 +72,9 @@ public record ForwardingTable(
 
     public ForwardingTable {
         // Neighboring endpoints have neighboring hash codes, for which Map.copyOf takes quadratic time.
-        routes = Collections.unmodifiableMap(new HashMap<>(routes));
+        var usable = new HashMap<>(routes);
+        usable.keySet().removeIf(virtual -> !marked && virtual.port() == OTHER_PORTS);
+        routes = Collections.unmodifiableMap(usable);
         views = Map.copyOf(views);
         grants = Set.copyOf(grants);
     }
@@ -102,7 +110,7 @@ public record ForwardingTable(
     }
 
     String format() {
-        var lines = new ArrayList<>(List.of(marked ? MARKED_HEADER : HEADER, "listen " + listen, "agent " + agentPid));
+        var lines = new ArrayList<>(List.of(header(), "listen " + listen, "agent " + agentPid));
         routes.forEach((virtual, instances) -> lines.add(line("route " + virtual, instances)));
         views.forEach((role, addresses) -> lines.add(line("view " + role, addresses)));
         for (var grant : grants) {
@@ -116,6 +124,15 @@ public record ForwardingTable(
         return String.join("\n", lines) + "\n";
     }
 
+    private String header() {
+        if (!marked) {
+            return HEADER;
+        }
+        return routes.keySet().stream().anyMatch(virtual -> virtual.port() == OTHER_PORTS)
+                ? OTHER_PORTS_HEADER
+                : MARKED_HEADER;
+    }
+
     private static String line(String start, Iterable<?> words) {
         var line = new StringBuilder(start);
         words.forEach(word -> line.append(' ').append(word));
@@ -123,7 +140,7 @@ public record ForwardingTable(
     }
 
     static ForwardingTable parse(String text) throws IOException {
-        boolean marked = text.startsWith(MARKED_HEADER + "\n");
+        boolean marked = text.startsWith(MARKED_HEADER + "\n") || text.startsWith(OTHER_PORTS_HEADER + "\n");
         if (!marked && !text.startsWith(HEADER + "\n")) {
             throw new IOException("the forwarding table is damaged or from a newer version");
         }

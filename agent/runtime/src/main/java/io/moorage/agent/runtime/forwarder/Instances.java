@@ -2,6 +2,7 @@ package io.moorage.agent.runtime.forwarder;
 
 import io.moorage.agent.runtime.MarkedSockets;
 import io.moorage.agent.runtime.forwarder.ForwardingTable.Endpoint;
+import io.moorage.api.isolation.PortFilter;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -17,6 +18,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** Connects to the instances behind one virtual port, in round robin. Thread-safe. */
 final class Instances {
+    private static final int SOL_SOCKET = 1;
+    private static final int SO_MARK = 36;
     private static final int ATTEMPTS_MAX = 5;
     private static final int CONNECT_TIMEOUT_MILLIS = 2000;
     private static final Duration AVOIDED = Duration.ofSeconds(5);
@@ -36,13 +39,20 @@ final class Instances {
         return all;
     }
 
-    SocketChannel connect(Traffic traffic, boolean marked) throws IOException {
+    /** Connects to an instance. Unless {@code otherPort} is 0, the firewall leads the connection to that port of it. */
+    SocketChannel connect(Traffic traffic, boolean marked, int otherPort) throws IOException {
         var failure = new IOException("the service has no healthy instance");
         for (var instance : candidates()) {
             traffic.connecting(instance);
             var socket = SocketChannel.open();
             try {
+                if (otherPort != 0) {
+                    setMark(socket, PortFilter.OTHER_PORT_MARK | otherPort);
+                }
                 MarkedSockets.connect(socket.socket(), resolve(instance), CONNECT_TIMEOUT_MILLIS, marked);
+                if (otherPort != 0) {
+                    setMark(socket, 0);
+                }
                 return socket;
             } catch (IOException e) {
                 socket.close();
@@ -51,6 +61,12 @@ final class Instances {
             }
         }
         throw failure;
+    }
+
+    private static void setMark(SocketChannel socket, int mark) throws IOException {
+        Syscalls.checked(
+                Syscalls.setsockopt(Syscalls.descriptor(socket), SOL_SOCKET, SO_MARK, new int[] {mark}, Integer.BYTES),
+                "mark a socket");
     }
 
     /** Instances that failed recently come last. */

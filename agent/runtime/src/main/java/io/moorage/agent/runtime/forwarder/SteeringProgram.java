@@ -11,7 +11,7 @@ import java.util.List;
  *
  * <pre>
  * if (address, 0) is not in endpoints: look up the socket as usual
- * if (address, port) is not in endpoints: refuse
+ * if neither (address, port) nor (address, OTHER_PORTS) is in endpoints: refuse
  * deliver to sockets[0], or refuse if that fails, as it does for UDP
  * </pre>
  */
@@ -98,7 +98,13 @@ final class SteeringProgram {
         passUnlessVirtual(LOCAL_ADDRESS, endpoints);
 
         copyToKey(LOCAL_PORT, KEY_PORT);
+        var toDeliver = new ArrayList<Integer>();
+        mapAndKey(endpoints, KEY_ADDRESS);
+        emit(CALL, 0, 0, 0, MAP_LOOKUP);
+        jump(JUMP_IF_DIFFERENT, 0, toDeliver);
+        emit(STORE_CONSTANT, STACK, 0, KEY_PORT, ForwardingTable.OTHER_PORTS);
         lookUp(endpoints, KEY_ADDRESS, toDrop);
+        land(toDeliver);
 
         emit(STORE_CONSTANT, STACK, 0, KEY_PORT, 0);
         lookUp(sockets, KEY_PORT, toDrop);
@@ -143,14 +149,18 @@ final class SteeringProgram {
         emit(ADD, 2, 0, 0, key);
     }
 
-    /** Compares a register with zero. The distance is filled in by {@link #exit}. */
+    /** Compares a register with zero. The distance is filled in by {@link #land}. */
     private void jump(int condition, int register, List<Integer> target) {
         target.add(code.position());
         emit(condition, register, 0, 0, 0);
     }
 
-    private void exit(List<Integer> jumps, int verdict) {
+    private void land(List<Integer> jumps) {
         jumps.forEach(jump -> code.putShort(jump + 2, (short) ((code.position() - jump) / Long.BYTES - 1)));
+    }
+
+    private void exit(List<Integer> jumps, int verdict) {
+        land(jumps);
         emit(SET, 0, 0, 0, verdict);
         emit(EXIT, 0, 0, 0, 0);
     }

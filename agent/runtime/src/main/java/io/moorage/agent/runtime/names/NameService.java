@@ -16,6 +16,7 @@ import io.moorage.api.containerizer.Containerizer;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.discovery.ServiceHostName;
 import io.moorage.api.scheduler.ClusterDefaults;
+import io.moorage.api.tenancy.ServiceProtection;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -213,10 +214,16 @@ public final class NameService implements TaskNames.Source {
             return aliases.addTo(state.addresses(id, role));
         }
 
-        /** An instance of the first service may arrive before that service's addresses. */
+        /**
+         * An instance of the first service may arrive before that service's addresses. A team's task has a mount namespace
+         * anyway, so names for services that appear later cost it little.
+         */
         @Override
         public boolean expected() {
-            return app.isPresent() || state.hasServices(role);
+            return app.isPresent()
+                    || "true".equals(container.environment().get(VARIABLE))
+                    || (defaults.get().atLeast(5) && ServiceProtection.covers(role))
+                    || state.hasServices(role);
         }
 
         @Override

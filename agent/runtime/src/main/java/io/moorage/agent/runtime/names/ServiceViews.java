@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.names;
 
+import io.moorage.agent.runtime.forwarder.ForwardingTable;
 import io.moorage.agent.runtime.forwarder.ForwardingTable.Endpoint;
 import io.moorage.api.Role;
 import io.moorage.api.discovery.ServiceAddresses;
@@ -59,7 +60,7 @@ record ServiceViews(Map<Role, SortedMap<String, String>> addresses, Map<Endpoint
     private static int stablePorts(ServiceAddresses service) {
         int count = 0;
         for (var port : service.ports()) {
-            count += port.stablePorts().size();
+            count += port.stablePorts().size() + (port.otherPorts() ? 1 : 0);
         }
         return count;
     }
@@ -73,5 +74,8 @@ record ServiceViews(Map<Role, SortedMap<String, String>> addresses, Map<Endpoint
                 .map(instance -> new Endpoint(instance.host(), instance.port()))
                 .toList();
         port.stablePorts().forEach(stable -> routes.putIfAbsent(new Endpoint(address, stable), instances));
+        if (port.otherPorts()) {
+            routes.putIfAbsent(new Endpoint(address, ForwardingTable.OTHER_PORTS), instances);
+        }
     }
 }

@@ -23,7 +23,7 @@ public interface TaskNames {
     /** Returns the virtual address of each name. */
     SortedMap<String, String> addresses() throws IOException;
 
-    /** Returns whether the task's role has services, or is about to. */
+    /** Returns whether the task's role has services, or the task must see those that appear later. */
     boolean expected();
 
     /** Returns whether a process task may be meant to mount file systems for the host, which a mount namespace would hide. */

@@ -47,8 +47,19 @@ class ForwardingTableTest {
                         network blue 42 /run/a b
                         """)).isEqualTo(TABLE);
         assertThat(ForwardingTable.parse(TABLE.format())).isEqualTo(TABLE);
-        assertThatThrownBy(() -> ForwardingTable.parse("moorage-forwarding-table 3\n"))
+        assertThatThrownBy(() -> ForwardingTable.parse("moorage-forwarding-table 4\n"))
                 .hasMessageContaining("newer version");
+    }
+
+    @Test
+    void shouldRouteOtherPortsOnlyBehindAFirewallAndReplaceAnOlderForwarderForThat() throws IOException {
+        var routes = Map.of(new Endpoint(DB, ForwardingTable.OTHER_PORTS), List.of(new Endpoint("10.0.0.1", 31000)));
+        var marked = new ForwardingTable("127.200.0.0", 7, routes, Map.of(), Set.of(), true);
+
+        assertThat(marked.format()).startsWith("moorage-forwarding-table 3");
+        assertThat(ForwardingTable.parse(marked.format()).routes()).isEqualTo(routes);
+        assertThat(new ForwardingTable("127.200.0.0", 7, routes, Map.of(), Set.of()).routes())
+                .isEmpty();
     }
 
     @Test

@@ -35,6 +35,9 @@ final class PublishedAddresses {
         if (protection.isObject()) {
             field.accept("protected", "by the launch policy; connections from other tenants and from hosts time out");
         }
+        if (protection.path("ownNetwork").asBoolean()) {
+            field.accept("other ports", "TCP is open by name to the roles that see the service; UDP is closed");
+        }
         if (!protection.path("metricsPorts").isEmpty()) {
             field.accept("monitoring", monitoring(protection));
         }

@@ -1,5 +1,6 @@
 package io.moorage.engine.command.scheduler;
 
+import io.moorage.api.ContainerInfo;
 import io.moorage.api.Role;
 import io.moorage.api.StatusReason;
 import io.moorage.api.TaskInfo;
@@ -28,6 +29,9 @@ import java.util.stream.Stream;
 
 /** Applies the launch policy to the operations of one accept. */
 final class LaunchAuthorization {
+    private static final String NO_FIREWALL =
+            "Cannot start a container with its image's user: the agent has no working firewall plugin, which 'protect_services' needs. Run 'moor doctor'.";
+
     private final View view;
     private final Result.Draft draft;
     private final SchedulerCallHandler.Caller caller;
@@ -69,7 +73,10 @@ final class LaunchAuthorization {
     }
 
     /** Returns the allowed operations with default users filled in, and reports TASK_ERROR for the other tasks. */
-    List<Operation> filter(List<Operation> operations) {
+    List<Operation> filter(List<Operation> requested) {
+        var operations = view.launchPolicy().serviceProtection().isEmpty()
+                ? requested
+                : requested.stream().flatMap(this::behindFirewall).toList();
         if (requester.rules(role).isEmpty()) {
             return operations;
         }
@@ -80,6 +87,34 @@ final class LaunchAuthorization {
                     case LaunchGroup group -> allowedGroup(group).stream();
                 })
                 .toList();
+    }
+
+    /** An agent can lose its firewall after the offer, and a scheduler can ignore that it has none. */
+    private Stream<Operation> behindFirewall(Operation operation) {
+        return switch (operation) {
+            case Launch launch
+            when launch.tasks().stream().anyMatch(this::lacksFirewall) -> {
+                launch.tasks().stream()
+                        .filter(this::lacksFirewall)
+                        .forEach(task -> reject(task, StatusReason.TASK_UNAUTHORIZED, NO_FIREWALL));
+                yield Stream.of(new Launch(launch.tasks().stream()
+                        .filter(task -> !lacksFirewall(task))
+                        .toList()));
+            }
+            case LaunchGroup group
+            when group.tasks().stream().anyMatch(this::lacksFirewall) -> {
+                group.tasks().forEach(task -> reject(task, StatusReason.TASK_GROUP_UNAUTHORIZED, NO_FIREWALL));
+                yield Stream.empty();
+            }
+            default -> Stream.of(operation);
+        };
+    }
+
+    private boolean lacksFirewall(TaskInfo task) {
+        return task.container().flatMap(ContainerInfo::imageUser).isPresent()
+                && view.agent(task.agentId())
+                        .filter(agent -> !agent.info().filtersPorts())
+                        .isPresent();
     }
 
     /** The submitter of a plugin's task is unknown, so the role is restricted if any tenant could have used it. */

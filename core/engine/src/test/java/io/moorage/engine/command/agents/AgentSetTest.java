@@ -3,8 +3,12 @@ package io.moorage.engine.command.agents;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.ContainerInfo;
 import io.moorage.api.DrainConfig;
+import io.moorage.api.Resources;
 import io.moorage.api.RuntimeStatus;
+import io.moorage.api.TaskId;
+import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
 import io.moorage.api.Value;
 import io.moorage.api.scheduler.ClusterAgent;
@@ -18,6 +22,7 @@ import io.moorage.engine.scene.FakeFramework;
 import io.moorage.engine.scene.Scene;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -115,6 +120,22 @@ class AgentSetTest {
                 .extracting(AgentsChanged::complete)
                 .containsExactly(false, true);
         assertThat(known()).hasSize(AgentsChanged.AGENTS_MAX + 1);
+    }
+
+    @Test
+    void shouldRejectAContainerWithItsImagesUserOnAnAgentWithoutAFirewall() {
+        scene.protectServices(true);
+        var info = new ContainerInfo(
+                        "nginx", ContainerInfo.Network.BRIDGE, List.of(), List.of(), List.of(), false, false)
+                .withImageUser(Optional.of(""));
+        var task = TaskInfo.builder(new TaskId("root"), agent.id())
+                .resources(Resources.of(1, 32, 0))
+                .container(Optional.of(info))
+                .build();
+
+        framework.accept(framework.offerOf(agent), task);
+
+        assertThat(framework.statuses("root")).singleElement().asString().contains("TASK_ERROR", "no working firewall");
     }
 
     @Test
