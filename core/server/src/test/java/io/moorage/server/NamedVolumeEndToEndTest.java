@@ -1,0 +1,100 @@
+package io.moorage.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.cli.client.Json;
+import io.moorage.testing.Await;
+import io.moorage.testing.LocalCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs {@code examples/volume.yaml} on two agents with a team's token. Each start of the service adds a line to the volume. */
+@Tag("root")
+@Tag("restic")
+class NamedVolumeEndToEndTest {
+    private static final String ACLS = """
+            {"use_plugins":[{"principals":{"values":["auditor"]},"plugins":{"type":"NONE"}}]}""";
+
+    private LocalCluster up;
+    private TokenHolder operator;
+    private TokenHolder team;
+
+    @BeforeEach
+    void start(@TempDir Path store) throws IOException {
+        up = new LocalCluster("marathon-like", "batch", "../plugins/directory-store");
+        Files.setPosixFilePermissions(up.home(), PosixFilePermissions.fromString("rwxr-xr-x"));
+        up.start(
+                "--authenticate",
+                "--acls",
+                ACLS,
+                "--agents",
+                "2",
+                "--runtime",
+                "process",
+                "--archive",
+                store.toString());
+        TokenHolder.create(up, "cleanup --save");
+        operator = TokenHolder.create(up, "operator");
+        team = TokenHolder.create(up, "developer --role shop");
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        up.close();
+    }
+
+    @Test
+    void shouldShareSnapshotMoveAndRecoverAVolume() {
+        run(team, "run ../../examples/volume.yaml");
+        assertThat(run(team, "logs reader")).contains("started");
+        assertThat(run(team, "describe reader")).contains("Named volumes:");
+        assertThat(TokenHolder.create(up, "auditor --role shop")
+                        .moor("volume", "move", "journal")
+                        .errors())
+                .contains("not authorized");
+
+        run(team, "volume snapshot journal");
+        assertThat(run(team, "describe writer")).containsPattern("journal +shop +ready .* ago");
+        assertThat(run(operator, "drain %s --dry-run".formatted(holder())))
+                .contains("restarts where the volume goes", "moves to agent");
+
+        var first = holder();
+        team.moor("exec", "writer", "--", "sh", "-c", "echo later >> data/log");
+        run(team, "volume move journal");
+        assertThat(holder()).isNotEqualTo(first);
+        awaitLog("started\nlater\nstarted\n");
+
+        assertThat(team.moor("volume", "recover", "journal").errors()).contains("--force");
+        assertThat(run(team, "volume recover journal --force")).containsPattern("snapshot \\w{8} .* old");
+        awaitLog("started\nstarted\n");
+        assertThat(operator.moor("doctor").output()).contains("has a kept copy", "generation 2");
+
+        assertThat(run(team, "rm writer --purge")).contains("The named volume 'journal' stays.");
+    }
+
+    private void awaitLog(String expected) {
+        Await.until(
+                "the log",
+                () -> team.moor("exec", "writer", "--", "cat", "data/log").output(),
+                expected::equals);
+    }
+
+    private String holder() {
+        return Json.read(run(team, "volume describe journal -o json"))
+                .path("agentId")
+                .asText();
+    }
+
+    private static String run(TokenHolder user, String command) {
+        var result = user.moor(command.split(" ", -1));
+        assertThat(result.exitCode()).as("moor %s: %s", command, result).isZero();
+        return result.output();
+    }
+}

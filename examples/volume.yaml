@@ -1,0 +1,24 @@
+# A service that writes to a named volume, and a job that reads it on the same agent.
+#
+#   moor up --detach --agents 2 --archive /tmp/moor-store
+#   moor run examples/volume.yaml
+#   moor volume snapshot journal
+#   moor volume move journal
+#   moor volume recover journal --force
+moorage: 1
+kind: service
+id: writer
+mem: 32MiB
+command: echo started >> data/log; exec sleep 3600
+health: {command: test -s data/log}
+volumes:
+  data: {name: journal, size: 16MiB, snapshots: 1h}
+---
+moorage: 1
+kind: job
+id: reader
+after: [writer]
+mem: 32MiB
+command: cat data/log
+volumes:
+  data: {name: journal}
