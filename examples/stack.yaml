@@ -1,12 +1,13 @@
 # A team's whole stack: PostgreSQL, a web app, nginx, a log shipper on every agent and a nightly backup.
 # The agents must run as root, with their data outside /root. On Debian: apt-get install postgresql nginx python3 curl
 #
-#   moor up --detach --authenticate --data /var/lib/moorage
+#   moor up --detach --authenticate --data /var/lib/moorage --archive /var/lib/moorage-store
 #   export MOOR_TOKEN=$(moor token create developer --role shop)
 #   head -c 18 /dev/urandom | base64 | moor secret set db-password
 #   moor run examples/stack.yaml
 #   moor exec /stack/nginx -- curl -s nginx.stack.moorage
 #   moor rm /stack && moor rm stack-backup
+#   moor volume destroy stack-db
 moorage: 1
 kind: service
 id: stack/db
@@ -20,7 +21,7 @@ command: |
   exec postgres --config-file=$MESOS_SANDBOX/postgresql.conf
 port: 5432
 health: {command: pg_isready -h $MOORAGE_HOST_IP -p $PORT}
-volumes: {/var/lib/db: {size: 256MiB}}
+volumes: {/var/lib/db: {name: stack-db, size: 256MiB}}
 env: {PGHOST: db.stack.moorage, PGUSER: postgres, PGPASSWORD: {secret: db-password}}
 files:
   password: "{{secret db-password}}"

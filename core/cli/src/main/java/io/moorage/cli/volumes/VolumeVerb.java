@@ -47,7 +47,12 @@ import picocli.CommandLine.Parameters;
             "create AGENT ROLE ID    create a volume from the role's reserved disk: --size MIB --path data",
             "grow AGENT ROLE ID      add reserved disk to a volume: --by MIB",
             "shrink AGENT ROLE ID    return part of a volume to the reservation: --by MIB",
-            "destroy AGENT ROLE ID   delete a volume and all its data"
+            "destroy AGENT ROLE ID   delete a volume and all its data",
+            "",
+            "A removed service's persistent volumes are kept for 24 hours (on the masters: --set service.volume_retention=72h), and count toward its role's disk. A new service with its ID starts empty unless you restore them first.",
+            "To rename a service, restore to another APP with the same role and volume paths. If APP is running, it restarts, and its own volumes are kept.",
+            "Delete kept volumes with 'destroy', because 'moor rm --purge' deletes the current ones if the service exists again. A volume 'without owner' never expires.",
+            "With service.delete_keeps_volumes=false, a DELETE in Marathon's API deletes volumes at once, unless it has ?wipe=false or comes from 'moor rm'."
         })
 public final class VolumeVerb extends AskingVerb {
     enum Action {
