@@ -13,7 +13,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code examples/volume.yaml} on two agents with a team's token. Each start of the service adds a line to the volume. */
 @Tag("root")
@@ -27,8 +26,11 @@ class NamedVolumeEndToEndTest {
     private TokenHolder team;
 
     @BeforeEach
-    void start(@TempDir Path store) throws IOException {
-        up = new LocalCluster("marathon-like", "batch", "../plugins/directory-store");
+    void start() throws IOException {
+        up = new LocalCluster("marathon-like", "batch");
+        Files.copy(
+                Path.of("../../plugins/directory-store/target/directory.zip"),
+                Files.createDirectories(up.data().resolve("master/stores")).resolve("directory.zip"));
         Files.setPosixFilePermissions(up.home(), PosixFilePermissions.fromString("rwxr-xr-x"));
         up.start(
                 "--authenticate",
@@ -39,7 +41,7 @@ class NamedVolumeEndToEndTest {
                 "--runtime",
                 "process",
                 "--archive",
-                store.toString());
+                up.home().resolve("store").toString());
         TokenHolder.create(up, "cleanup --save");
         operator = TokenHolder.create(up, "operator");
         team = TokenHolder.create(up, "developer --role shop");

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("redis")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MultiHostTest {
-    /** The engines and Spark suites and {@link StackExampleTest} run these. */
+    /** The engines and Spark suites, {@link StackExampleTest} and {@code NamedVolumeEndToEndTest} run these. */
     private static final Set<String> LONG_EXAMPLES = Set.of(
             "dask.yaml",
             "slurm.yaml",
@@ -38,7 +38,8 @@ class MultiHostTest {
             "ingress.yaml",
             "ray.json",
             "spark-dispatcher.yaml",
-            "stack.yaml");
+            "stack.yaml",
+            "volume.yaml");
 
     private static final String DIG = "dig @%s -p 8053 +short ".formatted(GATEWAY);
 
