@@ -425,7 +425,7 @@ final class MasterFeatures {
                 new SharesRoute(),
                 new MaintenanceRoutes(),
                 new ReservationRoutes(),
-                new VolumeRoutes(context, volumes),
+                new VolumeRoutes(context, volumes, membership::commonCapabilities),
                 new NamedVolumeRoutes(namedVolumes),
                 new DrainPlanRoute(namedVolumes),
                 new SecretRoutes(context, secrets, certificates),

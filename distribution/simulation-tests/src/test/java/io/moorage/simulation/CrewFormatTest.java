@@ -127,4 +127,23 @@ class CrewFormatTest {
         assertThat(Stream.of(", 'command': 'x'", ", 'mem': 64", ", 'files': {'a': '{{NOPE}}'}"))
                 .allSatisfy(fields -> assertThat(put(fields).status()).isEqualTo(422));
     }
+
+    @Test
+    void shouldMountNamedVolumesWithoutCodeOfItsOwn() {
+        host.addAgent("b", 4);
+        host.grantNotifications("https://hooks.example");
+        put(
+                ", 'instances': 2, 'notify': 'https://hooks.example/a', 'volumes': {'shared': {'name': 'files', 'size': '1GiB'}}");
+        host.volumes().report("files", "SNAPSHOT_FAILED", "The store is full.");
+        host.settle(3);
+
+        assertThat(tasks()).hasSize(3).allSatisfy(task -> {
+            assertThat(task.agentId()).isEqualTo(host.volumes().holders().get("files"));
+            assertThat(task.volumes().getFirst().placement().workload()).isEqualTo("db");
+        });
+        assertThat(host.io().receiveNotifications(200))
+                .singleElement()
+                .asString()
+                .contains("The store is full.");
+    }
 }

@@ -184,7 +184,22 @@ record EngineKind(Clusters clusters, Controller controller, Notifier notifier) i
         return spec.components().values().stream()
                 .flatMap(component -> cluster.member(component, 0, false).volumes().stream())
                 .flatMap(request -> clusters.volumes().conflict(request).stream())
-                .findFirst();
+                .findFirst()
+                .or(() -> hiddenData(cluster, spec));
+    }
+
+    /** Returns an error message if a named volume would take the place of a persistent one that has data. */
+    private Optional<String> hiddenData(Cluster cluster, ClusterSpec spec) {
+        return spec.components().values().stream()
+                .filter(component -> component.task().mounts().stream()
+                        .anyMatch(mount -> mount.path().equals("data")))
+                .filter(component -> clusters.volumes()
+                        .find(cluster.key(component.name(), 0))
+                        .isPresent())
+                .findFirst()
+                .map(component ->
+                        "Component '%s' has a persistent volume, and would start without its data. Mount the named volume at another path than 'data', or use another ID."
+                                .formatted(component.name()));
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.TaskId;
+import io.moorage.api.scheduler.ClusterVolume;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.engines.template.Templates;
@@ -272,5 +273,33 @@ class FormatTest {
             assertThat(detail.path("path").asText()).isEqualTo(path);
             assertThat(detail.at("/errors/0").asText()).contains(message);
         });
+    }
+
+    @Test
+    void aComponentFollowsItsNamedVolume() {
+        run(TOY + ", 'components': {'head': {'volumes': {'data': {'name': 'meta', 'size': '16MiB'}}}}");
+        var old = engine.task("head-0").info().agentId();
+        var spare = host.addAgent("spare", 8);
+        assertThat(host.reserved(old).isEmpty()).isTrue();
+
+        host.agentDown(old);
+        host.restart();
+        host.settle(5);
+        assertThat(host.tasksOn(spare)).allMatch(task -> task.info().volumes().isEmpty());
+        host.volumes().set("meta", ClusterVolume.State.READY, spare);
+        host.settle(4);
+        assertThat(host.tasksOn(spare)).anyMatch(task -> !task.info().volumes().isEmpty());
+    }
+
+    @Test
+    void aNamedVolumeCannotReplaceTheDataOfInstances() {
+        run(TOY);
+
+        for (var component : List.of("worker", "head")) {
+            var response = engine.put(TOY
+                    + ", 'components': {'%s': {'volumes': {'data': {'name': 'meta', 'size': '16MiB'}}}}"
+                            .formatted(component));
+            assertThat(response.status()).as(component).isIn(409, 422);
+        }
     }
 }

@@ -17,6 +17,7 @@ import io.moorage.service.discovery.Discovery;
 import io.moorage.service.engine.AddressPolicy;
 import io.moorage.service.engine.BlockingAgents;
 import io.moorage.service.engine.HistoryTrimmer;
+import io.moorage.service.engine.ServiceAdoption;
 import io.moorage.service.engine.ServiceDefaults;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.engine.StateLoader;
@@ -31,6 +32,7 @@ import io.moorage.service.http.ServiceKind;
 import io.moorage.service.model.AppId;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Call;
+import io.moorage.workload.json.Parsed;
 import io.moorage.workload.kind.KindRoutes;
 import io.moorage.workload.spec.TaskSpec;
 import java.time.Duration;
@@ -130,6 +132,10 @@ final class ServiceScheduler extends BundledScheduler {
 
     @Override
     protected Response answerVolumes(Turn turn, Request request) {
+        if (request.path().equals(VOLUMES_PATH + "adopt")
+                && Call.of(request).body() instanceof Parsed.Document(var json)) {
+            return new ServiceAdoption(engine.state(), turn).answer(json);
+        }
         return engine.volumeRoutes().answer(turn, request);
     }
 

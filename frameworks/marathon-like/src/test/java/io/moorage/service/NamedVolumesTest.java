@@ -125,7 +125,7 @@ class NamedVolumesTest extends FormatScenario {
         pass(30);
         assertThat(mounts()).hasSize(1);
 
-        run("'command':'v1'", 200);
+        assertThat(run("'command':'v1'", 200).toString()).contains("no longer mounts volume 'orders'");
         pass(30);
         assertThat(mounts()).isEmpty();
         assertThat(running()).hasSize(1);
@@ -323,6 +323,30 @@ class NamedVolumesTest extends FormatScenario {
         run(DB, 200);
         assertThat(stored().path("role").asText()).isEqualTo("shop");
         assertThat(run(DB + ",'role':'other'", 422).toString()).contains("without its data");
+    }
+
+    @Test
+    void shouldReportEachProblemOfItsVolumeOnce() {
+        volumes.create(Role.DEFAULT, "orders-0", 1, A1);
+        volumes.create(Role.DEFAULT, "other", 1, A1);
+        volumes.report("orders-0", "SNAPSHOT_FAILED", "Before the service.");
+        pass(1);
+        host.grantNotifications("https://hooks.example");
+        start(OWN + ",'notify':'https://hooks.example/a'");
+
+        volumes.report("other", "LOST", "Not ours.");
+        volumes.report("orders-0", "MOVED", "Routine.");
+        volumes.report("orders-0", "RECOVERED", "The snapshot is 3 hours old.");
+        host.restart();
+        pass(3);
+        assertThat(host.io().receiveNotifications(200))
+                .singleElement()
+                .asString()
+                .contains("failure", "recovered copy of volume 'orders-0'", "3 hours old");
+
+        host.restart();
+        pass(3);
+        assertThat(host.io().receiveNotifications(200)).isEmpty();
     }
 
     @ParameterizedTest

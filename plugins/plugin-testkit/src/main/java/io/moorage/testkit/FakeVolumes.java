@@ -1,6 +1,7 @@
 package io.moorage.testkit;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.Disk;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.Experimental;
 import io.moorage.api.Offer;
@@ -13,6 +14,7 @@ import io.moorage.api.VolumeSettings;
 import io.moorage.api.VolumeSupport;
 import io.moorage.api.scheduler.ClusterVolume;
 import io.moorage.api.scheduler.ClusterVolume.State;
+import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerEvent;
 import java.util.ArrayList;
 import java.util.List;
@@ -119,6 +121,30 @@ public final class FakeVolumes {
                                 && volume.state == State.READY
                                 && volume.holder.equals(offer.agentId()))
                         .isPresent());
+    }
+
+    void adopt(SchedulerCall.AdoptVolume call) {
+        var agent = host.agent(call.agentId());
+        var old = agent.total
+                .reserved(call.role())
+                .filter(kind -> kind.disk()
+                        .flatMap(Disk::persistence)
+                        .filter(found -> found.id().equals(call.persistenceId()))
+                        .isPresent());
+        if (agent.up
+                && !old.isEmpty()
+                && !volumes.containsKey(call.name())
+                && host.tasksOn(agent.id).stream()
+                        .noneMatch(task -> task.info.resources().contains(old))) {
+            agent.total = agent.total.minus(old).plus(old.configured());
+            volumes.put(
+                    call.name(),
+                    new Entry(
+                            call.role(),
+                            (long) old.configured().flattened().units(Resources.DISK),
+                            call.settings(),
+                            agent.id));
+        }
     }
 
     Resources diskOn(SimAgent agent) {

@@ -14,6 +14,7 @@ import io.moorage.api.Role;
 import io.moorage.api.StatusUuid;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.VolumeSettings;
 import io.moorage.api.demand.Demand;
 import io.moorage.api.demand.ElasticTasks;
 import io.moorage.api.discovery.ServiceAddresses;
@@ -333,6 +334,17 @@ public sealed interface SchedulerCall {
             workloads = List.copyOf(workloads);
         }
     }
+
+    /**
+     * Turns a persistent volume of one of the framework's roles into a named volume, without copying. It does nothing while a task
+     * uses the volume or its agent is disconnected, so repeat it until {@link SchedulerEvent.VolumesChanged} reports the name.
+     *
+     * @since 0.5
+     */
+    @TypeName("AdoptVolume")
+    @Compatible("Only sent by plugins that are built for this call.")
+    record AdoptVolume(Role role, AgentId agentId, String persistenceId, String name, VolumeSettings settings)
+            implements SchedulerCall {}
 
     /**
      * Replaces the list of agents that must not be returned to their provider for being idle. The framework needs the label {@link

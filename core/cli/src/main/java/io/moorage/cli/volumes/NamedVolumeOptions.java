@@ -62,10 +62,12 @@ final class NamedVolumeOptions {
     private int timeoutSeconds = 3_600;
 
     NamedVolumeCommands commands(AskingVerb verb, String name) {
-        return new NamedVolumeCommands(
-                verb,
-                new NamedVolumeClient(verb.master(), name, role),
-                noWait ? Optional.empty() : Optional.of(Duration.ofSeconds(timeoutSeconds)));
+        return new NamedVolumeCommands(verb, new NamedVolumeClient(verb.master(), name, role), timeLimit());
+    }
+
+    /** Returns how long to wait for the result, or empty for not at all. */
+    Optional<Duration> timeLimit() {
+        return noWait ? Optional.empty() : Optional.of(Duration.ofSeconds(timeoutSeconds));
     }
 
     VolumeCreateRequest createRequest(Optional<Long> sizeMib) {

@@ -154,6 +154,12 @@ public record VolumeCommands(Verb verb, MasterClient master) {
 
     /** The same for a workload that is known to have persistent volumes. */
     public void warnOfKept(String id) {
+        NamedVolumeClient.list(master, Map.of("workload", id)).stream()
+                .filter(volume -> volume.keptUntil().isEmpty())
+                .findFirst()
+                .ifPresent(volume -> verb.warn(
+                        "'%s' starts with empty volumes. Its earlier data is in named volumes such as '%s'; to use it, remove the workload and give its volumes a 'name'."
+                                .formatted(id, volume.name())));
         newestKept(id)
                 .filter(volume ->
                         volume.has("keptUntil") && !volume.path("adoptable").asBoolean())

@@ -42,6 +42,7 @@ import picocli.CommandLine.Parameters;
             "restore NAME            undo 'destroy'",
             "",
             "Persistent volumes, which have no name:",
+            "adopt SERVICE           turn its volumes into named ones, with a rolling restart and no copying",
             "restore SOURCE [APP]    give a kept volume, or all of a removed app, to an app or pod of its role",
             "destroy SOURCE          delete a kept or unowned volume, or all of a removed workload",
             "create AGENT ROLE ID    create a volume from the role's reserved disk: --size MIB --path data",
@@ -67,6 +68,7 @@ public final class VolumeVerb extends AskingVerb {
         snapshot,
         snapshots,
         export,
+        adopt,
         move,
         recover
     }
@@ -118,6 +120,8 @@ public final class VolumeVerb extends AskingVerb {
         } else if (action == Action.restore && (count == 1 || count == 2)) {
             new VolumeCommands(this, master())
                     .restore(arguments.getFirst(), arguments.stream().skip(1).findFirst());
+        } else if (action == Action.adopt && count == 1) {
+            new AdoptCommand(this, named.timeLimit()).run(arguments.getFirst());
         } else if (action == Action.export && count == 2) {
             new VolumeDownload(
                             this,
@@ -135,6 +139,7 @@ public final class VolumeVerb extends AskingVerb {
                     switch (action) {
                         case list -> "It takes no arguments.";
                         case export -> "Specify NAME DIR.";
+                        case adopt -> "Specify SERVICE.";
                         case restore -> "Specify SOURCE [APP]. For a named volume, specify NAME.";
                         case destroy -> "Specify SOURCE, or AGENT ROLE ID. For a named volume, specify NAME.";
                         case create -> "Specify AGENT ROLE ID. For a named volume, specify NAME.";

@@ -1,6 +1,10 @@
 package io.moorage.master.volumes;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.PluginId;
+import io.moorage.api.VolumeMount;
 import io.moorage.api.scheduler.Response;
+import io.moorage.engine.volumes.VolumeAdoption;
 import io.moorage.master.identity.Authority;
 import io.moorage.master.identity.Caller;
 import io.moorage.master.server.Answers;
@@ -16,17 +20,23 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The routes that list all persistent volumes, and restore or destroy those that have no workload. */
+/** The routes that list and adopt persistent volumes, and restore or destroy those that have no workload. */
 public final class VolumeRoutes implements Feature {
     private final MasterContext master;
     private final Authority authority;
     private final VolumeIndex index;
+    private final Supplier<Set<String>> capabilities;
 
-    public VolumeRoutes(MasterContext master, VolumeIndex index) {
+    /** Creates the routes, with the capabilities that all masters have. */
+    public VolumeRoutes(MasterContext master, VolumeIndex index, Supplier<Set<String>> capabilities) {
+        this.capabilities = capabilities;
         this.master = master;
         this.index = index;
         authority = master.authority();
@@ -35,6 +45,12 @@ public final class VolumeRoutes implements Feature {
     @Override
     public void mount(Routes routes) {
         routes.add(VolumeApi.PAGE_VOLUMES, this::list);
+        routes.handle(
+                VolumeApi.ADOPT_VOLUMES,
+                call -> withSurvey(
+                        call.context(),
+                        survey -> adopt(
+                                call.context(), survey, call.body().workload().replaceFirst("^/?", "/"))));
         routes.handle(
                 VolumeApi.RESTORE_VOLUMES,
                 call -> change(
@@ -81,9 +97,13 @@ public final class VolumeRoutes implements Feature {
         if (ids.isEmpty() || ids.size() > VolumeApi.IDS_MAX) {
             throw new IllegalArgumentException("'volumes' must be %s.".formatted(VolumeApi.IDS));
         }
+        withSurvey(context, survey -> change(context, action, survey, new HashSet<>(ids), workload));
+    }
+
+    private void withSurvey(RoutingContext context, Consumer<VolumeSurvey> action) {
         if (!HoldGuard.rejects(context, master.loop())) {
             index.updatedSurvey()
-                    .onSuccess(survey -> change(context, action, survey, new HashSet<>(ids), workload))
+                    .onSuccess(action::accept)
                     .onFailure(error -> Answers.later(context, "Cannot read the volumes: " + error.getMessage()));
         }
     }
@@ -94,7 +114,46 @@ public final class VolumeRoutes implements Feature {
         if (rejects(context, action, survey, ids, rows)) {
             return;
         }
-        var plugin = rows.getFirst().plugin().orElseThrow();
+        var body = JsonText.object().put("workload", workload);
+        var bindings = body.putArray("ids");
+        rows.forEach(row -> bindings.add(row.bindingId().orElseThrow()));
+        send(context, rows.getFirst().plugin().orElseThrow(), action, body);
+    }
+
+    private void adopt(RoutingContext context, VolumeSurvey survey, String workload) {
+        var rows = visible(Caller.of(context), survey)
+                .filter(row -> row.belongsTo(workload))
+                .toList();
+        var failure = "Cannot adopt the volumes of '%.200s': ".formatted(workload);
+        if (rows.isEmpty() && !survey.unavailable().isEmpty()) {
+            Answers.later(context, "A plugin that has volumes is not responding.");
+        } else if (rows.isEmpty()) {
+            Answers.refuse(
+                    context,
+                    404,
+                    failure
+                            + "it is not a service with persistent volumes, or they were already adopted. Run 'moor volume list'.");
+        } else {
+            var sizes = rows.stream()
+                    .map(VolumeRow::volume)
+                    .collect(Collectors.groupingBy(
+                            volume -> volume.agent().id(),
+                            Collectors.mapping(volume -> (long) Math.ceil(volume.sizeMib()), Collectors.toList())));
+            var body = JsonText.object()
+                    .put("workload", workload)
+                    .put("snapshots", VolumeAdoption.canStage(survey.state(), sizes));
+            Optional.of("a master is down or older than release 0.5. Start or upgrade it")
+                    .filter(any -> !capabilities.get().contains(VolumeMount.CAPABILITY))
+                    .or(() -> VolumeAdoption.problem(
+                            survey.state(), rows.getFirst().role(), sizes))
+                    .ifPresentOrElse(
+                            cause -> Answers.refuse(context, 409, failure + cause + "."),
+                            () -> send(context, rows.getFirst().plugin().orElseThrow(), "adopt", body));
+        }
+    }
+
+    private void send(RoutingContext context, PluginId plugin, String action, JsonNode body) {
+        var caller = Caller.of(context);
         if (!authority.mayUse(caller, plugin, false)) {
             Answers.refuse(
                     context,
@@ -103,9 +162,7 @@ public final class VolumeRoutes implements Feature {
                             .formatted(caller.principal().orElse("anonymous"), caller.writeDenialAdvice()));
             return;
         }
-        var body = JsonText.object().put("workload", workload);
-        var bindings = body.putArray("ids");
-        rows.forEach(row -> bindings.add(row.bindingId().orElseThrow()));
+
         index.change(plugin, action, body, authority.requester(caller))
                 .onSuccess(response -> respond(context, response))
                 .onFailure(error -> Answers.unknown(context, "Plugin '%s' did not respond.".formatted(plugin.value())));

@@ -56,6 +56,18 @@ public final class VolumeRow {
         return survey.binding(volume).map(VolumeSurvey.Binding::plugin);
     }
 
+    AgentVolume volume() {
+        return volume;
+    }
+
+    /** Returns whether one of the workload's instances owns the volume. */
+    boolean belongsTo(String workload) {
+        return survey.binding(volume)
+                .filter(binding ->
+                        binding.is("attached") && binding.text("workload").equals(workload))
+                .isPresent();
+    }
+
     public Optional<String> bindingId() {
         return volume.bindingId();
     }

@@ -79,6 +79,26 @@ public final class VolumeApi {
             .accepts(VolumeDestroyRequest.class, IDS_BYTES_MAX)
             .commits();
 
+    public static final Operation<VolumeAdoptRequest, AdoptedVolumes> ADOPT_VOLUMES = Operation.post(
+                    "/volumes/adopt",
+                    WRITE,
+                    "Turn a service's persistent volumes into named ones, with a rolling restart")
+            .accepts(VolumeAdoptRequest.class)
+            .commits(AdoptedVolumes.class);
+
+    public record VolumeAdoptRequest(
+            @Field(expected = "the ID of a service") String workload) {}
+
+    public record AdoptedVolumes(
+            String workload,
+            String role,
+
+            @Field("The new names. Each exists once its instance has stopped.")
+            List<String> volumes,
+
+            @Field("False if an agent has no room for the staging copies.")
+            boolean snapshots) {}
+
     public record ResourcesRequest(
             @Field(schema = "MesosResource", expected = RESOURCES)
             List<JsonNode> resources) {}

@@ -57,6 +57,7 @@ public final class PersistentVolumes {
     private final Reservations reservations;
     private final DetachedVolumes detached;
     private final ExtraReservations extra;
+    private final Adoptions adoptions;
     private final AgentStates agents = new AgentStates();
 
     /**
@@ -70,6 +71,16 @@ public final class PersistentVolumes {
         reservations = new Reservations(framework);
         detached = new DetachedVolumes(bindings, store);
         extra = new ExtraReservations(bindings, reservations, store, roles);
+        adoptions = new Adoptions(bindings, store, roles);
+    }
+
+    /**
+     * Returns the volumes that are becoming named ones.
+     *
+     * @since 0.5
+     */
+    public Adoptions adoptions() {
+        return adoptions;
     }
 
     /**
@@ -165,6 +176,7 @@ public final class PersistentVolumes {
         } else if (event instanceof SchedulerEvent.AgentRecovered agent && agent.fate() == AgentFate.GONE) {
             // TASK_GONE_BY_OPERATOR does not prove this: maintenance causes it too, and keeps the volumes.
             bindings.agentGone(agent.agentId());
+            adoptions.released(agent.agentId(), id -> true);
         } else if (event instanceof SchedulerEvent.AgentsChanged changed) {
             agents.update(changed);
         }
@@ -188,6 +200,7 @@ public final class PersistentVolumes {
         extra.prune();
         var allReady = new HashSet<>(ready);
         allReady.addAll(readyRoles());
+        allReady.addAll(adoptions.leftoverRoles());
         var allGrown = new HashSet<>(grown);
         allGrown.addAll(bindings.takeGrown());
         allGrown.addAll(extra.takeGrown());
@@ -200,6 +213,11 @@ public final class PersistentVolumes {
         var rest = new ArrayList<Offer>();
         var pending = extra.pending();
         for (var offer : offers) {
+            adoptions.released(
+                    offer.agentId(),
+                    id -> reservations
+                            .reservedFor(id::equals, offer.agentResources().orElse(offer.resources()))
+                            .isEmpty());
             var resizing = pending.getOrDefault(offer.agentId(), List.of());
             if ((offer.resources().special().isEmpty() && resizing.isEmpty())
                     || offer.heldFor().isPresent()

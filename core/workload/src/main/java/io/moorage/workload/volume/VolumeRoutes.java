@@ -73,6 +73,9 @@ public final class VolumeRoutes {
         if (binding.state() == State.DESTROYING) {
             return "deleting";
         }
+        if (volumes.adoptions().includes(binding)) {
+            return "idle";
+        }
         return detached.map(record -> record.expiry().isPresent() ? "kept" : "unowned")
                 .orElseGet(() -> workload.map(owner::exists).orElse(false) ? "idle" : "kept");
     }
@@ -123,6 +126,9 @@ public final class VolumeRoutes {
     }
 
     private Optional<String> inWorkload(List<VolumeBinding> selected) {
+        if (selected.stream().anyMatch(volumes.adoptions()::includes)) {
+            return Optional.of("they are becoming named volumes. Wait until 'moor volume list' shows those.");
+        }
         return selected.stream()
                 .filter(volumes.bindings()::isAttached)
                 .flatMap(binding -> owner.workloadOf(binding.key()).stream())

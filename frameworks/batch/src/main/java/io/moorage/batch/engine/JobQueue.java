@@ -14,6 +14,7 @@ import io.moorage.workload.launch.Backoff;
 import io.moorage.workload.launch.Evictions;
 import io.moorage.workload.launch.LaunchQueue;
 import io.moorage.workload.launch.OfferDemand;
+import io.moorage.workload.mount.KnownVolumes;
 import io.moorage.workload.offer.AgentOffer;
 import io.moorage.workload.offer.Launchable;
 import io.moorage.workload.offer.OfferLedger;
@@ -45,6 +46,7 @@ final class JobQueue {
     private final OfferLedgers<TaskClass> ledgers = new OfferLedgers<>();
     private final OfferDemand demand;
     private final DemandReporter demands = new DemandReporter();
+    private KnownVolumes volumes = new KnownVolumes();
     private final GangLaunches gangs;
     private final Alarms<Job> pausedGangs = new Alarms<>();
 
@@ -79,6 +81,7 @@ final class JobQueue {
     }
 
     void on(Turn turn, SchedulerEvent event) {
+        volumes = turn.volumes();
         demands.on(turn, event);
         gangs.placer().on(turn, event);
     }
@@ -198,6 +201,10 @@ final class JobQueue {
 
     /** Returns why the last offers did not suit a job. */
     List<String> rejections(Job job) {
+        var obstacle = job.definition().spec().volumeObstacle(volumes);
+        if (obstacle.isPresent() && job.waiting() > 0) {
+            return List.of(obstacle.get());
+        }
         if (filtered && ledger(job).filter(ledger -> ledger.processed() == 0).isPresent()) {
             return List.of(
                     "It is far back in the queue, and only the first %d waiting jobs record why offers do not fit."

@@ -6,6 +6,7 @@ import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.framework.JobDrains;
 import io.moorage.workload.Turn;
+import io.moorage.workload.mount.KnownVolumes;
 import io.moorage.workload.offer.WaitingWork;
 import io.moorage.workload.spec.HomeRegion;
 import io.moorage.workload.task.EventDispatcher;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The brain: events in, calls into the turn. Not thread-safe; its host calls it from one thread at a time. After each event,
@@ -27,6 +29,7 @@ public final class CronEngine {
     private final DeferredUpdates deferred;
     private final EventDispatcher<Instance> dispatcher;
     private final Commands commands;
+    private KnownVolumes volumes = new KnownVolumes();
 
     /**
      * @param retryAfter how long a run that failed waits before it is tried again
@@ -55,6 +58,7 @@ public final class CronEngine {
     }
 
     public void on(Turn turn, SchedulerEvent event) {
+        volumes = turn.volumes();
         steering.on(turn, event);
         if (event instanceof SchedulerEvent.Update update) {
             deferred.add(turn, update.status());
@@ -107,6 +111,9 @@ public final class CronEngine {
 
     /** Why a job is as it is, in sentences. */
     public List<String> explain(Job job, Instant now) {
-        return Explanation.of(job, state, reconciliation, steering.batchRuns(), now);
+        return Stream.concat(
+                        Explanation.of(job, state, reconciliation, steering.batchRuns(), now).stream(),
+                        job.definition().spec().volumeObstacle(volumes).stream())
+                .toList();
     }
 }

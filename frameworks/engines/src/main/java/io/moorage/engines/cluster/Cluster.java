@@ -74,7 +74,7 @@ public record Cluster(
     }
 
     /** Returns the name of an instance in the launch queue, which is also the key of its volume. */
-    String key(String component, int index) {
+    public String key(String component, int index) {
         return id + "/" + component + "-" + index;
     }
 }

@@ -33,7 +33,8 @@ public record BlockingAgents(ServiceState state) {
         return IntStream.range(0, spec.mounts().isEmpty() ? 0 : app.definition().instances())
                 .mapToObj(spec::forInstance)
                 .flatMap(task -> task.volumeObstacle(state.namedVolumes()).stream())
-                .findFirst();
+                .findFirst()
+                .or(() -> state.volumes().adoptions().explain(app.id().value()));
     }
 
     private Optional<String> volumes(App app) {

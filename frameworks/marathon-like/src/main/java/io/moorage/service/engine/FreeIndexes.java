@@ -29,9 +29,13 @@ final class FreeIndexes {
                 .collect(Collectors.toSet());
         // A deployment on hold launches an earlier version, which may have another count.
         int count = state.app(app.id()).map(App::definition).orElse(app).instances();
+        var adopting = state.volumes().adoptions().pending(app.roles().role());
         free = IntStream.range(0, count)
                 .boxed()
                 .filter(index -> !held.contains(index))
+                .filter(index -> app.spec().forInstance(index).mounts().stream()
+                        .map(NamedMount::name)
+                        .noneMatch(adopting::contains))
                 .toList();
         var volumes = new VolumeLocations(state.namedVolumes());
         for (int index : free) {

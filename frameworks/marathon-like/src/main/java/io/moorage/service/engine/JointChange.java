@@ -75,6 +75,7 @@ final class JointChange {
     private final List<App> revived = new ArrayList<>();
     private boolean rollback;
     private boolean wipe;
+    private boolean adoption;
     private int groups;
     private int apps;
     private int chars;
@@ -95,6 +96,12 @@ final class JointChange {
     /** Marks the change as a rollback, which has no canaries. Call this first. */
     JointChange asRollback() {
         rollback = true;
+        return this;
+    }
+
+    /** Lets the change replace persistent volumes with named ones. Call this first. */
+    JointChange asAdoption() {
+        adoption = true;
         return this;
     }
 
@@ -173,7 +180,7 @@ final class JointChange {
                 .ifPresent(this::refuse);
         var others = Stream.concat(state.apps().stream().map(App::id), listed.stream())
                 .flatMap(id -> changes.app(id).stream());
-        ResidentRules.check(given, current).ifPresent(this::refuse);
+        ResidentRules.check(given, adoption ? Optional.empty() : current).ifPresent(this::refuse);
         if (given.indexed()
                 && FinishedInstances.staysFinished(given)
                 && (given.instances() > 1 || given.autoscale().isPresent())) {

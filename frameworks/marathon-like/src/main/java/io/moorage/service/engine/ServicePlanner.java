@@ -179,6 +179,12 @@ final class ServicePlanner implements EventDispatcher.Planner {
         shutdowns.beginTurn();
         healthRecords = 0;
         reconciliation.settle(turn);
+        if (reconciliation.subscribed()) {
+            state.volumes()
+                    .adoptions()
+                    .settle(turn, new KeptVolumes(state))
+                    .forEach(id -> AppId.parse(id).ifPresent(state::touch));
+        }
         rebalancer.advance(turn.now());
         for (var ids = state.takeTouched(); !ids.isEmpty(); ids = state.takeTouched()) {
             ids.forEach(id -> plan(turn, id));
@@ -241,7 +247,12 @@ final class ServicePlanner implements EventDispatcher.Planner {
                                 .isPresent()))
                 .forEach(instance -> stopAt(turn, instance, stopFrom));
         var launched = state.launchVersion(id).map(App::version);
-        state.launchAs(id, plan.earlier());
+        // After an adoption, an earlier version would start with new, empty persistent volumes.
+        state.launchAs(
+                id,
+                plan.earlier()
+                        .filter(earlier -> !earlier.definition().resident()
+                                || app.orElse(earlier).definition().resident()));
         if (demands.everyAgent().needsNewAgent(id)
                 || !launched.equals(state.launchVersion(id).map(App::version))) {
             queue.remove(id); // Offers that were declined before may now be suitable.
@@ -475,6 +486,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
                         deployments.nextDeadline(),
                         queue.nextReady(),
                         demand.nextRevival(),
+                        state.volumes().adoptions().wakeAt().filter(any -> reconciliation.subscribed()),
                         Optional.of(state.volumes().detached().wakeAt()),
                         agents.nextChange(turn.now()),
                         Optional.of(reconciliation.wakeAt(turn.now()))));

@@ -21,12 +21,14 @@ import io.moorage.workload.format.bundled.BundledFields;
 import io.moorage.workload.kind.Change;
 import io.moorage.workload.kind.KindFormat;
 import io.moorage.workload.kind.RejectedException;
+import io.moorage.workload.mount.NamedMount;
 import io.moorage.workload.spec.Origin;
 import io.moorage.workload.spec.SharedFields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Serves services, with or without containers, in the format {@code moorage: 1}. */
 record ServiceFormat(ServiceEngine engine, ClusterDefaults defaults) implements KindFormat {
@@ -59,7 +61,13 @@ record ServiceFormat(ServiceEngine engine, ClusterDefaults defaults) implements 
                 .orElseThrow(refusal -> rejection(refusal, given));
         Runnable store = () ->
                 engine.commands().put(turn, given, change.force()).orElseThrow(refusal -> rejection(refusal, given));
-        return new Prepared(ServiceWriter.write(after), store, warnings(after));
+        return new Prepared(
+                ServiceWriter.write(after),
+                store,
+                Stream.concat(
+                                warnings(after).stream(),
+                                app(change.id()).stream().flatMap(old -> droppedVolumes(old.definition(), after)))
+                        .toList());
     }
 
     @Override
@@ -89,6 +97,19 @@ record ServiceFormat(ServiceEngine engine, ClusterDefaults defaults) implements 
 
     private Optional<App> app(String id) {
         return AppId.parse(id).flatMap(engine.state()::app);
+    }
+
+    /** A changed name, or a changed {@code perInstance}, silently gives the service other data. */
+    private static Stream<String> droppedVolumes(AppDefinition before, AppDefinition after) {
+        var kept = after.spec().forInstance(0).mounts().stream()
+                .map(NamedMount::name)
+                .toList();
+        return before.spec().forInstance(0).mounts().stream()
+                .map(NamedMount::name)
+                .distinct()
+                .filter(name -> !kept.contains(name))
+                .map(name -> "'%s' no longer mounts volume '%s'. Its data stays until 'moor volume destroy %s'."
+                        .formatted(after.id(), name, name));
     }
 
     private static List<String> warnings(AppDefinition app) {

@@ -145,6 +145,7 @@ final class EventText {
             case SchedulerCall.ReportEveryAgent everyAgent ->
                 "ReportEveryAgent: " + everyAgent.workloads().size();
             case SchedulerCall.KeepAgents keep -> "KeepAgents: " + keep.agents().size();
+            case SchedulerCall.AdoptVolume adopt -> "AdoptVolume: " + adopt.name();
             case SchedulerCall.PublishAddresses addresses -> "PublishAddresses";
             case SchedulerCall.ReportDemand demand -> "ReportDemand";
             case SchedulerCall.ReportElastic elastic ->

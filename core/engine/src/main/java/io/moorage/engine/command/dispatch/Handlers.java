@@ -166,7 +166,7 @@ public final class Handlers {
         this.sharing = sharing;
         this.rented = rented;
         uploads = rented.uploads();
-        schedulerCall = new SchedulerCallHandler(sharing, addresses, rented);
+        schedulerCall = new SchedulerCallHandler(sharing, addresses, rented, volumes);
         this.offerCycle = offerCycle;
         this.planMade = planMade;
         this.preempt = preempt;

@@ -39,6 +39,8 @@ import io.moorage.engine.effect.Effect;
 import io.moorage.engine.machines.MachineCalls;
 import io.moorage.engine.machines.RentedAgents;
 import io.moorage.engine.sharing.Sharing;
+import io.moorage.engine.volumes.VolumeAdoption;
+import io.moorage.engine.volumes.VolumeController;
 import io.moorage.link.ToAgent;
 import java.time.Instant;
 import java.util.List;
@@ -59,8 +61,10 @@ public final class SchedulerCallHandler {
     private final Sharing sharing;
     private final AddressFeed addresses;
     private final MachineCalls machines;
+    private final VolumeController volumes;
 
-    public SchedulerCallHandler(Sharing sharing, AddressFeed addresses, RentedAgents rented) {
+    public SchedulerCallHandler(Sharing sharing, AddressFeed addresses, RentedAgents rented, VolumeController volumes) {
+        this.volumes = volumes;
         machines = new MachineCalls(sharing, rented);
         this.addresses = addresses;
         this.sharing = sharing;
@@ -128,6 +132,8 @@ public final class SchedulerCallHandler {
             case SchedulerCall.RetireAgent c -> ofPlugin(caller, id -> machines.retire(view, id, c, now));
             case SchedulerCall.ReportSupply c -> ofPlugin(caller, id -> machines.supply(frameworkId, c, now));
             case SchedulerCall.KeepAgents c -> ofPlugin(caller, id -> machines.keep(frameworkId, c));
+            case SchedulerCall.AdoptVolume c ->
+                ofPlugin(caller, id -> draft().add(VolumeAdoption.handle(view, volumes, frameworkId, c, now)));
             case SchedulerCall.PublishAddresses c ->
                 ofPlugin(caller, id -> draft().add(addresses.publish(view, frameworkId, c)));
             case Put c -> Result.Outcome.NOTHING; // PluginPuts has all of a batch

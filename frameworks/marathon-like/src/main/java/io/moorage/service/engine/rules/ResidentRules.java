@@ -47,6 +47,18 @@ public final class ResidentRules {
 
     public static Optional<Refusal> check(AppDefinition app, Optional<App> current) {
         var before = current.map(App::definition).orElse(app);
+        if (before.hasNamedVolumes() && app.resident()) {
+            return Optional.of(Refusals.invalidObject(
+                    "/volumes",
+                    "The service has named volumes, and would start empty with volumes that have no name. Update the file from 'moor convert %s'."
+                            .formatted(app.id())));
+        }
+        if (before.resident() && app.hasNamedVolumes()) {
+            return Optional.of(Refusals.invalidObject(
+                    "/volumes",
+                    "The service would start without the data of its persistent volumes. Run 'moor volume adopt %s' first."
+                            .formatted(app.id())));
+        }
         if (!VolumeSpec.differOnlyInSize(
                 before.options().persistentVolumes(), app.options().persistentVolumes())) {
             return Optional.of(
