@@ -70,8 +70,9 @@ class EveryRouteTest {
             // Its ticket comes from an authorized request.
             ExecFrame.PATH,
             LinkProtocol.TRANSFER_PATH,
-            // It needs a grant.
+            // They need a grant.
             "/moorage/v1/store/objects/x",
+            "/moorage/v1/store/snapshots/x",
             // Their first message says who they are.
             "/moorage/v1/agent",
             HostProtocol.PATH);
