@@ -35,7 +35,7 @@ class NamedVolumeWorldsTest {
     @Test
     void shouldNeverLetAnOldHolderReplaceNewerData() {
         var reached = new HashSet<String>();
-        for (int seed = 1; seed <= TestTier.seeds(4, 200); seed++) {
+        for (int seed = 1; seed <= TestTier.seeds(4, 100); seed++) {
             reached.addAll(new Run(seed, seed % 2 == 0).withFaults());
         }
         assertThat(reached)

@@ -17,6 +17,7 @@ import io.moorage.link.volume.NamedVolume.Event.Kind;
 import io.moorage.link.volume.NamedVolume.State;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -57,17 +58,21 @@ public final class VolumeLaunches {
         var next = new LinkedHashMap<>(changed);
         var own = resources(together);
         var starting = resources(earlier).plus(own);
-        for (var task : together) {
-            for (var mount : task.volumes()) {
-                var rejection = invalid(task, mount)
-                        .map(cause -> reject(false, mount, cause))
-                        .or(() -> take(mount, next, starting));
-                if (rejection.isPresent()) {
-                    return rejection;
-                }
-            }
+        // A mount with a size creates the volume, which another member of the group may only name.
+        var mounts = together.stream()
+                .flatMap(task -> task.volumes().stream())
+                .sorted(Comparator.comparing(mount -> mount.sizeMib() == 0))
+                .toList();
+        var rejection = together.stream()
+                .flatMap(task -> task.volumes().stream()
+                        .flatMap(mount -> invalid(task, mount).map(cause -> reject(false, mount, cause)).stream()))
+                .findFirst();
+        for (var mount : mounts) {
+            rejection = rejection.or(() -> take(mount, next, starting));
         }
-        var mounts = together.stream().flatMap(task -> task.volumes().stream()).toList();
+        if (rejection.isPresent()) {
+            return rejection;
+        }
         var ids = mounts.stream()
                 .map(mount -> Objects.requireNonNull(next.get(mount.name())).id())
                 .distinct()
@@ -162,7 +167,10 @@ public final class VolumeLaunches {
                             : volume.edit().event(now, Kind.WARNING, message).build());
             return Optional.empty();
         }
-        return problem.map(cause -> reject(quota.isEmpty(), mount, cause));
+        // Offers show the free disk, but not the number of volumes, so a scheduler must back off from that limit.
+        boolean temporary =
+                quota.isEmpty() && volumes.on(agent.id()).size() + next.size() <= VolumeLimits.PER_AGENT_MAX;
+        return problem.map(cause -> reject(temporary, mount, cause));
     }
 
     private static Rejection reject(boolean temporary, VolumeMount mount, String cause) {

@@ -112,4 +112,10 @@ class VolumeLaunchesTest extends VolumeScene {
         ask(new VolumeChange.Undestroy(SHOP, "data"));
         assertThat(volume("data").source()).contains(new VolumeSource.KeptCopy(1));
     }
+
+    @Test
+    void shouldCreateAVolumeThatAnEarlierMountOnlyNames() {
+        assertThat(tryLaunch(one, VolumeMount.of("/db", "data", "other", 0), mount("data", 10)))
+                .isEmpty();
+    }
 }
