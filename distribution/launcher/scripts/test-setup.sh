@@ -23,6 +23,7 @@ TABLE
 isolation  | isolation_tools_there | bubblewrap containernetworking-plugins iproute2 iptables nftables busybox-static curl | - | bubblewrap with CNI plugins (for the agent plugins)
 postgres   | postgres_there   | postgresql         | -             | PostgreSQL (for the test of stateful services)
 nginx      | nginx_there      | nginx-light        | -             | nginx (for the example stack)
+mkfs       | mkfs_there       | btrfs-progs xfsprogs e2fsprogs | - | mkfs for btrfs, XFS and ext4 (for copies of volumes)
 moto       | moto_tools_there | python3-venv iproute2 | -          | Python with venv (to install moto, which imitates EC2)
 pytorch    | find_pytorch     | -                  | -             | micromamba (to install PyTorch and Jupyter)
 traefik    | find_traefik     | -                  | -             | micromamba (to install Traefik, grpcurl and gRPC for Python)
@@ -126,6 +127,8 @@ find_traefik() {
 pebble_there() { hash pebble pebble-challtestsrv openssl 2>/dev/null; }
 
 faketime_there() { compgen -G '/usr/lib/*/faketime/libfaketimeMT.so.1' >/dev/null && hash mkfs.ext4 2>/dev/null; }
+
+mkfs_there() { hash mkfs.btrfs mkfs.xfs mkfs.ext4 2>/dev/null; }
 
 is_x86_64() { [ "$(uname -m)" = x86_64 ]; }
 
