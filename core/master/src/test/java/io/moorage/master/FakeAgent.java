@@ -70,6 +70,16 @@ final class FakeAgent implements AutoCloseable {
     private final WebSocket socket;
 
     private FakeAgent(int port, String hostname, Resources resources, Optional<FakeAgent> earlier) {
+        this(HTTP, "ws", port, hostname, resources, earlier);
+    }
+
+    private FakeAgent(
+            HttpClient http,
+            String scheme,
+            int port,
+            String hostname,
+            Resources resources,
+            Optional<FakeAgent> earlier) {
         this.port = port;
         this.hostname = hostname;
         this.resources = resources;
@@ -79,8 +89,8 @@ final class FakeAgent implements AutoCloseable {
             running.putAll(before.running);
             owners.putAll(before.owners);
         });
-        socket = HTTP.newWebSocketBuilder()
-                .buildAsync(URI.create("ws://127.0.0.1:%d/moorage/v1/agent".formatted(port)), new Ear())
+        socket = http.newWebSocketBuilder()
+                .buildAsync(URI.create("%s://127.0.0.1:%d/moorage/v1/agent".formatted(scheme, port)), new Ear())
                 .orTimeout(10, TimeUnit.SECONDS)
                 .join();
     }
@@ -94,7 +104,11 @@ final class FakeAgent implements AutoCloseable {
 
     /** Registers an agent with all capabilities. Its tasks with secrets stay staging. */
     static FakeAgent current(int port, String hostname, Resources resources) {
-        var agent = new FakeAgent(port, hostname, resources, Optional.empty());
+        return current(HTTP, "ws", port, hostname, resources);
+    }
+
+    static FakeAgent current(HttpClient http, String scheme, int port, String hostname, Resources resources) {
+        var agent = new FakeAgent(http, scheme, port, hostname, resources, Optional.empty());
         agent.capabilities = Capabilities.AGENT;
         agent.say(new ToMaster.Hello(LinkProtocol.VERSION, "test"));
         agent.awaitRegistered();
