@@ -46,6 +46,7 @@ import picocli.CommandLine.Spec;
             TlsCommand.class,
             TraefikCommand.class,
             TransferCommand.class,
+            VolumesCommand.class,
             WireCommand.class,
             WorkdirBenchmark.class
         },

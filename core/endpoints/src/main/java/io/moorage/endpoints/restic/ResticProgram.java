@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** Finds the restic program. */
-final class ResticProgram {
+public final class ResticProgram {
     private static final int HEADER_BYTES = 8 << 10;
     private static final Pattern LOADER = Pattern.compile("/lib[\\w/.-]*/ld-[\\w.-]+");
 
     private ResticProgram() {}
 
     /** Returns {@code MOORAGE_RESTIC}, or else the program of this release or checkout. */
-    static Path find() throws IOException {
+    public static Path find() throws IOException {
         var named = System.getenv("MOORAGE_RESTIC");
         var path = named == null || named.isEmpty() ? shipped() : Path.of(named);
         if (!Files.isRegularFile(path) || !Files.isExecutable(path)) {
