@@ -5,6 +5,7 @@ import io.moorage.engine.command.View;
 import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.LiveAgent;
+import io.moorage.engine.state.NamedVolumes;
 import io.moorage.link.volume.AgentVolumes;
 import io.moorage.link.volume.NamedVolume;
 import io.moorage.link.volume.NamedVolume.Event.Kind;
@@ -22,6 +23,9 @@ final class VolumeMoves {
     private static final int AT_ONCE_PER_DRAIN = 2;
     private static final Duration RETRY_FIRST = Duration.ofSeconds(5);
     private static final Duration RETRY_LONGEST = Duration.ofMinutes(30);
+
+    /** An agent registers again when its description changes. The data has its own connection, so the move can go on. */
+    private static final Duration RECONNECT_MAX = Duration.ofSeconds(10);
 
     private VolumeMoves() {}
 
@@ -91,7 +95,15 @@ final class VolumeMoves {
         var source = VolumeFacts.holder(view.state(), volume).flatMap(LiveAgent::volumes);
         var target = view.agent(move.target()).filter(LiveAgent::connected).flatMap(LiveAgent::volumes);
         if (source.isEmpty() || target.isEmpty()) {
-            return fail(view, volume, "an agent lost its connection to the leading master", now);
+            boolean mayReturn = NamedVolumes.agentsOf(volume).stream()
+                    .allMatch(id -> view.agent(id)
+                            .filter(agent -> agent.disconnectedAt()
+                                    .filter(at -> VolumeFacts.elapsed(RECONNECT_MAX, at, now))
+                                    .isEmpty())
+                            .isPresent());
+            return mayReturn
+                    ? List.of()
+                    : fail(view, volume, "an agent lost its connection to the leading master", now);
         }
         if (view.state().whyNotOffered(move.target()).isPresent()) {
             return fail(view, volume, "that agent was taken out of service", now);

@@ -58,8 +58,11 @@ class VolumeMovesTest extends VolumeScene {
         move("data");
         reaches(one, "data", Phase.COPIED_AHEAD);
         switch (failure) {
-            case "source" -> one.closeLink();
-            case "target" -> two.closeLink();
+            case "source" -> one.losesLinkAfter(Duration.ofSeconds(15));
+            case "target" -> {
+                two.closeLink();
+                scene.advance(Duration.ofSeconds(15));
+            }
             case "leader" -> scene.takeOver();
             case "full" -> reaches(two, "data", Phase.FAILED);
             default -> ask(new VolumeChange.Move(SHOP, "data", Optional.of(one.id())));
@@ -69,6 +72,16 @@ class VolumeMovesTest extends VolumeScene {
                         && volume.state() == State.READY
                         && volume.move().isEmpty()
                         && volume.generation() == 1);
+    }
+
+    @Test
+    void shouldContinueWhileAnAgentRegistersAgain() {
+        run(one, mount("data", 100));
+        move("data");
+        one.closeLink();
+        scene.advance(Duration.ofSeconds(5));
+        completeMove(join(one), two, "data");
+        assertThat(volume("data").holder()).contains(two.id());
     }
 
     @Test
