@@ -220,6 +220,9 @@ final class ContainerCreation {
         var all = new TreeMap<>(isolation.environment());
         all.putAll(container.environment());
         all.keySet().removeAll(config.hostVariables());
+        if (container.hasImageUser() && container.environment().containsKey("LANG")) {
+            all.remove("LANG"); // An image may lack the host's locale, and PostgreSQL then fails to start.
+        }
         all.putAll(container.task().command().environment());
         all.putAll(parameters);
         all.put("MESOS_SANDBOX", ContainerMounts.SANDBOX);
