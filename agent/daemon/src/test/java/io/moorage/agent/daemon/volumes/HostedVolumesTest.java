@@ -13,6 +13,7 @@ import io.moorage.api.Value;
 import io.moorage.api.VolumeMount;
 import io.moorage.api.VolumeSettings;
 import io.moorage.link.volume.NamedVolume;
+import io.moorage.link.volume.VolumeCopy;
 import io.moorage.link.volume.VolumeCopy.Phase;
 import io.moorage.link.volume.VolumeCopy.State;
 import io.moorage.link.volume.VolumeSource;
@@ -162,6 +163,39 @@ class HostedVolumesTest {
         host.volumes.close();
 
         Await.until("the task is killed", () -> !task.isAlive());
+    }
+
+    @Test
+    @Tag("full")
+    @Tag("scenarios")
+    @Tag("root")
+    @Tag("mkfs")
+    void shouldEnforceAndRaiseTheSizeOnBtrfs() throws Exception {
+        assertThat(shell("truncate -s 400M image; mkfs.btrfs -q image; mkdir disk; mount -o loop image disk"))
+                .isZero();
+        try (var btrfs = new VolumeHost(host.work.resolve("disk"))) {
+            btrfs.order(VOLUME);
+            var write = "dd if=/dev/urandom bs=1M count=24 conv=fsync of=" + btrfs.data(VOLUME);
+            btrfs.await(VOLUME, VolumeCopy::enforced);
+            assertThat(btrfs.reported.clones()).isTrue();
+            assertThat(shell(write + "/first")).isNotZero();
+            btrfs.requestSnapshot(VOLUME);
+            assertThat(btrfs.snapshotOf(VOLUME).error()).isEmpty();
+            assertThat(shell("rm " + btrfs.data(VOLUME) + "/first")).isZero();
+
+            btrfs.order(VOLUME.edit().sizeMib(64).build());
+
+            Await.until("the volume has grown", () -> shell(write + "/second") == 0);
+        } finally {
+            shell("umount -l disk");
+        }
+    }
+
+    private int shell(String script) throws IOException, InterruptedException {
+        return new ProcessBuilder("sh", "-ec", script)
+                .directory(host.work.toFile())
+                .start()
+                .waitFor();
     }
 
     private String transferError() {

@@ -69,6 +69,19 @@ class SnapshotsTest {
     }
 
     @Test
+    void shouldThawATaskThatIsBeingKilled() throws IOException {
+        var volume = volume("1", LIMIT, "", "touch after");
+        host.run("while :; do echo >>$v1/log; done", volume);
+        host.onFreeze = container -> host.volumes.signalled(container, 15);
+
+        host.requestSnapshot(volume);
+
+        assertThat(host.snapshotOf(volume).error()).contains("interrupted");
+        assertThat(host.work.resolve("after")).exists();
+        awaitGrowth(volume);
+    }
+
+    @Test
     void shouldReportWhatAFailedHookPrinted() {
         var volume = volume("1", LIMIT, "echo locked >&2; exit 3", "touch after");
         host.run(IDLE, volume);

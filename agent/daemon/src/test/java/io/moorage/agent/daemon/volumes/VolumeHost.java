@@ -52,6 +52,7 @@ final class VolumeHost implements TaskControl, AutoCloseable {
     volatile HostedVolumes volumes;
     volatile AgentVolumes reported = AgentVolumes.NONE;
     volatile boolean responding = true;
+    volatile Consumer<ContainerId> onFreeze = container -> {};
     private volatile List<NamedVolume> orders = List.of();
     final List<ContainerConfig> known = new ArrayList<>();
 
@@ -225,6 +226,9 @@ final class VolumeHost implements TaskControl, AutoCloseable {
     @Override
     public void suspendChecks(ContainerId container, boolean suspended) {
         suspensions.add(suspended);
+        if (suspended) {
+            onFreeze.accept(container);
+        }
     }
 
     @Override

@@ -20,7 +20,7 @@ public final class Leases implements AutoCloseable {
     private final Map<String, String> sent = new HashMap<>();
     private Optional<GuardProcess> watchdog = Optional.empty();
 
-    /** @param tasks returns the tasks that use a copy, which is a directory in {@code root} */
+    /** Creates the leases. {@code tasks} returns the tasks that use a copy, which is a directory in {@code root} */
     public Leases(Path root, String bootId, Function<String, List<GuardedTask>> tasks) {
         this.root = root;
         this.bootId = bootId;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.testing.Await;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -11,7 +12,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -95,6 +98,27 @@ class WatchdogsTest {
 
         assertThat(new GuardedTask(other, other, false, process.pid(), "1").processes())
                 .isEmpty();
+    }
+
+    @Test
+    @Tag("root")
+    void shouldFreezeACgroupOfVersion2() throws IOException {
+        var top = Cgroup.top(Cgroup.V2).filter(cgroup -> cgroup.canWrite("cgroup.procs"));
+        Assumptions.assumeTrue(top.isPresent(), "needs a writable cgroup2 mount");
+        var own = new Cgroup(Files.createDirectory(top.orElseThrow().directory().resolve("test-" + id)));
+        try {
+            task.processes().forEach(own::take);
+
+            Await.until("the task is frozen", Freezer.of(task)::freeze);
+
+            assertThat(own.read("cgroup.events")).contains("frozen 1");
+            assertThat(Freeze.thaw(task)).isTrue();
+            awaitGrowth();
+        } finally {
+            Await.until(
+                    "the cgroup is deleted",
+                    () -> !task.kill() && own.directory().toFile().delete());
+        }
     }
 
     private void awaitGrowth() {
