@@ -212,7 +212,8 @@ public final class RentedAgents {
                     .map(volume -> "volume '%s' of role '%s'".formatted(volume.id(), role))
                     .orElse("a reservation of role '%s'".formatted(role)));
         }
-        if (view.agent(agent.id())
+        if (agent.draining()
+                || view.agent(agent.id())
                         .filter(live -> live.connected() && isIdle(live))
                         .isEmpty()
                 || view.decided().volumes().on(agent.id()).stream()
@@ -220,6 +221,7 @@ public final class RentedAgents {
                 || VolumePlacement.plan(view.state(), view.config(), agent.id()).stream()
                         .anyMatch(step -> step.target().isEmpty())) {
             // The volumes of an idle machine keep it only while no other agent can take them.
+            // Once it drains, they keep it again, because a pool deletes any other machine whose drain takes too long.
             view.decided().volumes().on(agent.id()).stream()
                     .filter(volume -> !volume.lost())
                     .forEach(volume -> reasons.add("volume '%s' of role '%s'"

@@ -168,6 +168,7 @@ class VolumeMovesTest extends VolumeScene {
         assertThat(admitted(rented).drain()).isEmpty();
         join(two);
         framework.call(retire);
+        assertThat(survey().agents().getFirst().keptBy()).containsExactly("volume 'data' of role 'shop'");
         completeMove(rented, two, "data");
         assertThat(admitted(rented).gone()).isTrue();
     }

@@ -11,6 +11,10 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.VolumeMount;
 import io.moorage.api.VolumeSettings;
+import io.moorage.api.machine.CapacitySurvey;
+import io.moorage.api.machine.MachineTemplate;
+import io.moorage.api.scheduler.SchedulerCall;
+import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.command.VolumeChange;
 import io.moorage.engine.effect.Effect;
@@ -202,5 +206,13 @@ abstract class VolumeScene {
 
     String event(String name, Kind kind) {
         return volume(name).lastEvent(kind).orElseThrow().message();
+    }
+
+    CapacitySurvey survey(MachineTemplate... templates) {
+        return framework
+                .call(new SchedulerCall.SurveyCapacity(List.of(templates)))
+                .heard(SchedulerEvent.CapacitySurveyed.class)
+                .getLast()
+                .survey();
     }
 }
