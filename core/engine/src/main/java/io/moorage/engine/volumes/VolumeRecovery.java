@@ -136,7 +136,12 @@ final class VolumeRecovery {
      * masters may be the ones that were cut off, and the holder is about to return.
      */
     private boolean recoversByItself(View view, NamedVolume volume, Instant now) {
-        if (volume.settings().lease().isZero()) {
+        // A machine that is down for maintenance returns with all of its data.
+        if (volume.settings().lease().isZero()
+                || volume.holder()
+                        .flatMap(view.decided()::agent)
+                        .filter(agent -> agent.standing() == AdmittedAgent.Standing.DOWN)
+                        .isPresent()) {
             return false;
         }
         var group = VolumeFacts.group(view.state(), volume);

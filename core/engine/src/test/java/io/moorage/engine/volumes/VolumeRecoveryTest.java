@@ -3,7 +3,11 @@ package io.moorage.engine.volumes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.ClusterLineage;
+import io.moorage.api.MachineId;
+import io.moorage.api.MaintenanceSchedule;
+import io.moorage.api.MaintenanceWindow;
 import io.moorage.api.Role;
+import io.moorage.api.Unavailability;
 import io.moorage.api.VolumeMount;
 import io.moorage.api.VolumeSettings;
 import io.moorage.engine.command.Command;
@@ -17,6 +21,7 @@ import io.moorage.link.volume.NamedVolume.State;
 import io.moorage.link.volume.VolumeSnapshot;
 import io.moorage.link.volume.VolumeSource;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -163,5 +168,20 @@ class VolumeRecoveryTest extends VolumeScene {
         assertThat(volume("data").holder()).contains(two.id());
         assertThat(recover("data")).isEmpty();
         assertThat(volume("data").generation()).isEqualTo(3);
+    }
+
+    @Test
+    void shouldNotRollBackAVolumeDuringPlannedMaintenance() {
+        run(one, data(LEASE, false));
+        snapshot(one, "data");
+        var machines = List.of(new MachineId(Optional.of("one"), Optional.empty()));
+        scene.submit(new Command.UpdateMaintenanceSchedule(
+                TICKET,
+                new MaintenanceSchedule(
+                        List.of(new MaintenanceWindow(machines, new Unavailability(scene.now(), Optional.empty()))))));
+        scene.submit(new Command.StartMaintenance(TICKET, machines));
+        scene.advance(Duration.ofMinutes(5));
+        assertThat(volume("data").holder()).contains(one.id());
+        assertThat(recover("data")).isEmpty();
     }
 }
