@@ -7,6 +7,7 @@ import io.moorage.engine.state.Decided;
 import io.moorage.engine.state.NamedVolumes;
 import io.moorage.link.volume.NamedVolume;
 import io.moorage.link.volume.NamedVolume.Event.Kind;
+import io.moorage.link.volume.NamedVolumeBuilder;
 import io.moorage.link.volume.VolumeSnapshot;
 import io.moorage.link.volume.VolumeSource;
 import java.time.Duration;
@@ -84,8 +85,9 @@ final class VolumeRecovery {
         if (isRestoring(volume)
                 && agent.filter(known -> known.standing() == AdmittedAgent.Standing.ADMITTED)
                         .isEmpty()) {
-            // No task has used this generation, so another agent can start over.
-            return List.of(volume.edit()
+            // No task has used this generation, so another agent can start over. After a recovery in place, the
+            // holder may still run the previous one.
+            return List.of(fenced(volume, now)
                     .generation(volume.generation() + 1)
                     .holder(Optional.empty())
                     .build());
@@ -191,12 +193,7 @@ final class VolumeRecovery {
 
     /** Returns the volume without a holder. From then on, the old holder can neither renew its lease nor store a snapshot. */
     NamedVolume nextGeneration(View view, NamedVolume volume, VolumeSource source, Instant now) {
-        var lease = Collections.max(
-                List.of(volume.enforcedLease(), volume.settings().lease()));
-        var fence = volume.fencedUntil()
-                .or(() -> Optional.of(expiry(volume.edit().enforcedLease(lease).build()))
-                        .filter(until -> lease.isPositive() && now.isBefore(until)));
-        return volume.edit()
+        return fenced(volume, now)
                 .generation(volume.generation() + 1)
                 .holder(Optional.empty())
                 .source(Optional.of(source))
@@ -204,10 +201,20 @@ final class VolumeRecovery {
                 .unconfirmed(false)
                 .move(Optional.empty())
                 .snapshotRequest(Optional.empty())
-                .fencedUntil(fence)
-                .enforcedLease(fence.isPresent() ? lease : volume.settings().lease())
                 .event(now, Kind.RECOVERED, "Volume '%s' %s".formatted(volume.name(), describe(view, source, now)))
                 .build();
+    }
+
+    /** Keeps tasks out until the holder's lease has expired. */
+    private NamedVolumeBuilder fenced(NamedVolume volume, Instant now) {
+        var lease = Collections.max(
+                List.of(volume.enforcedLease(), volume.settings().lease()));
+        var fence = volume.fencedUntil()
+                .or(() -> Optional.of(expiry(volume.edit().enforcedLease(lease).build()))
+                        .filter(until -> lease.isPositive() && now.isBefore(until)));
+        return volume.edit()
+                .fencedUntil(fence)
+                .enforcedLease(fence.isPresent() ? lease : volume.settings().lease());
     }
 
     private static String describe(View view, VolumeSource source, Instant now) {

@@ -184,4 +184,16 @@ class VolumeRecoveryTest extends VolumeScene {
         assertThat(volume("data").holder()).contains(one.id());
         assertThat(recover("data")).isEmpty();
     }
+
+    @Test
+    void shouldAwaitTheLeaseOfAHolderThatIsLostDuringARecoveryInPlace() {
+        run(one, data(LEASE, false));
+        snapshot(one, "data");
+        ask(new VolumeChange.Recover(SHOP, "data", Optional.empty(), Optional.empty(), true));
+        markGone();
+        holds(two, "data");
+        assertThat(volume("data").state()).isEqualTo(State.RESTORING);
+        scene.advance(LEASE.multipliedBy(2));
+        assertThat(volume("data").state()).isEqualTo(State.READY);
+    }
 }
