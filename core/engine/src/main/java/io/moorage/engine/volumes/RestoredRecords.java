@@ -1,13 +1,16 @@
 package io.moorage.engine.volumes;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.VolumeSettings;
 import io.moorage.engine.command.View;
 import io.moorage.engine.command.VolumeChange;
 import io.moorage.engine.state.NamedVolumes;
 import io.moorage.link.volume.NamedVolume;
 import io.moorage.link.volume.NamedVolume.Event.Kind;
 import io.moorage.link.volume.VolumeCopy;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 
@@ -49,6 +52,8 @@ public final class RestoredRecords {
     public static NamedVolume unconfirmed(NamedVolume volume, Instant now) {
         return volume.edit()
                 .unconfirmed(true)
+                // The lease may have been lengthened or removed since. The holder's next report confirms it.
+                .enforcedLease(volume.fencedUntil().isPresent() ? volume.enforcedLease() : Duration.ZERO)
                 .move(Optional.empty())
                 .snapshotRequest(Optional.empty())
                 .fencedUntil(volume.fencedUntil().map(until -> VolumeRecovery.expiry(volume, now)))
@@ -104,6 +109,7 @@ public final class RestoredRecords {
                         && news
                         && copy.state() == VolumeCopy.State.CURRENT
                         && copy.volume().heldBy(agent)
+                        && isValid(copy, now)
                 ? merge(
                         volumes,
                         copy.volume()
@@ -114,5 +120,19 @@ public final class RestoredRecords {
                                 .build(),
                         now)
                 : List.of();
+    }
+
+    /** The record is stored, so a time that overflows would stop every later leader too. */
+    private static boolean isValid(VolumeCopy copy, Instant now) {
+        var volume = copy.volume();
+        return VolumeLimits.definitionProblem(volume.name(), volume.sizeMib(), volume.settings())
+                        .isEmpty()
+                && copy.generation() > 0
+                && copy.generation() < Integer.MAX_VALUE
+                && volume.destroyedAt().isEmpty()
+                && !volume.enforcedLease().isNegative()
+                && volume.enforcedLease().compareTo(VolumeSettings.INTERVAL_MAX) <= 0
+                && !volume.createdAt().isBefore(Instant.EPOCH)
+                && volume.createdAt().isBefore(now.plus(ChronoUnit.CENTURIES.getDuration()));
     }
 }

@@ -56,6 +56,11 @@ public final class VolumeFacts {
                 .toList();
     }
 
+    /** Returns whether the store may have a newer record of a volume that recovers with this one. */
+    static boolean anyUnconfirmed(ClusterState state, NamedVolume volume) {
+        return group(state, volume).stream().anyMatch(NamedVolume::unconfirmed);
+    }
+
     /** Returns the holder if it is connected. */
     static Optional<LiveAgent> holder(ClusterState state, NamedVolume volume) {
         return volume.holder().flatMap(state::agent).filter(LiveAgent::connected);

@@ -78,7 +78,7 @@ final class VolumeRecovery {
         if (volume.holder().isEmpty()) {
             return isRestoring(volume) ? place(view, volume, now) : List.of();
         }
-        if (VolumeFacts.holder(view.state(), volume).isPresent()) {
+        if (VolumeFacts.holder(view.state(), volume).isPresent() || VolumeFacts.anyUnconfirmed(view.state(), volume)) {
             return List.of();
         }
         var agent = view.decided().agent(volume.holder().get());

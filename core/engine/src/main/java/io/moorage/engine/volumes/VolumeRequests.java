@@ -291,7 +291,7 @@ record VolumeRequests(
     }
 
     private Optional<String> reasonToKeep(NamedVolume volume) {
-        if (volume.unconfirmed()) {
+        if (VolumeFacts.anyUnconfirmed(view.state(), volume)) {
             return Optional.of("the masters were restored, and have not yet compared it with the store");
         }
         boolean building =

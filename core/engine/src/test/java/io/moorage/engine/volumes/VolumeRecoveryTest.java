@@ -18,6 +18,7 @@ import io.moorage.engine.turn.BackupCommands;
 import io.moorage.link.volume.NamedVolume;
 import io.moorage.link.volume.NamedVolume.Event.Kind;
 import io.moorage.link.volume.NamedVolume.State;
+import io.moorage.link.volume.VolumeCopy;
 import io.moorage.link.volume.VolumeSnapshot;
 import io.moorage.link.volume.VolumeSource;
 import java.time.Duration;
@@ -195,5 +196,70 @@ class VolumeRecoveryTest extends VolumeScene {
         assertThat(volume("data").state()).isEqualTo(State.RESTORING);
         scene.advance(LEASE.multipliedBy(2));
         assertThat(volume("data").state()).isEqualTo(State.READY);
+    }
+
+    private void restoreMasters() {
+        var backup =
+                BackupCommands.of(scene.state(), scene.now(), new CborChanges()).toList();
+        scene.advance(Duration.ofSeconds(1)).replaceRegistry(ClusterLineage.successor(CLUSTER, scene.now()), backup);
+        join(two);
+        ask(new VolumeChange.Confirm(volume("data").id(), Optional.empty()));
+    }
+
+    private void confirmRestore() {
+        scene.submit(new Command.ConfirmRestore(TICKET, RestoreHold.confirmationCode(scene.state())));
+    }
+
+    @Test
+    void shouldNotRelyOnALeaseFromABackup() {
+        run(one, data(LEASE, false));
+        snapshot(one, "data");
+        restoreMasters();
+        confirmRestore();
+        scene.advance(Duration.ofMinutes(3));
+        assertThat(volume("data").holder()).contains(one.id());
+        join(one).closeLink();
+        scene.advance(Duration.ofMinutes(3));
+        assertThat(volume("data").holder()).contains(two.id());
+    }
+
+    @Test
+    void shouldRecoverATasksVolumesOnlyOnceAllAreComparedWithTheStore() {
+        run(one, mount("data", 100), mount("log", 100));
+        snapshot(one, "data");
+        finishSnapshot(one, "log", "");
+        restoreMasters();
+        confirmRestore();
+        markGone();
+        assertThat(recover("data")).contains("not yet compared");
+        ask(new VolumeChange.Confirm(volume("log").id(), Optional.empty()));
+        assertThat(volume("log").holder()).contains(two.id());
+    }
+
+    @Test
+    void shouldIgnoreAnAgentsInvalidRecordAfterARestore() {
+        create(one, "data", 100);
+        restoreMasters();
+        var invalid = volume("data")
+                .edit()
+                .fencedUntil(Optional.of(scene.now()))
+                .enforcedLease(Duration.ofSeconds(Long.MAX_VALUE))
+                .build();
+        disk(one)
+                .put(
+                        "data",
+                        new VolumeCopy(
+                                invalid,
+                                2,
+                                VolumeCopy.State.CURRENT,
+                                scene.now(),
+                                1,
+                                false,
+                                Duration.ZERO,
+                                "",
+                                Optional.empty(),
+                                Optional.empty()));
+        join(one);
+        assertThat(volume("data").generation()).isEqualTo(1);
     }
 }
