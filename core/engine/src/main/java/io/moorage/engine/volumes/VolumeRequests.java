@@ -251,7 +251,9 @@ record VolumeRequests(
             return conflict(problem.get());
         }
         var holder = VolumeFacts.holder(view.state(), volume).map(LiveAgent::id);
-        var group = holder.isPresent() ? List.of(volume) : VolumeFacts.group(view.state(), volume);
+        var group = VolumeFacts.group(view.state(), volume).stream()
+                .filter(member -> holder.isEmpty() || member.equals(volume) || (volume.lost() && member.lost()))
+                .toList();
         if (recover.source()
                 .or(() -> VolumeRecovery.defaultSource(volume, group))
                 .isEmpty()) {
@@ -313,6 +315,12 @@ record VolumeRequests(
                         .isPresent()
                 && VolumeFacts.holder(view.state(), volume).isPresent()) {
             return unavailable(volume);
+        }
+        if (!volume.lost()
+                && volume.users().stream().anyMatch(NamedVolume.User::running)
+                && volume.holder().filter(view.live().awaited()::containsKey).isPresent()) {
+            return conflict(
+                    "a task may mount it, and its agent has not registered with the new leader yet. Try again later");
         }
         // Agents keep the copies of a volume that is lost or has a source.
         var source = volume.source().filter(any -> volume.holder().isEmpty() && volume.generation() == 1);

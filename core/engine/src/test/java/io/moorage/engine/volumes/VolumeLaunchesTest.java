@@ -118,4 +118,11 @@ class VolumeLaunchesTest extends VolumeScene {
         assertThat(tryLaunch(one, VolumeMount.of("/db", "data", "other", 0), mount("data", 10)))
                 .isEmpty();
     }
+
+    @Test
+    void shouldNotDestroyAMountedVolumeRightAfterAFailover() {
+        run(one, mount("data", 100));
+        scene.takeOver();
+        assertThat(ask(new VolumeChange.Destroy(SHOP, "data"))).contains("a task may mount it");
+    }
 }

@@ -262,4 +262,18 @@ class VolumeRecoveryTest extends VolumeScene {
         join(one);
         assertThat(volume("data").generation()).isEqualTo(1);
     }
+
+    @Test
+    void shouldRecoverFromOneFreezeAfterADiskWasReplaced() {
+        run(one, mount("data", 100), mount("log", 100));
+        var common = snapshot(one, "data");
+        finishSnapshot(one, "log", "");
+        snapshot(one, "data");
+        disk(one).clear();
+        join(one);
+        recover("data");
+        assertThat(volume("data").source())
+                .contains(new VolumeSource.Snapshot(volume("data").id(), common));
+        assertThat(volume("log").state()).isEqualTo(State.RESTORING);
+    }
 }
