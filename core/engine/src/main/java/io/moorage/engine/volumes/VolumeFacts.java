@@ -36,6 +36,7 @@ public final class VolumeFacts {
             // A workload that drops a volume stays in that volume's record, so a link counts only if both sides have
             // it.
             mountedWith(from)
+                    .filter(id -> !seen.contains(id))
                     .flatMap(id -> state.decided().volumes().find(id).stream())
                     .filter(other ->
                             other.destroyedAt().isEmpty() && mountedWith(other).anyMatch(from.id()::equals))

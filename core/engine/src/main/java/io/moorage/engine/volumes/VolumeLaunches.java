@@ -31,6 +31,9 @@ import java.util.stream.Stream;
 public final class VolumeLaunches {
     private static final int USERS_MAX = 16;
 
+    /** Each change of a volume stores the placements of all its users again. */
+    private static final int PLACEMENT_LENGTH_MAX = 8_192;
+
     private final View view;
     private final FrameworkId frameworkId;
     private final Role role;
@@ -63,6 +66,12 @@ public final class VolumeLaunches {
                 .flatMap(task -> task.volumes().stream())
                 .sorted(Comparator.comparing(mount -> mount.sizeMib() == 0))
                 .toList();
+        if (mounts.stream().map(VolumeMount::name).distinct().count() > VolumeMount.PER_TASK_MAX) {
+            return Optional.of(reject(
+                    false,
+                    mounts.getLast(),
+                    "a task or group may mount at most %d volumes".formatted(VolumeMount.PER_TASK_MAX)));
+        }
         var rejection = together.stream()
                 .flatMap(task -> task.volumes().stream()
                         .flatMap(mount -> invalid(task, mount).map(cause -> reject(false, mount, cause)).stream()))
@@ -115,6 +124,10 @@ public final class VolumeLaunches {
                         .count()
                 > 1) {
             return Optional.of("another volume has the same path");
+        }
+        if (mount.placement().toString().length() > PLACEMENT_LENGTH_MAX) {
+            return Optional.of("the workload's ID and constraints exceed %d characters. Shorten the constraints"
+                    .formatted(PLACEMENT_LENGTH_MAX));
         }
         return VolumeLimits.definitionProblem(
                 mount.name(),

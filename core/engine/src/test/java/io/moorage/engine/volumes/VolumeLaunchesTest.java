@@ -91,6 +91,7 @@ class VolumeLaunchesTest extends VolumeScene {
                 .singleElement()
                 .asString()
                 .contains("more than 256");
+        assertThat(tryLaunch(one, mount("more", 1))).contains("TASK_ERROR", "more than 256");
     }
 
     @Test
@@ -124,5 +125,11 @@ class VolumeLaunchesTest extends VolumeScene {
         run(one, mount("data", 100));
         scene.takeOver();
         assertThat(ask(new VolumeChange.Destroy(SHOP, "data"))).contains("a task may mount it");
+    }
+
+    @Test
+    void shouldLimitWhatALaunchAddsToTheRecord() {
+        assertThat(tryLaunch(one, VolumeMount.of("x".repeat(10_000), "data", "data", 10)))
+                .contains("TASK_ERROR", "8192");
     }
 }
