@@ -168,16 +168,19 @@ public final class VolumeLaunches {
         var problem = quota.or(() -> VolumeLimits.roomProblem(view.state(), agent, next.values(), starting));
         if (problem.isPresent() && placed) {
             // A volume that cannot grow must not keep its service down.
-            var message =
-                    "Volume '%s' keeps its size and settings, because %s.".formatted(volume.name(), problem.get());
+            var sameSize = wanted.edit().sizeMib(volume.sizeMib()).build();
+            next.put(mount.name(), sameSize);
+            boolean settingsFit = VolumeLimits.roomProblem(view.state(), agent, next.values(), starting)
+                    .isEmpty();
+            var kept = settingsFit ? sameSize : volume;
+            var message = "Volume '%s' keeps its size%s, because %s."
+                    .formatted(volume.name(), settingsFit ? "" : " and settings", problem.get());
             boolean told = volume.lastEvent(Kind.WARNING)
                     .filter(last -> last.message().equals(message))
                     .isPresent();
             next.put(
                     mount.name(),
-                    told
-                            ? volume
-                            : volume.edit().event(now, Kind.WARNING, message).build());
+                    told ? kept : kept.edit().event(now, Kind.WARNING, message).build());
             return Optional.empty();
         }
         // Offers show the free disk, but not the number of volumes, so a scheduler must back off from that limit.
@@ -190,12 +193,27 @@ public final class VolumeLaunches {
         return new Rejection(temporary, "Cannot mount volume '%.100s': %s.".formatted(mount.name(), cause));
     }
 
-    private static NamedVolume with(NamedVolume volume, NamedVolume.User user) {
+    /** Another instance that shares one volume and has others of its own ties those to the shared one too. */
+    private boolean isOtherInstance(NamedVolume.User old, NamedVolume.User user) {
+        return old.mounted().stream()
+                .filter(id -> !user.mounted().contains(id))
+                .anyMatch(id ->
+                        changed.values().stream().anyMatch(taken -> taken.id().equals(id))
+                                || view.decided()
+                                        .volumes()
+                                        .find(id)
+                                        .flatMap(other -> VolumeFacts.tasks(view.state(), other)
+                                                .findAny())
+                                        .isPresent());
+    }
+
+    private NamedVolume with(NamedVolume volume, NamedVolume.User user) {
         if (volume.users().contains(user)) {
             return volume;
         }
         var users = new ArrayList<>(volume.users());
-        users.removeIf(old -> old.is(user.frameworkId(), user.placement().workload()));
+        users.removeIf(old -> old.is(user.frameworkId(), user.placement().workload())
+                && !(old.placement().equals(user.placement()) && isOtherInstance(old, user)));
         if (users.size() >= USERS_MAX) {
             // A burst of jobs must not displace the service that has run the longest.
             users.remove(

@@ -66,7 +66,9 @@ class VolumeLaunchesTest extends VolumeScene {
     @Test
     void shouldStartAServiceWhoseVolumeCannotGrow() {
         run(one, mount("data", 100));
-        assertThat(tryLaunch(one, mount("data", 900))).isEmpty();
+        var hourly = new VolumeSettings(Duration.ofHours(1), 3, Duration.ofSeconds(5), "", "", Duration.ZERO, false);
+        assertThat(tryLaunch(one, mount("data", 900).with(hourly))).isEmpty();
+        assertThat(volume("data").settings()).isEqualTo(hourly);
         assertThat(volume("data").sizeMib()).isEqualTo(100);
         assertThat(event("data", Kind.WARNING)).contains("keeps its size");
     }

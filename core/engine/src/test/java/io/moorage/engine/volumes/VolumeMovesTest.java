@@ -172,4 +172,12 @@ class VolumeMovesTest extends VolumeScene {
         completeMove(rented, two, "data");
         assertThat(admitted(rented).gone()).isTrue();
     }
+
+    @Test
+    void shouldMoveASharedVolumeWithThoseOfAllInstances() {
+        run(one, mount("shared", 10), mount("own-0", 10));
+        run(one, mount("shared", 10), mount("own-1", 10));
+        move("shared");
+        assertThat(scene.state().decided().volumes().on(two.id())).hasSize(3);
+    }
 }
