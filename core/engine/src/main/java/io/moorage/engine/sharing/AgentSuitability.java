@@ -66,7 +66,7 @@ public record AgentSuitability(OfferRules rules, boolean protectsServices) {
     }
 
     /** Returns whether a task of this size fits the agent when nothing else runs there. */
-    static boolean fitsEmpty(AgentInfo agent, Role role, Resources need) {
+    public static boolean fitsEmpty(AgentInfo agent, Role role, Resources need) {
         return agent.resources().allocatableTo(role).nonRevocable().flattened().contains(need)
                 && Devices.of(agent).fits(Waiting.Need.unitsOf(need));
     }

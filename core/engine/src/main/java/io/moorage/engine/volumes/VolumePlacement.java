@@ -3,6 +3,7 @@ package io.moorage.engine.volumes;
 import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.FaultDomain;
+import io.moorage.api.OfferConstraints;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.demand.AgentChoice;
@@ -10,6 +11,7 @@ import io.moorage.api.machine.MachineAttributes;
 import io.moorage.engine.EngineConfig;
 import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.change.RentedMachine;
+import io.moorage.engine.rule.OfferRules;
 import io.moorage.engine.sharing.AgentNeeds;
 import io.moorage.engine.sharing.AgentSuitability;
 import io.moorage.engine.state.ClusterAppliers;
@@ -37,7 +39,9 @@ public final class VolumePlacement {
     private final AgentSuitability suitability;
     private final List<NamedVolume> group;
     private final Role role;
+    private final Optional<String> homeRegion;
     private final Map<NamedVolume.User, AgentNeeds> compiled = new HashMap<>();
+    private final Map<NamedVolume.User, Predicate<AgentInfo>> constraints = new HashMap<>();
     private final Map<NamedVolume.User, List<AgentId>> siblings = new HashMap<>();
 
     /**
@@ -52,6 +56,7 @@ public final class VolumePlacement {
         this.group = group;
         suitability = AgentSuitability.of(state, config);
         role = group.getFirst().role();
+        homeRegion = config.allocation().domain().map(FaultDomain::region);
     }
 
     /** Returns the moves that a drain of the agent would make now. */
@@ -85,12 +90,13 @@ public final class VolumePlacement {
         var suitable = new ArrayList<LiveAgent>();
         for (var agent : state.offerableAgents()) {
             if (!group.getFirst().heldBy(agent.id()) && allowed.test(agent)) {
-                problem(agent).ifPresentOrElse(causes::add, () -> suitable.add(agent));
+                problem(agent).or(() -> risk(agent.info())).ifPresentOrElse(causes::add, () -> suitable.add(agent));
             }
         }
         var best = suitable.stream()
-                .min(Comparator.comparingLong((LiveAgent agent) ->
-                                users().filter(user -> !suits(user, agent)).count())
+                .min(Comparator.comparingLong((LiveAgent agent) -> users().filter(user -> !suits(user, agent.info())
+                                        || !AgentSuitability.fitsEmpty(agent.info(), role, user.resources()))
+                                .count())
                         .thenComparing(agent -> state.decided()
                                 .maintenance()
                                 .windowOf(agent.info())
@@ -107,6 +113,48 @@ public final class VolumePlacement {
                 ? "no other agent is available"
                 : causes.stream().sorted().limit(CAUSES_MAX).collect(Collectors.joining("; "));
         return new Step(group, best.map(LiveAgent::id), best.isPresent() ? "" : obstacle);
+    }
+
+    /** Returns why only a person may choose this agent. */
+    private Optional<String> risk(AgentInfo agent) {
+        if (agent.attributes().containsKey(MachineAttributes.INTERRUPTIBLE)
+                && !allUsers(user -> permits(user, agent))) {
+            return Optional.of("agent '%s' is interruptible".formatted(agent.hostname()));
+        }
+        var region = agent.domain().map(FaultDomain::region);
+        var current = group.getFirst()
+                .holder()
+                .flatMap(state::agent)
+                .flatMap(holder -> holder.info().domain())
+                .map(FaultDomain::region);
+        return region.isEmpty()
+                        || homeRegion.isEmpty()
+                        || region.equals(homeRegion)
+                        || region.equals(current)
+                        || allUsers(user -> choosesRegion(user) && permits(user, agent))
+                ? Optional.empty()
+                : Optional.of("agent '%s' is in a remote region".formatted(agent.hostname()));
+    }
+
+    private boolean allUsers(Predicate<NamedVolume.User> test) {
+        return users().findAny().isPresent() && users().allMatch(test);
+    }
+
+    private boolean permits(NamedVolume.User user, AgentInfo agent) {
+        return constraints
+                .computeIfAbsent(
+                        user, any -> OfferRules.matcher(user.placement().constraints()))
+                .test(agent);
+    }
+
+    /** Schedulers keep other workloads in the masters' region. */
+    private static boolean choosesRegion(NamedVolume.User user) {
+        return user.placement().distinct().stream().anyMatch(List.of("@region", "@zone")::contains)
+                || user.placement().constraints().groups().stream()
+                        .flatMap(all -> all.constraints().stream())
+                        .map(OfferConstraints.Constraint::selector)
+                        .anyMatch(selector -> selector instanceof OfferConstraints.Region
+                                || selector instanceof OfferConstraints.Zone);
     }
 
     /** Returns why the volumes and their running workloads cannot go to an agent. */
@@ -133,8 +181,8 @@ public final class VolumePlacement {
                         VolumeFacts.generations(agent, volume).anyMatch(found -> found >= volume.generation()))) {
             return Optional.of("has a copy that the masters do not know");
         }
-        var unsuited =
-                users().filter(user -> user.running() && !suits(user, agent)).findFirst();
+        var unsuited = users().filter(user -> user.running() && !suits(user, agent.info()))
+                .findFirst();
         if (unsuited.isPresent()) {
             return Optional.of("does not meet the constraints of '%s'"
                     .formatted(unsuited.get().placement().workload()));
@@ -163,7 +211,7 @@ public final class VolumePlacement {
         return group.stream().anyMatch(member -> member.id().equals(volume.id()));
     }
 
-    private boolean suits(NamedVolume.User user, LiveAgent agent) {
+    private boolean suits(NamedVolume.User user, AgentInfo agent) {
         var needs = compiled.computeIfAbsent(
                 user,
                 any -> new AgentNeeds(
@@ -172,12 +220,12 @@ public final class VolumePlacement {
                                 user.placement().constraints(), List.of(), List.of(), 1, List.of(user.runtime()))));
         return state.decided()
                         .framework(user.frameworkId())
-                        .map(framework -> suitability.suitsIfListed(framework.info(), needs, agent.info()))
+                        .map(framework -> suitability.suitsIfListed(framework.info(), needs, agent))
                         .orElse(true)
                 && user.placement().distinct().stream()
                         .noneMatch(field -> siblings(user)
                                 .flatMap(id -> state.agent(id).stream())
-                                .anyMatch(other -> value(other.info(), field).equals(value(agent.info(), field))));
+                                .anyMatch(other -> value(other.info(), field).equals(value(agent, field))));
     }
 
     /** Returns the agents on which the workload's other instances have their volumes, or soon will. */

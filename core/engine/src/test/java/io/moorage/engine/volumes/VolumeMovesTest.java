@@ -180,4 +180,15 @@ class VolumeMovesTest extends VolumeScene {
         move("shared");
         assertThat(scene.state().decided().volumes().on(two.id())).hasSize(3);
     }
+
+    @Test
+    void shouldUseARemoteOrInterruptibleAgentOnlyIfAsked() {
+        create(one, "data", 100);
+        two.closeLink();
+        var far = join(new FakeAgent(scene, "far").in("us/a"));
+        join(new FakeAgent(scene, "spot").like(MachineAttributes.INTERRUPTIBLE, new Value.Text("true")));
+        assertThat(move("data")).contains("remote region", "interruptible");
+        assertThat(ask(new VolumeChange.Move(SHOP, "data", Optional.of(far.id()))))
+                .isEmpty();
+    }
 }

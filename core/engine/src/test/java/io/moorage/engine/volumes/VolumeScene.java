@@ -3,6 +3,7 @@ package io.moorage.engine.volumes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.ClusterId;
+import io.moorage.api.FaultDomain;
 import io.moorage.api.Filters;
 import io.moorage.api.Offer;
 import io.moorage.api.Resources;
@@ -15,6 +16,8 @@ import io.moorage.api.machine.CapacitySurvey;
 import io.moorage.api.machine.MachineTemplate;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.engine.AllocationConfig;
+import io.moorage.engine.allocation.DrfAllocator;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.command.VolumeChange;
 import io.moorage.engine.effect.Effect;
@@ -47,7 +50,9 @@ abstract class VolumeScene {
 
     private final Map<FakeAgent, Map<String, VolumeCopy>> disks = new HashMap<>();
     private int count;
-    final Scene scene = new Scene().replaceRegistry(CLUSTER, List.of());
+    final Scene scene = new Scene(
+                    new DrfAllocator(), new AllocationConfig(true, Optional.of(new FaultDomain("eu", "a"))))
+            .replaceRegistry(CLUSTER, List.of());
     final FakeAgent one = join(new FakeAgent(scene, "one"));
     final FakeAgent two = join(new FakeAgent(scene, "two"));
     final FakeFramework framework = new FakeFramework(scene, "db").in("shop").subscribe();
