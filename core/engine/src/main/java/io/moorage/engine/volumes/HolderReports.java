@@ -78,8 +78,14 @@ final class HolderReports {
                 || view.state().whyNotOffered(volume.holder().orElseThrow()).isPresent()) {
             return List.of();
         }
+        var next = withCurrentUsers(view, volume);
+        return next.equals(volume) ? List.of() : List.of(next);
+    }
+
+    /** Returns the record in which only workloads that have a task now count as running. */
+    static NamedVolume withCurrentUsers(View view, NamedVolume volume) {
         var tasks = VolumeFacts.tasks(view.state(), volume).toList();
-        var next = volume.edit()
+        return volume.edit()
                 .users(volume.users().stream()
                         .map(user -> new NamedVolume.User(
                                 user.frameworkId(),
@@ -94,7 +100,6 @@ final class HolderReports {
                                                         mount.placement().workload())))))
                         .toList())
                 .build();
-        return next.equals(volume) ? List.of() : List.of(next);
     }
 
     /** Frees the persistent volume whose directory the holder has taken over. */

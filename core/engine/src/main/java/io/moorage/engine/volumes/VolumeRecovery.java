@@ -249,7 +249,16 @@ final class VolumeRecovery {
                     .map(member -> member.edit().holder(step.target()).build())
                     .toList();
         }
-        return view.live().awaited().isEmpty() ? restoreFailed(volume, step.obstacle(), now) : List.of();
+        return view.live().awaited().isEmpty()
+                ? restoreFailed(
+                        volume,
+                        step.obstacle()
+                                + (volume.users().isEmpty()
+                                        ? ""
+                                        : ". To choose an agent, run 'moor volume recover %s --to AGENT'"
+                                                .formatted(volume.name())),
+                        now)
+                : List.of();
     }
 
     /** Reports a failure that is retried, at most once an hour. */

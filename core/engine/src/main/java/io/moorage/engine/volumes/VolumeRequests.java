@@ -222,7 +222,8 @@ record VolumeRequests(
         if (volume.move().isPresent()) {
             return target.map(volume::movingTo).orElse(true) ? Result.Outcome.NOTHING : moving();
         }
-        var group = VolumeMoves.group(view.state(), volume);
+        var linked = VolumeMoves.group(view.state(), volume);
+        var group = target.isPresent() ? forChosenAgent(linked) : linked;
         if (!VolumeMoves.canStart(view.state(), group)) {
             return unavailable(volume);
         }
@@ -234,6 +235,13 @@ record VolumeRequests(
         return step.obstacle().isEmpty()
                 ? store(view, VolumeMoves.start(view, group, step.target().orElseThrow(), now))
                 : conflict(step.obstacle());
+    }
+
+    /** A stopped workload may have been changed or removed since its last launch, so it cannot overrule a person. */
+    private List<NamedVolume> forChosenAgent(List<NamedVolume> group) {
+        return group.stream()
+                .map(member -> HolderReports.withCurrentUsers(view, member))
+                .toList();
     }
 
     private Result moving() {
@@ -269,7 +277,7 @@ record VolumeRequests(
                 && recover.source()
                         .filter(VolumeSource.KeptCopy.class::isInstance)
                         .isEmpty()) {
-            var obstacle = target.flatMap(placement(next)::problem);
+            var obstacle = target.flatMap(placement(forChosenAgent(next))::problem);
             if (obstacle.isPresent()) {
                 return conflict(obstacle.get());
             }

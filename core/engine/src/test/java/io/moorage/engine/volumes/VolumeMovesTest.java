@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.api.DrainConfig;
 import io.moorage.api.OfferConstraints;
 import io.moorage.api.Resources;
+import io.moorage.api.TaskState;
 import io.moorage.api.Value;
 import io.moorage.api.VolumeMount;
 import io.moorage.api.machine.MachineAttributes;
@@ -190,5 +191,17 @@ class VolumeMovesTest extends VolumeScene {
         assertThat(move("data")).contains("remote region", "interruptible");
         assertThat(ask(new VolumeChange.Move(SHOP, "data", Optional.of(far.id()))))
                 .isEmpty();
+    }
+
+    @Test
+    void shouldMoveToAChosenAgentOnceAPinnedWorkloadHasStopped() {
+        var task = run(one, pinnedTo("one"));
+        drain(one);
+        var move = new VolumeChange.Move(SHOP, "data", Optional.of(two.id()));
+        assertThat(ask(move)).contains("constraints");
+        one.says(framework.id(), task, TaskState.TASK_KILLED);
+        ask(move);
+        completeMove(one, two, "data");
+        assertThat(volume("data").holder()).contains(two.id());
     }
 }

@@ -276,4 +276,14 @@ class VolumeRecoveryTest extends VolumeScene {
                 .contains(new VolumeSource.Snapshot(volume("data").id(), common));
         assertThat(volume("log").state()).isEqualTo(State.RESTORING);
     }
+
+    @Test
+    void shouldRecoverOnAChosenAgentIfTheWorkloadWasPinnedToTheLostOne() {
+        run(one, pinnedTo("one"));
+        snapshot(one, "data");
+        markGone();
+        assertThat(event("data", Kind.RESTORE_FAILED)).contains("constraints", "--to AGENT");
+        assertThat(ask(new VolumeChange.Recover(SHOP, "data", Optional.empty(), Optional.of(two.id()), false)))
+                .isEmpty();
+    }
 }

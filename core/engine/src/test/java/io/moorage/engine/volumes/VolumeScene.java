@@ -6,6 +6,7 @@ import io.moorage.api.ClusterId;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.Filters;
 import io.moorage.api.Offer;
+import io.moorage.api.OfferConstraints;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.TaskId;
@@ -219,5 +220,21 @@ abstract class VolumeScene {
                 .heard(SchedulerEvent.CapacitySurveyed.class)
                 .getLast()
                 .survey();
+    }
+
+    static OfferConstraints onHost(String hostname) {
+        return OfferConstraints.all(new OfferConstraints.Constraint(
+                new OfferConstraints.Hostname(), new OfferConstraints.TextEquals(hostname)));
+    }
+
+    static VolumeMount pinnedTo(String hostname) {
+        return new VolumeMount(
+                "data",
+                "data",
+                false,
+                100,
+                Optional.empty(),
+                new VolumeMount.Placement("/db", onHost(hostname), List.of()),
+                Optional.empty());
     }
 }
