@@ -9,6 +9,7 @@ import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.TaskKey;
 import io.moorage.api.TaskState;
+import io.moorage.api.demand.Demand;
 import io.moorage.api.demand.ElasticTasks;
 import io.moorage.api.demand.Shape;
 import io.moorage.api.machine.CapacitySurvey;
@@ -87,6 +88,11 @@ public final class Sharing implements Handler<Command.Share> {
     /** Returns what an allocator should place first for the claimant. */
     public List<Shape> waiting(Claimant claimant, Instant now) {
         return state.demands.first(claimant, now);
+    }
+
+    /** Returns each framework's demands by ID. */
+    public Map<FrameworkId, ? extends Map<String, Demand>> demands() {
+        return state.demands.published();
     }
 
     public boolean reportsDemand(FrameworkId frameworkId) {

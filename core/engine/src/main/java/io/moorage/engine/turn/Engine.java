@@ -64,7 +64,7 @@ final class Engine {
     private final AddressFeed addresses;
     private final ProtectionFeed protection = new ProtectionFeed();
     private final RentedAgents rented = new RentedAgents();
-    private final VolumeController volumes = new VolumeController();
+    private final VolumeController volumes;
     private ClusterState state;
     private long turns;
 
@@ -84,6 +84,7 @@ final class Engine {
                 starved::isNominated,
                 config.fairShareAfter().isPresent());
         addresses = new AddressFeed(decided);
+        volumes = new VolumeController(sharing);
         handlers = new Handlers(
                 new OfferCycle(allocators, outside, allocation, sharing::waiting),
                 new PlanMadeHandler(outside, allocation),

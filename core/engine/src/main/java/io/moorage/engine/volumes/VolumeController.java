@@ -10,6 +10,7 @@ import io.moorage.engine.command.Result;
 import io.moorage.engine.command.View;
 import io.moorage.engine.command.VolumeChange;
 import io.moorage.engine.effect.RefusalCode;
+import io.moorage.engine.sharing.Sharing;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.RestoreHold;
 import io.moorage.link.volume.NamedVolume;
@@ -36,6 +37,7 @@ public final class VolumeController {
     /** Keeps a turn within one registry command. The next turn continues. */
     private static final int TURN_BYTES = 256 << 10;
 
+    private final Sharing sharing;
     private final VolumeRecovery recovery = new VolumeRecovery();
     private final AgentOrders orders = new AgentOrders();
     private final Set<String> touched = new LinkedHashSet<>();
@@ -44,6 +46,10 @@ public final class VolumeController {
     private boolean hasStore;
 
     private int turnBytes;
+
+    public VolumeController(Sharing sharing) {
+        this.sharing = sharing;
+    }
 
     /** Follows one change that is applied to the given state. */
     public void follow(ClusterState before, Change change, Instant now) {
@@ -186,6 +192,9 @@ public final class VolumeController {
             changed = changed.isEmpty() ? recovery.advance(view, volume, now) : changed;
             changed = changed.isEmpty() && hasStore ? VolumeSnapshots.schedule(view, volume, now) : changed;
             changed = changed.isEmpty() && round && step == 0 ? HolderReports.runningUsers(view, volume) : changed;
+            changed = changed.isEmpty() && round
+                    ? VolumeMoves.followUsers(new WaitingUsers(view, sharing.demands(), now), volume)
+                    : changed;
             if (changed.isEmpty()) {
                 return;
             }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /** Starts, advances and commits moves. Each method returns the changed records. */
 final class VolumeMoves {
-    private static final int AT_ONCE_PER_DRAIN = 2;
+    private static final int AT_ONCE_PER_AGENT = 2;
     private static final Duration RETRY_FIRST = Duration.ofSeconds(5);
     private static final Duration RETRY_LONGEST = Duration.ofMinutes(30);
 
@@ -65,14 +65,42 @@ final class VolumeMoves {
             return List.of();
         }
         var group = group(view.state(), volume);
+        return startElsewhere(view, group, group, now);
+    }
+
+    /** Moves a volume to an agent on which its waiting workloads can start. */
+    static List<NamedVolume> followUsers(WaitingUsers waiting, NamedVolume volume) {
+        var view = waiting.view();
+        return waiting.stranded(volume)
+                .filter(wanted -> VolumeFacts.retryDue(
+                        volume,
+                        Kind.MOVE_FAILED,
+                        volume.lastEvent(Kind.MOVED).map(NamedVolume.Event::at).orElse(Instant.MIN),
+                        RETRY_FIRST,
+                        RETRY_LONGEST,
+                        waiting.now()))
+                .map(wanted -> startElsewhere(
+                        view,
+                        group(view.state(), volume).stream()
+                                .map(member -> HolderReports.withCurrentUsers(view, member))
+                                .toList(),
+                        wanted,
+                        waiting.now()))
+                .orElse(List.of());
+    }
+
+    /** Starts a move of the group to an agent that suits the users in {@code wanted}. */
+    private static List<NamedVolume> startElsewhere(
+            View view, List<NamedVolume> group, List<NamedVolume> wanted, Instant now) {
+        var volume = group.getFirst();
         long running = view.decided().volumes().on(volume.holder().orElseThrow()).stream()
                 .flatMap(other -> other.move().stream())
                 .distinct()
                 .count();
-        if (running >= AT_ONCE_PER_DRAIN || !canStart(view.state(), group)) {
+        if (running >= AT_ONCE_PER_AGENT || !canStart(view.state(), group)) {
             return List.of();
         }
-        var placement = new VolumePlacement(view.state(), view.config(), group);
+        var placement = new VolumePlacement(view.state(), view.config(), wanted);
         var failure = volume.lastEvent(Kind.MOVE_FAILED)
                 .map(NamedVolume.Event::message)
                 .orElse("");

@@ -8,6 +8,9 @@ import io.moorage.api.Resources;
 import io.moorage.api.TaskState;
 import io.moorage.api.Value;
 import io.moorage.api.VolumeMount;
+import io.moorage.api.demand.AgentChoice;
+import io.moorage.api.demand.Demand;
+import io.moorage.api.demand.Shape;
 import io.moorage.api.machine.MachineAttributes;
 import io.moorage.api.machine.Retirement;
 import io.moorage.api.scheduler.SchedulerCall;
@@ -203,5 +206,38 @@ class VolumeMovesTest extends VolumeScene {
         ask(move);
         completeMove(one, two, "data");
         assertThat(volume("data").holder()).contains(two.id());
+    }
+
+    private void waitForOne(double cpus, OfferConstraints constraints) {
+        var shape = new Shape(
+                Resources.of(cpus, 64, 0), 1, new AgentChoice(constraints, List.of(one.id()), List.of(), 1, List.of()));
+        framework.call(
+                new SchedulerCall.ReportDemand(List.of(Demand.of("/db", SHOP, shape, scene.now())), List.of(), false));
+        scene.advance(Duration.ofSeconds(70));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldFollowAnUpdatedWorkloadOnceNoTaskMountsTheVolume(boolean grown) {
+        var big = join(new FakeAgent(scene, "big").has(Resources.of(16, 1024, 1024)));
+        var task = run(one, pinnedTo("one"));
+        waitForOne(grown ? 8 : 1, grown ? OfferConstraints.NONE : onHost("big"));
+        assertThat(volume("data").move()).isEmpty();
+        one.says(framework.id(), task, TaskState.TASK_KILLED);
+        scene.advance(Duration.ofSeconds(10));
+        completeMove(one, big, "data");
+        assertThat(volume("data").holder()).contains(big.id());
+    }
+
+    @Test
+    void shouldLeaveAVolumeOnAHolderThatIsOnlyBusy() {
+        var task = task(one, mount("data", 100));
+        launch(one, task);
+        holds(one, "data");
+        one.says(framework.id(), task.taskId(), TaskState.TASK_FINISHED);
+        launch(one, task(one).with(Resources.of(4, 64, 0)));
+        assertThat(scene.live(one.id()).unused().units(Resources.CPUS)).isZero();
+        waitForOne(1, OfferConstraints.NONE);
+        assertThat(volume("data").move()).isEmpty();
     }
 }
