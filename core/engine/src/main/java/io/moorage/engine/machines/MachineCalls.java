@@ -20,6 +20,7 @@ import io.moorage.engine.command.agents.DrainAgentHandler;
 import io.moorage.engine.command.agents.MarkAgentGoneHandler;
 import io.moorage.engine.effect.Effect;
 import io.moorage.engine.sharing.Sharing;
+import io.moorage.engine.volumes.VolumeDemand;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -42,8 +43,11 @@ public final class MachineCalls {
         var usable = call.templates().stream()
                 .map(template -> less(template, overhead.getOrDefault(template.id(), Resources.NONE)))
                 .toList();
-        var survey =
-                new CapacitySurvey(complete, sharing.shortages(view, caller, usable, now), rented.all(view), overhead);
+        var survey = new CapacitySurvey(
+                complete,
+                sharing.shortages(view, caller, usable, VolumeDemand.of(view, sharing, usable, now), now),
+                rented.all(view),
+                overhead);
         var draft = new Result.Draft();
         Outbox.send(view, draft, caller, new SchedulerEvent.CapacitySurveyed(survey));
         return draft;

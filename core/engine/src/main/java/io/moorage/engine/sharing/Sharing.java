@@ -134,7 +134,12 @@ public final class Sharing implements Handler<Command.Share> {
     }
 
     /** Returns the work that only new machines can serve, from a plan that is then discarded. It remembers only the templates. */
-    public List<Shortage> shortages(View view, FrameworkId caller, List<MachineTemplate> templates, Instant now) {
+    public List<Shortage> shortages(
+            View view,
+            FrameworkId caller,
+            List<MachineTemplate> templates,
+            Map<FrameworkId, List<Demand>> ofVolumes,
+            Instant now) {
         state.templates.put(caller, templates);
         var wants = new HashMap<Claimant, Boolean>();
         Predicate<Waiting> waits = waiting -> !waiting.demand.revocable()
@@ -142,6 +147,13 @@ public final class Sharing implements Handler<Command.Share> {
                 && !state.demands.staleUntil(waiting.key.frameworkId()).isAfter(now)
                 && wants.computeIfAbsent(waiting.claimant(), claimant -> DirectOffers.wantsOffers(view, claimant));
         var all = state.demands.lines(waits);
+        ofVolumes.forEach((id, demands) -> demands.stream()
+                .filter(demand -> view.live()
+                        .framework(id)
+                        .filter(framework -> framework.info().roles().contains(demand.role()))
+                        .isPresent())
+                .forEach(demand -> all.computeIfAbsent(demand.role(), role -> new ArrayDeque<>())
+                        .add(new Waiting(id, demand, 0, now))));
         if (all.isEmpty()) {
             return List.of();
         }

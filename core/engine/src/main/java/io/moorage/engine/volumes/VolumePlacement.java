@@ -7,7 +7,9 @@ import io.moorage.api.OfferConstraints;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.demand.AgentChoice;
+import io.moorage.api.demand.Shape;
 import io.moorage.api.machine.MachineAttributes;
+import io.moorage.api.machine.MachineTemplate;
 import io.moorage.engine.EngineConfig;
 import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.change.RentedMachine;
@@ -113,6 +115,47 @@ public final class VolumePlacement {
                 ? "no other agent is available"
                 : causes.stream().sorted().limit(CAUSES_MAX).collect(Collectors.joining("; "));
         return new Step(group, best.map(LiveAgent::id), best.isPresent() ? "" : obstacle);
+    }
+
+    /** Returns the volumes and their running workloads as one task, if one of the machines suits them. */
+    Optional<Shape> onNewMachine(List<MachineTemplate> templates) {
+        var running = users().filter(NamedVolume.User::running).toList();
+        long diskMib = group.stream()
+                .mapToLong(volume -> volume.settings().diskMib(volume.sizeMib(), false))
+                .sum();
+        var need = needs(users()).plus(Resources.of(0, 0, (double) diskMib));
+        var types = templates.stream()
+                .map(MachineTemplate::agent)
+                .filter(machine -> machine.attributes().containsKey(MachineAttributes.POOL)
+                        && AgentSuitability.fitsEmpty(machine, role, need)
+                        && risk(machine).isEmpty()
+                        && running.stream().allMatch(user -> permits(user, machine) && isApart(user, machine)))
+                .map(VolumePlacement::sameType)
+                .distinct()
+                .limit(OfferConstraints.CONSTRAINTS_MAX / 2)
+                .toList();
+        var taken = running.stream()
+                .filter(user -> !user.placement().distinct().isEmpty())
+                .flatMap(this::siblings);
+        var choice = new AgentChoice(
+                new OfferConstraints(types),
+                List.of(),
+                Stream.concat(group.getFirst().holder().stream(), taken)
+                        .distinct()
+                        .toList(),
+                1,
+                running.stream().map(NamedVolume.User::runtime).distinct().toList());
+        return types.isEmpty() ? Optional.empty() : Optional.of(new Shape(need, 1, choice));
+    }
+
+    private static OfferConstraints.Group sameType(AgentInfo machine) {
+        return new OfferConstraints.Group(Stream.of(MachineAttributes.POOL, MachineAttributes.TYPE)
+                .filter(machine.attributes()::containsKey)
+                .map(name -> new OfferConstraints.Constraint(
+                        new OfferConstraints.Attribute(name),
+                        new OfferConstraints.TextEquals(
+                                String.valueOf(machine.attributes().get(name)))))
+                .toList());
     }
 
     /** Returns why only a person may choose this agent. */
@@ -222,10 +265,14 @@ public final class VolumePlacement {
                         .framework(user.frameworkId())
                         .map(framework -> suitability.suitsIfListed(framework.info(), needs, agent))
                         .orElse(true)
-                && user.placement().distinct().stream()
-                        .noneMatch(field -> siblings(user)
-                                .flatMap(id -> state.agent(id).stream())
-                                .anyMatch(other -> value(other.info(), field).equals(value(agent, field))));
+                && isApart(user, agent);
+    }
+
+    private boolean isApart(NamedVolume.User user, AgentInfo agent) {
+        return user.placement().distinct().stream()
+                .noneMatch(field -> siblings(user)
+                        .flatMap(id -> state.agent(id).stream())
+                        .anyMatch(other -> value(other.info(), field).equals(value(agent, field))));
     }
 
     /** Returns the agents on which the workload's other instances have their volumes, or soon will. */

@@ -2,6 +2,7 @@ package io.moorage.engine.volumes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.api.AgentInfo;
 import io.moorage.api.DrainConfig;
 import io.moorage.api.OfferConstraints;
 import io.moorage.api.Resources;
@@ -12,7 +13,9 @@ import io.moorage.api.demand.AgentChoice;
 import io.moorage.api.demand.Demand;
 import io.moorage.api.demand.Shape;
 import io.moorage.api.machine.MachineAttributes;
+import io.moorage.api.machine.MachineTemplate;
 import io.moorage.api.machine.Retirement;
+import io.moorage.api.machine.Shortage;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.engine.EngineConfig;
 import io.moorage.engine.command.Command;
@@ -25,7 +28,9 @@ import io.moorage.link.volume.NamedVolume.State;
 import io.moorage.link.volume.VolumeCopy.Phase;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -239,5 +244,50 @@ class VolumeMovesTest extends VolumeScene {
         assertThat(scene.live(one.id()).unused().units(Resources.CPUS)).isZero();
         waitForOne(1, OfferConstraints.NONE);
         assertThat(volume("data").move()).isEmpty();
+    }
+
+    private static MachineTemplate template(String pool, double diskMib) {
+        return new MachineTemplate(
+                pool,
+                new AgentInfo(
+                        "new",
+                        "0.0.0.0",
+                        0,
+                        Resources.of(16, 1024, diskMib),
+                        new TreeMap<>(Map.of(MachineAttributes.POOL, new Value.Text(pool))),
+                        "0"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"drain", "recovery", "update"})
+    void shouldAskPoolsForOneMachineIfNoAgentCanTakeAVolume(String cause) {
+        var task = run(one, mount("data", 100), mount("log", 100));
+        snapshot(one, "data");
+        finishSnapshot(one, "log", "");
+        two.closeLink();
+        var large = template("large", 1024);
+        assertThat(survey(large).shortages()).isEmpty();
+        switch (cause) {
+            case "drain" -> drain(one);
+            case "recovery" -> scene.submit(new Command.MarkAgentGone(TICKET, one.id()));
+            default -> {
+                one.says(framework.id(), task, TaskState.TASK_KILLED);
+                waitForOne(8, OfferConstraints.NONE);
+            }
+        }
+        assertThat(survey(template("small", 300), large).shortages())
+                .flatMap(Shortage::options)
+                .flatMap(Shortage.Option::tasks)
+                .flatMap(Shortage.Tasks::templates)
+                .containsExactly("large");
+        var rented = new FakeAgent(scene, "rented")
+                .has(large.agent().resources())
+                .like(MachineAttributes.POOL, new Value.Text("large"))
+                .advertises(VolumeMount.CAPABILITY)
+                .register();
+        assertThat(survey(large).shortages()).flatMap(Shortage::options).isEmpty();
+        report(rented);
+        scene.advance(Duration.ofSeconds(5));
+        assertThat(scene.state().decided().volumes().on(rented.id())).hasSize(2);
     }
 }
