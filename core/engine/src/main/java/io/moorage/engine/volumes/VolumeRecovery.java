@@ -201,7 +201,11 @@ final class VolumeRecovery {
                 .unconfirmed(false)
                 .move(Optional.empty())
                 .snapshotRequest(Optional.empty())
-                .event(now, Kind.RECOVERED, "Volume '%s' %s".formatted(volume.name(), describe(view, source, now)))
+                .event(
+                        now,
+                        Kind.RECOVERED,
+                        "Volume '%s' %s%s"
+                                .formatted(volume.name(), describe(view, source, now), newerCopy(view, volume, source)))
                 .build();
     }
 
@@ -215,6 +219,27 @@ final class VolumeRecovery {
         return volume.edit()
                 .fencedUntil(fence)
                 .enforcedLease(fence.isPresent() ? lease : volume.settings().lease());
+    }
+
+    /** The source of a recent move may have more data than the snapshot, and is deleted after the retention period. */
+    private static String newerCopy(View view, NamedVolume volume, VolumeSource source) {
+        long recovered = source instanceof VolumeSource.Snapshot from
+                ? find(view, from).orElseThrow().generation()
+                : 0;
+        long previous = volume.generation() - 1;
+        return source instanceof VolumeSource.KeptCopy || recovered > previous
+                ? ""
+                : view.decided().agents().keySet().stream()
+                        .flatMap(id -> view.agent(id).stream())
+                        .filter(agent -> VolumeFacts.generations(agent, volume).anyMatch(found -> found == previous))
+                        .findFirst()
+                        .map(agent ->
+                                " Agent '%s' still keeps a newer copy. To use that, run 'moor volume recover %s --copy-on %s --force'."
+                                        .formatted(
+                                                agent.info().hostname(),
+                                                volume.name(),
+                                                agent.id().value()))
+                        .orElse("");
     }
 
     private static String describe(View view, VolumeSource source, Instant now) {

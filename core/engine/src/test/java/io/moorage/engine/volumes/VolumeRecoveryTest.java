@@ -286,4 +286,20 @@ class VolumeRecoveryTest extends VolumeScene {
         assertThat(ask(new VolumeChange.Recover(SHOP, "data", Optional.empty(), Optional.of(two.id()), false)))
                 .isEmpty();
     }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldNameAKeptCopyThatIsNewerThanTheSnapshot(boolean newer) {
+        create(two, "data", 100);
+        snapshot(two, "data");
+        move("data");
+        completeMove(two, one, "data");
+        if (!newer) {
+            snapshot(one, "data");
+        }
+        markGone();
+        assertThat(event("data", Kind.RECOVERED)
+                        .contains("--copy-on " + two.id().value()))
+                .isEqualTo(newer);
+    }
 }
