@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** The rules of a confined container and its host in the kernel, in two network namespaces of the test's own. */
 @Tag("root")
-@Tag("isolation")
+@Tag("hosts")
 class ContainerRulesTest {
     /** The container listens on three ports, and the host publishes the first as Docker would. */
     private static final String SCRIPT = """

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ class SnapshotsTest {
     }
 
     @Test
+    @Tag("system")
     void shouldCopyTheVolumesOfATaskAtOneMomentBetweenItsHooks() throws IOException {
         var first = volume("1", LIMIT, "echo before >>$v1/hooks", "echo after >>$v1/hooks");
         var second = VolumeHost.volume("2", first.settings());
@@ -56,6 +58,7 @@ class SnapshotsTest {
     }
 
     @Test
+    @Tag("system")
     void shouldThawFailAndRunTheLaterHookAtTheLimit() throws IOException {
         var volume = volume("1", Duration.ofNanos(1), "", "touch after");
         host.run("while :; do echo >>$v1/log; done", volume);
@@ -69,6 +72,7 @@ class SnapshotsTest {
     }
 
     @Test
+    @Tag("system")
     void shouldThawATaskThatIsBeingKilled() throws IOException {
         var volume = volume("1", LIMIT, "", "touch after");
         host.run("while :; do echo >>$v1/log; done", volume);
