@@ -7,6 +7,8 @@ shopt -s nullglob
 
 # sh and env start process tasks, getent, setpriv and setsid find and become their users; the others are for commands that people write.
 PROGRAMS="sh bash env sleep cat ls mkdir rm mv cp ln touch date hostname chmod getent setpriv setsid nsenter prlimit taskset du stat"
+# These fill a new volume from its image.
+PROGRAMS+=" chown find flock id sync tar"
 
 fail() {
   printf 'build-image: %s\n' "$*" >&2
