@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiConsumer;
 import org.slf4j.Logger;
@@ -24,7 +25,9 @@ import org.slf4j.LoggerFactory;
 /** Takes snapshots: copy ahead, run the hooks, freeze, copy the rest, thaw, and only then back up. Blocks; thread-safe. */
 final class Snapshots {
     private static final Logger LOG = LoggerFactory.getLogger(Snapshots.class);
-    private static final int CONCURRENT_MAX = 2;
+    private static final int CONCURRENT_MAX = 4;
+    /** Hooks and huge sparse files can make snapshots take very long, which must not hold up another team's. */
+    private static final int PER_TEAM_MAX = 2;
 
     private final CopyStore store;
     private final CopyMeter meter;
@@ -32,6 +35,7 @@ final class Snapshots {
     private final TaskControl control;
     private final HostedVolumes.Backup backup;
     private final Semaphore slots = new Semaphore(CONCURRENT_MAX, true);
+    private final Map<String, Semaphore> teamSlots = new ConcurrentHashMap<>();
 
     Snapshots(CopyStore store, CopyMeter meter, VolumeTasks tasks, TaskControl control, HostedVolumes.Backup backup) {
         this.store = store;
@@ -43,6 +47,18 @@ final class Snapshots {
 
     /** Takes one request's snapshots, and passes on each one that is complete. */
     void take(List<LocalCopy> copies, BiConsumer<LocalCopy, SnapshotResult> results)
+            throws IOException, InterruptedException {
+        var team = copies.getFirst().volume().role().value().split("/", 2)[0];
+        var own = teamSlots.computeIfAbsent(team, name -> new Semaphore(PER_TEAM_MAX, true));
+        own.acquire();
+        try {
+            stageAndBackUp(copies, results);
+        } finally {
+            own.release();
+        }
+    }
+
+    private void stageAndBackUp(List<LocalCopy> copies, BiConsumer<LocalCopy, SnapshotResult> results)
             throws IOException, InterruptedException {
         var staged = new LinkedHashMap<LocalCopy, StagingCopy>();
         slots.acquire();

@@ -3,6 +3,7 @@ package io.moorage.agent.daemon.volumes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.moorage.api.Role;
 import io.moorage.api.VolumeSettings;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.link.volume.NamedVolume;
@@ -11,7 +12,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -139,6 +143,36 @@ class SnapshotsTest {
         assertThat(host.processes).doesNotContainKey(killed);
         assertThat(host.snapshotOf(volume).error()).isEmpty();
         assertThat(host.suspensions).isEmpty();
+    }
+
+    @Test
+    void shouldNotLetOneTeamsSlowSnapshotsHoldUpAnother() {
+        var slow =
+                new VolumeSettings(Duration.ZERO, 1, Duration.ZERO, "echo >>begun; " + IDLE, "", Duration.ZERO, false);
+        var orders = new ArrayList<NamedVolume>();
+        for (var digit : List.of("1", "2", "3", "4")) {
+            var volume = VolumeHost.volume(digit, slow);
+            host.order(volume);
+            host.run(IDLE, volume);
+            orders.add(withOwnRequest(volume));
+        }
+        host.order(orders.toArray(NamedVolume[]::new));
+        var begun = host.work.resolve("begun").toFile();
+        Await.until("two hooks run", () -> begun.length() >= 2);
+
+        orders.add(
+                withOwnRequest(NamedVolume.create("5".repeat(32), new Role("other"), "v5", Instant.EPOCH, 16, slow)));
+        host.order(orders.toArray(NamedVolume[]::new));
+
+        assertThat(host.snapshotOf(orders.getLast()).error()).isEmpty();
+        assertThat(begun).hasSize(2);
+    }
+
+    private static NamedVolume withOwnRequest(NamedVolume volume) {
+        return volume.edit()
+                .holder(Optional.of(VolumeHost.AGENT))
+                .snapshotRequest(Optional.of(new NamedVolume.SnapshotRequest(volume.id(), Instant.EPOCH, false)))
+                .build();
     }
 
     @Test
