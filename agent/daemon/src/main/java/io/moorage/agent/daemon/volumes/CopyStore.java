@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * copy.json   the record
  * lease       when its lease ends
  * data/       what tasks mount
- * staging/    during a snapshot
+ * staging/    during a snapshot or a restore
  * move/       during a move
  * seed/       while an image may fill the empty volume
  * disk        only for a volume that was adopted on another disk: a link to the directory that has the last four

@@ -3,6 +3,7 @@ package io.moorage.agent.daemon.volumes;
 import io.moorage.agent.daemon.volumes.copy.MoveReceiver;
 import io.moorage.agent.daemon.volumes.copy.MoveSender;
 import io.moorage.agent.daemon.volumes.copy.VolumeDirectories;
+import io.moorage.agent.daemon.volumes.restic.SnapshotRepository;
 import io.moorage.agent.engine.volumes.LocalCopy;
 import io.moorage.link.volume.VolumeSource;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,8 @@ import org.slf4j.LoggerFactory;
 final class VolumeJobs {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeJobs.class);
     private static final int ERROR_LENGTH_MAX = 800;
+    private static final String MODE = "unix:mode";
+    private static final int OWNER_WRITE = 0200;
 
     private record Attempt(String directory, String moveId) {
         Attempt(LocalCopy copy) {
@@ -52,36 +56,55 @@ final class VolumeJobs {
         if (source instanceof VolumeSource.Adopted adopted) {
             new Adoption(store.root().resolveSibling(""), adopted).into(copy, store, control.image());
         } else if (source instanceof VolumeSource.Snapshot snapshot) {
-            fill(copy, data -> remote.restore().into(copy.volume(), snapshot, data));
+            restore(copy, snapshot);
         } else {
-            createEmpty(copy);
+            createEmpty(store.data(copy));
         }
     }
 
     void receive(LocalCopy copy, LongConsumer bytes) throws IOException, InterruptedException {
-        fill(copy, data -> MoveReceiver.receive(remote.moves(), copy.volume(), data, bytes));
+        fill(copy, store.data(copy), data -> MoveReceiver.receive(remote.moves(), copy.volume(), data, bytes));
+    }
+
+    /** restic can write to the directory around the data, so that must not be the one with the copy's record. */
+    private void restore(LocalCopy copy, VolumeSource.Snapshot snapshot) throws IOException, InterruptedException {
+        VolumeDirectories.delete(store.data(copy));
+        store.deleteStaging(copy);
+        CopyStore.createPrivate(store.staging(copy));
+        var staged = store.staging(copy).resolve(SnapshotRepository.DATA);
+        try {
+            fill(copy, staged, data -> remote.restore().into(copy.volume(), snapshot, data));
+            // Only root can move a read-only directory.
+            int mode = (int) Files.getAttribute(staged, MODE);
+            Files.setAttribute(staged, MODE, mode | OWNER_WRITE);
+            Files.move(staged, store.data(copy), StandardCopyOption.ATOMIC_MOVE);
+            Files.setAttribute(store.data(copy), MODE, mode);
+            VolumeDirectories.sync(store.home(copy));
+        } finally {
+            store.deleteStaging(copy);
+        }
     }
 
     private interface Filler {
         void fill(Path data) throws IOException, InterruptedException;
     }
 
-    private void fill(LocalCopy copy, Filler filler) throws IOException, InterruptedException {
-        createEmpty(copy);
-        var room = meter.claim(store.data(copy), copy.volume().sizeMib() << 20, "the volume");
+    private void fill(LocalCopy copy, Path data, Filler filler) throws IOException, InterruptedException {
+        createEmpty(data);
+        var room = meter.claim(data, copy.volume().sizeMib() << 20, "the volume");
         try {
-            filler.fill(store.data(copy));
+            filler.fill(data);
         } finally {
             room.release();
         }
     }
 
-    private void createEmpty(LocalCopy copy) throws IOException {
-        VolumeDirectories.delete(store.data(copy));
-        VolumeDirectories.create(store.data(copy));
-        Files.setPosixFilePermissions(store.data(copy), PosixFilePermissions.fromString("rwxr-xr-x"));
-        CopyStore.sync(store.data(copy));
-        CopyStore.sync(store.home(copy));
+    private static void createEmpty(Path data) throws IOException {
+        VolumeDirectories.delete(data);
+        VolumeDirectories.create(data);
+        Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwxr-xr-x"));
+        CopyStore.sync(data);
+        CopyStore.sync(data.resolveSibling(""));
     }
 
     void sendAhead(LocalCopy copy, LongConsumer bytes) throws IOException {

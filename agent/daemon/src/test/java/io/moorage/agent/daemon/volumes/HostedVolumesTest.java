@@ -71,10 +71,7 @@ class HostedVolumesTest {
     void shouldKeepTheOldDataWhileARestoreFailsAndAfterItSucceeds() throws IOException {
         host.order(VOLUME);
         var old = Files.writeString(host.data(VOLUME).resolve("file"), "newer");
-        var restored = VOLUME.edit()
-                .generation(2)
-                .source(Optional.of(new VolumeSource.Snapshot(VOLUME.id(), "s")))
-                .build();
+        var restored = restoring();
 
         host.order(restored);
         assertThat(transferError()).isEqualTo("the store is down");
@@ -84,6 +81,39 @@ class HostedVolumesTest {
         assertThat(host.data(restored).resolve("file")).hasContent("older");
         assertThat(old).hasContent("newer");
         Await.until("the disk account has it", () -> host.volumes.bytesByKind().containsKey("kept-volumes"));
+    }
+
+    @Test
+    void shouldKeepNothingOfAFailedRestore() throws IOException {
+        var outside = Files.createDirectories(host.work.resolve("outside/data"));
+        var file = Files.writeString(outside.resolve("file"), "another team's");
+        var sound = host.restore;
+        host.restore = (volume, source, directory) -> {
+            host.restore = sound;
+            Files.createFile(directory.resolve("partial"));
+            Files.createSymbolicLink(directory.resolveSibling("disk"), outside.resolveSibling(""));
+            throw new IOException("not a volume");
+        };
+        host.order(restoring());
+        assertThat(transferError()).isNotEmpty();
+        host.volumes.close();
+        try (var left = Files.walk(host.work)) {
+            assertThat(left.toList()).noneMatch(path -> path.endsWith("partial"));
+        }
+
+        var readOnly = PosixFilePermissions.fromString("r-x------");
+        Files.setPosixFilePermissions(Files.createDirectory(host.stored(VOLUME)), readOnly);
+        host.restart();
+
+        assertThat(Files.getPosixFilePermissions(host.data(restoring()))).isEqualTo(readOnly);
+        assertThat(file).exists();
+    }
+
+    private static NamedVolume restoring() {
+        return VOLUME.edit()
+                .generation(2)
+                .source(Optional.of(new VolumeSource.Snapshot(VOLUME.id(), "s")))
+                .build();
     }
 
     @Test
@@ -186,6 +216,10 @@ class HostedVolumesTest {
             btrfs.order(VOLUME.edit().sizeMib(64).build());
 
             Await.until("the volume has grown", () -> shell(write + "/second") == 0);
+
+            btrfs.order(restoring().edit().sizeMib(64).build());
+            assertThat(btrfs.data(restoring()).resolve("first")).exists();
+            btrfs.await(VOLUME, copy -> copy.generation() == 2 && copy.enforced());
         } finally {
             shell("umount -l disk");
         }

@@ -51,6 +51,7 @@ final class VolumeHost implements TaskControl, AutoCloseable {
     final Map<ContainerId, Process> processes = new ConcurrentHashMap<>();
     volatile HostedVolumes volumes;
     volatile AgentVolumes reported = AgentVolumes.NONE;
+    volatile HostedVolumes.Restore restore = (volume, source, directory) -> copy(stored(volume), directory);
     volatile boolean responding = true;
     volatile Consumer<ContainerId> onFreeze = container -> {};
     private volatile List<NamedVolume> orders = List.of();
@@ -71,7 +72,7 @@ final class VolumeHost implements TaskControl, AutoCloseable {
                             copy(directory, stored(volume));
                             return new SnapshotRepository.Stored("snapshot", 1);
                         },
-                        (volume, source, directory) -> copy(stored(volume), directory),
+                        (volume, source, directory) -> restore.into(volume, source, directory),
                         (order, side) -> {
                             throw new IOException("no relay");
                         }));
