@@ -1,5 +1,6 @@
 package io.moorage.agent.daemon.volumes.restic;
 
+import io.moorage.agent.daemon.disk.DiskSpace;
 import io.moorage.agent.daemon.volumes.copy.VolumeDirectories;
 import io.moorage.codec.DiskFiles;
 import io.moorage.endpoints.restic.RestBackend;
@@ -109,7 +110,28 @@ public final class SnapshotRepository {
         var connection = connector.open(volume, write);
         boolean root = Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0);
         return new Restic(
-                connection, connection.password(), directory.toAbsolutePath().resolveSibling(""), root);
+                write ? connection : new WithinReserve(connection, directory.resolveSibling("")),
+                connection.password(),
+                directory.toAbsolutePath().resolveSibling(""),
+                root);
+    }
+
+    /** Ends a restore at the agent's reserve, because a snapshot can be larger than its volume's size. */
+    private record WithinReserve(RestBackend backend, Path disk) implements RestBackend {
+        @Override
+        public Response send(Request request) throws IOException {
+            check();
+            return backend.send(request);
+        }
+
+        @Override
+        public void check() throws IOException {
+            backend.check();
+            if (!DiskSpace.read(disk).hasRoomFor(0)) {
+                throw new IOException(
+                        "The agent's disk has no room for the snapshot. Recover the volume on another agent.");
+            }
+        }
     }
 
     /** A forged snapshot could leave a link in place of the directory or beside it, which later steps would follow. */

@@ -127,6 +127,19 @@ class SnapshotRepositoryTest {
     }
 
     @Test
+    void shouldNotRestoreIntoTheAgentsReserve() throws Exception {
+        shell(home, "mount -t tmpfs -o size=1m tmpfs target");
+        try {
+            shell(home, "mkdir target/data; head -c 960k /dev/zero >target/data/file");
+
+            assertThatThrownBy(() -> restore(new SnapshotRepository.Stored("1".repeat(64), 0)))
+                    .hasMessageContaining("no room");
+        } finally {
+            shell(home, "umount -l target");
+        }
+    }
+
+    @Test
     void shouldFailWithTheFirstErrorOfTheStore() {
         STORE.onData = () -> {
             throw new IOException("The store is full.");
