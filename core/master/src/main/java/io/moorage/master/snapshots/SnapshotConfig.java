@@ -18,6 +18,9 @@ public record SnapshotConfig(Optional<Long> quotaBytes, Duration verifyEvery) {
     /** By default there is room for all automatic and requested snapshots and two more, even if they share no data. */
     long quotaFor(Collection<NamedVolume> volumes) {
         double mib = volumes.stream()
+                // No disk limits the size of a volume that was never placed.
+                .filter(volume ->
+                        volume.holder().isPresent() || !volume.snapshots().isEmpty())
                 .mapToDouble(
                         volume -> volume.sizeMib() * (2.0 * volume.settings().snapshotsKept() + 2))
                 .sum();

@@ -169,6 +169,15 @@ class RepositoryGrantsTest {
     }
 
     @Test
+    void shouldNotRaiseTheQuotaForAVolumeThatWasNeverPlaced() {
+        var unplaced = leader.volume().edit().holder(Optional.empty()).build();
+
+        assertThat(leader.config.quotaFor(List.of(unplaced)))
+                .isEqualTo(leader.config.quotaFor(List.of()))
+                .isLessThan(leader.config.quotaFor(List.of(leader.volume())));
+    }
+
+    @Test
     void shouldInitializeAgainOnlyARepositoryWithoutData() throws Exception {
         leader.store.delete(leader.keys("config").getFirst());
         leader.post(grant, "keys/" + HASH, "key");
