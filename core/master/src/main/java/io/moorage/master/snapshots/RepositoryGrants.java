@@ -17,7 +17,7 @@ import java.util.function.Predicate;
  * Decides who may use a repository. Each request of a grant is checked against the registry again, so an agent's access ends with the
  * snapshot or restore for which it was given. Thread-safe; blocks, and rejects with an {@link HttpException}.
  */
-record RepositoryGrants(Repositories repositories, MaintenanceSchedule maintenance) {
+record RepositoryGrants(Repositories repositories, RepositorySchedule maintenance) {
     static final Duration EXPORT_TIME_MAX = Duration.ofHours(24);
 
     /** Packs have about 16 MiB, but the list of one directory is never split. */

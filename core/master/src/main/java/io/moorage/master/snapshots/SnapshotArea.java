@@ -128,7 +128,7 @@ public final class SnapshotArea implements StoreArea, AutoCloseable {
                 var repositories = new Repositories(store.orElseThrow(), registry);
                 return new Term(
                         registry.epoch(),
-                        new RepositoryGrants(repositories, new MaintenanceSchedule(repositories, runs)),
+                        new RepositoryGrants(repositories, new RepositorySchedule(repositories, runs)),
                         new RecordSync(repositories));
             });
         }

@@ -68,7 +68,7 @@ final class FakeLeader implements VolumeRegistry {
                 new SnapshotStore(
                         store, config, RecoveryKey.of(secret), cipher, key -> {}, home.resolve("scratch"), () -> now),
                 this);
-        grants = new RepositoryGrants(repositories, new MaintenanceSchedule(repositories, runs::add));
+        grants = new RepositoryGrants(repositories, new RepositorySchedule(repositories, runs::add));
     }
 
     /** Adds a volume that keeps one snapshot. */

@@ -56,7 +56,7 @@ class MaintenanceRunTest {
         for (int changes = 0; packs().contains(olderPack); changes++) {
             assertThat(changes).as("%s", leader.grants.maintenance().problem()).isLessThan(10);
             leader.store.changesLeft = changes;
-            leader.maintainAfter(MaintenanceSchedule.PAUSE_MIN);
+            leader.maintainAfter(RepositorySchedule.PAUSE_MIN);
         }
 
         assertThat(Retention.ids(leader.volume())).containsOnly(newer);
@@ -93,7 +93,7 @@ class MaintenanceRunTest {
         leader.maintainAfter(Duration.ZERO);
         assertThat(leader.grants.maintenance().problem()).get().asString().contains("nothing was deleted");
         leader.maintainAfter(Duration.ZERO);
-        leader.maintainAfter(MaintenanceSchedule.PAUSE_MIN);
+        leader.maintainAfter(RepositorySchedule.PAUSE_MIN);
 
         assertThat(damaged()).containsOnly(newer);
         var healed = backUp(2);
@@ -105,12 +105,12 @@ class MaintenanceRunTest {
     void shouldFindAFlippedBitButNotBlameAnOutageAndStoreTheDataAgain() throws Exception {
         leader.store.objects.get(newerPack)[1_000] ^= 1;
         leader.store.unreadable = olderPack::equals;
-        leader.maintainAfter(MaintenanceSchedule.FIRST_VERIFICATION);
+        leader.maintainAfter(RepositorySchedule.FIRST_VERIFICATION);
         assertThat(leader.submitted).isEmpty();
         assertThat(leader.grants.maintenance().problem()).get().asString().contains("Cannot verify", "down");
 
         leader.store.unreadable = key -> false;
-        leader.maintainAfter(MaintenanceSchedule.PAUSE_MIN);
+        leader.maintainAfter(RepositorySchedule.PAUSE_MIN);
         assertThat(damaged()).containsOnly(newer);
         assertThat(leader.keys("damaged")).hasSize(1);
 

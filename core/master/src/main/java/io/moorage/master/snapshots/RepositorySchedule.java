@@ -11,7 +11,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Starts the maintenance that is due: one run of each kind at a time, and one for each volume. Thread-safe. */
-final class MaintenanceSchedule {
-    private static final Logger LOG = LoggerFactory.getLogger(MaintenanceSchedule.class);
+final class RepositorySchedule {
+    private static final Logger LOG = LoggerFactory.getLogger(RepositorySchedule.class);
 
     static final Duration PAUSE_MIN = Duration.ofMinutes(1);
     static final Duration FIRST_VERIFICATION = Duration.ofHours(1);
@@ -48,7 +47,7 @@ final class MaintenanceSchedule {
     private final Map<Kind, String> running = new ConcurrentHashMap<>();
     private final Map<Job, Ended> ended = new ConcurrentHashMap<>();
 
-    MaintenanceSchedule(Repositories repositories, Executor threads) {
+    RepositorySchedule(Repositories repositories, Executor threads) {
         this.repositories = repositories;
         this.threads = threads;
         registry = repositories.registry;
@@ -158,8 +157,7 @@ final class MaintenanceSchedule {
         try {
             perform(job.kind(), run);
         } catch (IOException | RuntimeException e) {
-            if (Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
-                    .anyMatch(CancellationException.class::isInstance)) {
+            if (isCancellation(e)) {
                 if (job.kind() == Kind.VERIFY) {
                     run.repository().suspect = true; // It must run again.
                 }
@@ -182,6 +180,11 @@ final class MaintenanceSchedule {
             run.repository().release();
             running.remove(job.kind());
         }
+    }
+
+    private static boolean isCancellation(Throwable error) {
+        var cause = error.getCause();
+        return error instanceof CancellationException || (cause != null && isCancellation(cause));
     }
 
     private static void perform(Kind kind, MaintenanceRun run) throws IOException, InterruptedException {
