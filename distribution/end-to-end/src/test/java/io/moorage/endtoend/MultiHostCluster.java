@@ -168,6 +168,22 @@ final class MultiHostCluster {
         }
     }
 
+    /** Kills an agent with its tasks, and deletes its data. */
+    void destroy(TestHost agent) throws IOException {
+        server(agent).killHard();
+        Keepers.endBelow(agent.home().resolve(".moor"));
+        docker(agent).killContainers();
+        agent.output("mv .moor destroyed; rm -rf destroyed");
+    }
+
+    /** Joins a destroyed host as a new agent. */
+    void replace(TestHost agent) throws IOException {
+        var token = operator.output("moor cluster token --master %s 2>/dev/null"
+                .formatted(endpoint(masters().getFirst())));
+        agent.output("moor agent join %s --ip %s --no-start".formatted(token.strip(), agent.address()));
+        startServer(agent, commands.get(agent.name()));
+    }
+
     private void createTokens() {
         operator.output("moor token create operator --save");
         operator.output("moor cluster authority > authority.pem");
