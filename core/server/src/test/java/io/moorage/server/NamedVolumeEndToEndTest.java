@@ -78,6 +78,9 @@ class NamedVolumeEndToEndTest {
         awaitLog("started\nstarted\n");
         assertThat(operator.moor("doctor").output()).contains("has a kept copy", "generation 2");
 
+        run(team, "volume recover journal --force --copy-on " + holder());
+        awaitLog("started\nlater\nstarted\nstarted\n");
+
         assertThat(run(team, "rm writer --purge")).contains("The named volume 'journal' stays.");
     }
 

@@ -53,8 +53,18 @@ class GuidesTest {
     @Tag("full")
     @Tag("scenarios")
     @Tag("postgres")
+    @Tag("restic")
     @ParameterizedTest
-    @ValueSource(strings = {"database", "troubleshooting"})
+    @ValueSource(strings = "database")
+    void shouldCompleteAGuideWithSnapshots(String name) throws IOException {
+        follow(name);
+    }
+
+    @Tag("full")
+    @Tag("scenarios")
+    @Tag("postgres")
+    @ParameterizedTest
+    @ValueSource(strings = "troubleshooting")
     void shouldCompleteALongGuide(String name) throws IOException {
         follow(name);
     }

@@ -30,6 +30,7 @@ public final class DrainVerb extends AskingVerb {
     private static final int TASKS_LISTED_MAX = 10;
     private static final Duration LOOK_EVERY = Duration.ofMillis(250);
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration TIME_FOR_RESTARTS = Duration.ofSeconds(30);
     private static final Duration TIME_FOR_KILLS = Duration.ofMinutes(5);
 
     @Parameters(index = "0", paramLabel = "AGENT", description = "agent ID, ID suffix (A1) or hostname")
@@ -69,6 +70,8 @@ public final class DrainVerb extends AskingVerb {
                     "maximum time to wait; draining continues afterwards (default: 600, or 300 past a longer --deadline)")
     private Optional<Integer> timeout = Optional.empty();
 
+    private boolean movedVolumes;
+
     public DrainVerb(Surroundings surroundings) {
         super(surroundings);
     }
@@ -98,7 +101,7 @@ public final class DrainVerb extends AskingVerb {
         warnOfVolumes(stranded, name);
         JsonNode after = detach ? agents.one(id) : drained(id, name, timeoutSeconds);
         if (!detach) {
-            ServiceCapacity.read(master()).lossesSince(capacity).forEach(this::warn);
+            lossesSince(capacity).forEach(this::warn);
         }
         answer(after);
         say(
@@ -106,6 +109,18 @@ public final class DrainVerb extends AskingVerb {
                         ? "Agent '%s' is %s.".formatted(name, markGone ? "drained and gone" : "drained")
                         : "Agent '%s' is draining.".formatted(name));
         return ExitCode.OK;
+    }
+
+    /** A task starts again only after its volume has left, which is also the end of the drain. */
+    private List<String> lossesSince(ServiceCapacity before) throws InterruptedException {
+        var until = now().plus(TIME_FOR_RESTARTS);
+        while (true) {
+            var losses = ServiceCapacity.read(master()).lossesSince(before);
+            if (losses.isEmpty() || !movedVolumes || now().isAfter(until)) {
+                return losses;
+            }
+            Thread.sleep(LOOK_EVERY);
+        }
     }
 
     private void warnOfVolumes(List<JsonNode> tasks, String name) {
@@ -161,6 +176,7 @@ public final class DrainVerb extends AskingVerb {
             }
             var volumesLeft =
                     now.path("drain").has("namedVolumes") ? outage.bridge(plans::printProgress) : List.<String>of();
+            movedVolumes |= !volumesLeft.isEmpty();
             if (now().isAfter(until)) {
                 throw FailedException.refused(
                         "Timed out waiting for agent '%s' to drain.".formatted(name),

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** The requests for one named volume. Without a role, the master uses the token's. */
 public record NamedVolumeClient(MasterClient master, String name, Optional<String> role) {
@@ -90,6 +91,11 @@ public record NamedVolumeClient(MasterClient master, String name, Optional<Strin
                         .notFound()) {
             throw FailedException.refused(
                     failure, "Named volumes need release 0.5.", "Upgrade the masters and agents.");
+        }
+        if (answer.conflict()) {
+            var cause =
+                    answer.reason().replaceFirst("^Cannot [a-z ]+ volume '%s': ".formatted(Pattern.quote(name)), "");
+            throw FailedException.refused(failure, cause, "Fix the error above and retry.");
         }
         return request.read(answer.orFail(failure, "Run 'moor volume list' to see the volumes."));
     }
