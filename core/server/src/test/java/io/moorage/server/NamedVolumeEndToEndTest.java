@@ -27,7 +27,7 @@ class NamedVolumeEndToEndTest {
 
     @BeforeEach
     void start() throws IOException {
-        up = new LocalCluster("marathon-like", "batch");
+        up = new LocalCluster("marathon-like", "batch", "chronos-like");
         Files.copy(
                 Path.of("../../plugins/directory-store/target/directory.zip"),
                 Files.createDirectories(up.data().resolve("master/stores")).resolve("directory.zip"));
@@ -53,10 +53,19 @@ class NamedVolumeEndToEndTest {
     }
 
     @Test
-    void shouldShareSnapshotMoveAndRecoverAVolume() {
+    void shouldShareSnapshotMoveAndRecoverAVolume() throws IOException {
         run(team, "run ../../examples/volume.yaml");
         assertThat(run(team, "logs reader")).contains("started");
-        assertThat(run(team, "describe reader")).contains("Named volumes:");
+        var yearly = Files.writeString(up.home().resolve("yearly.yaml"), """
+                moorage: 1
+                kind: job
+                id: yearly
+                schedule: "@yearly"
+                command: cat data/log
+                volumes: {data: {name: journal}}
+                """);
+        run(team, "run " + yearly);
+        assertThat(run(team, "describe yearly")).contains("Named volumes:");
         assertThat(TokenHolder.create(up, "auditor --role shop")
                         .moor("volume", "move", "journal")
                         .errors())

@@ -62,6 +62,7 @@ public final class DescribeVerb extends AskingVerb {
                                 this,
                                 master,
                                 workload.get().plugin(),
+                                workload.get().kind(),
                                 workload.get().id())
                         .describe();
                 printDefinition(workload.get());

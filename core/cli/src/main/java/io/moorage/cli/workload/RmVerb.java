@@ -50,7 +50,11 @@ public final class RmVerb extends AskingVerb {
         }
         if (found.isPresent()) {
             var named = VolumeNotes.ofWorkload(
-                    this, master(), found.get().plugin(), found.get().id());
+                    this,
+                    master(),
+                    found.get().plugin(),
+                    found.get().kind(),
+                    found.get().id());
             found.get().remove(this, purge, detach);
             named.reportKept();
         } else {

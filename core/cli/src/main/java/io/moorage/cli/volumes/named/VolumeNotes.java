@@ -1,9 +1,11 @@
 package io.moorage.cli.volumes.named;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.command.Verb;
+import io.moorage.protocol.api.NamedVolumeApi;
 import io.moorage.protocol.api.NamedVolumeApi.NamedVolumeRow;
 import io.moorage.protocol.api.NamedVolumeApi.VolumeUser;
 import java.util.List;
@@ -17,8 +19,21 @@ import java.util.stream.Collectors;
 public record VolumeNotes(Verb verb, List<NamedVolumeRow> volumes) {
     private static final int LISTED_MAX = 20;
 
-    /** Reads the volumes that a workload has mounted. Workloads of different plugins can have the same ID. */
-    public static VolumeNotes ofWorkload(Verb verb, MasterClient master, String plugin, String id) {
+    /** Reads the volumes that a workload's definition names, or else those that its tasks have mounted. */
+    public static VolumeNotes ofWorkload(Verb verb, MasterClient master, String plugin, String kind, String id) {
+        if (master.get(NamedVolumeApi.PAGE_NAMED_VOLUMES.url() + "?limit=0")
+                        .json()
+                        .path("total")
+                        .asInt()
+                == 0) {
+            return new VolumeNotes(verb, List.of());
+        }
+        var path = MasterClient.path(SchedulerDescription.WORKLOADS_PATH, kind.equals("pod") ? "service" : kind, id);
+        var definition = master.get(path + "?view=definition").json().path("complete");
+        var declared = ofDefinition(verb, master, definition.path("role").asText("*"), definition);
+        if (!declared.volumes.isEmpty()) {
+            return declared;
+        }
         var user = new VolumeUser(id, Optional.of(plugin));
         return read(
                 verb,

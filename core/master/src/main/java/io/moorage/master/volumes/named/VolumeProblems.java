@@ -50,7 +50,7 @@ final class VolumeProblems {
                                                                     .emptyIfLost())
                                             ? "If agent '%s' will not return, run %s."
                                                     .formatted(view.holder(volume), recover())
-                                            : "It recovers on another agent when its lease expires."));
+                                            : "It recovers on another agent when its lease expires, except during maintenance or after a restore of the masters."));
         } else if (volume.state() == NamedVolume.State.RESTORING) {
             restore();
         } else if (volume.holder().isPresent()) {
