@@ -12,7 +12,7 @@ public record PageLayout(long pages, int randomPercent) {
 
     /** Leaves room for a file system that keeps overwritten extents. */
     public long volumeMib() {
-        return (pages * PAGE_BYTES >> 20) * 5 / 4 + 1024;
+        return ((pages * PAGE_BYTES) >> 20) * 5 / 4 + 1024;
     }
 
     ByteBuffer fill(ByteBuffer buffer, long page, long round) {

@@ -23,7 +23,7 @@ public final class PageService {
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(PageLayout.PAGE_BYTES);
     private final PageLayout layout;
 
-    private PageService(Path directory, PageLayout layout) throws IOException {
+    PageService(Path directory, PageLayout layout) throws IOException {
         this.layout = layout;
         for (long page = 0; page < layout.pages(); page += FILE_PAGES) {
             files.add(FileChannel.open(
@@ -58,7 +58,7 @@ public final class PageService {
         Runtime.getRuntime().halt(0);
     }
 
-    private synchronized void write(long round) throws IOException {
+    synchronized void write(long round) throws IOException {
         for (long page = 0; page < layout.pages(); page += round == 0 ? 1 : PageLayout.STRIDE) {
             layout.fill(buffer, page, round);
             while (buffer.hasRemaining()) {
@@ -68,7 +68,7 @@ public final class PageService {
     }
 
     /** Returns an empty string if the data is that of a single moment after the given round. */
-    private String findDamage(long roundMin) throws IOException {
+    String findDamage(long roundMin) throws IOException {
         var found = ByteBuffer.allocateDirect(PageLayout.PAGE_BYTES);
         long previous = Long.MAX_VALUE;
         long oldest = roundMin;

@@ -63,7 +63,7 @@ record FileHandle(int descriptor, String label) implements AutoCloseable {
     }
 
     /** Like {@link #find}, for a child that must exist with this type. */
-    FileHandle child(String name, TreeEntry.Type type) throws IOException {
+    FileHandle child(String name, TreeEntry.FileType type) throws IOException {
         var child = find(name).orElseThrow(() -> FileCalls.failure("open", labelOf(name), "it is missing"));
         try {
             if (FileStatus.of(child).type() != type) {
@@ -82,7 +82,7 @@ record FileHandle(int descriptor, String label) implements AutoCloseable {
         if (!failedWith(created, FileCalls.EEXIST)) {
             return opened(created, labelOf(name));
         }
-        try (var existing = child(name, TreeEntry.Type.FILE)) {
+        try (var existing = child(name, TreeEntry.FileType.FILE)) {
             existing.setMode(0600);
             return opened(existing.reopen(O_WRONLY), existing.label);
         }

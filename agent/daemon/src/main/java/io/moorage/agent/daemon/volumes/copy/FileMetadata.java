@@ -64,14 +64,14 @@ record FileMetadata(int user, int group, int mode, Time accessed, Time modified,
         return new FileMetadata(user, group, mode & ~06000, accessed, modified, attributes);
     }
 
-    void applyTo(FileHandle file, TreeEntry.Type type) throws IOException {
+    void applyTo(FileHandle file, TreeEntry.FileType type) throws IOException {
         int owned = FileCalls.fchownat(file.descriptor(), terminated(""), user, group, FileCalls.AT_EMPTY_PATH);
         if (failedWith(owned, FileCalls.EPERM)) {
             throw file.failure(
                     "copy", "only an agent that runs as root can give it the owner %d:%d".formatted(user, group));
         }
         file.check(owned, "set the owner of");
-        if (type != TreeEntry.Type.SYMBOLIC_LINK) {
+        if (type != TreeEntry.FileType.SYMBOLIC_LINK) {
             applyAttributes(file);
             file.setMode(mode);
         }

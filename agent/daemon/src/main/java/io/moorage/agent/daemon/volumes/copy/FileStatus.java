@@ -48,13 +48,13 @@ final class FileStatus {
         return fields.getShort(28) & 07777;
     }
 
-    TreeEntry.Type type() {
+    TreeEntry.FileType type() {
         return switch (fields.getShort(28) & 0170000) {
-            case 0040000 -> TreeEntry.Type.DIRECTORY;
-            case 0100000 -> TreeEntry.Type.FILE;
-            case 0120000 -> TreeEntry.Type.SYMBOLIC_LINK;
-            case 0010000 -> TreeEntry.Type.FIFO;
-            default -> TreeEntry.Type.OMITTED;
+            case 0040000 -> TreeEntry.FileType.DIRECTORY;
+            case 0100000 -> TreeEntry.FileType.FILE;
+            case 0120000 -> TreeEntry.FileType.SYMBOLIC_LINK;
+            case 0010000 -> TreeEntry.FileType.FIFO;
+            default -> TreeEntry.FileType.OMITTED;
         };
     }
 
@@ -79,7 +79,7 @@ final class FileStatus {
         boolean reported = (fields.getLong(56) & MOUNT_ROOT) != 0;
         return reported
                 ? (fields.getLong(8) & MOUNT_ROOT) != 0
-                : type() == TreeEntry.Type.DIRECTORY
+                : type() == TreeEntry.FileType.DIRECTORY
                         && inode().device() != parent.inode().device();
     }
 }

@@ -43,7 +43,7 @@ final class HeldNames implements AutoCloseable {
 
     /** Returns the path under which the pass has already seen this file. */
     Optional<String> earlierPath(FileHandle file, FileStatus status) throws IOException {
-        if (status.links() < 2 || status.type() == TreeEntry.Type.DIRECTORY) {
+        if (status.links() < 2 || status.type() == TreeEntry.FileType.DIRECTORY) {
             return Optional.empty();
         }
         var earlier = Optional.ofNullable(firstPaths.putIfAbsent(status.inode(), file.label()));

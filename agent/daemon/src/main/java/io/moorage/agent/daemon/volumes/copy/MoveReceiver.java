@@ -93,7 +93,7 @@ public final class MoveReceiver {
 
     /** On this host, the owner of a set-ID program may be root or another tenant. */
     private static TreeEntry unprivileged(TreeEntry entry) {
-        return entry.type() == TreeEntry.Type.DIRECTORY
+        return entry.type() == TreeEntry.FileType.DIRECTORY
                 ? entry
                 : new TreeEntry(
                         entry.type(),

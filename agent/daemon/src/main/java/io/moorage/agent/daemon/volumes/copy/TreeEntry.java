@@ -15,12 +15,12 @@ import java.util.Map;
  * @param size 0 unless it is a regular file
  * @param target the text of a symbolic link; for a hard link, the path of the file's first name within the volume
  */
-record TreeEntry(Type type, String name, long size, String target, FileMetadata metadata) {
+record TreeEntry(FileType type, String name, long size, String target, FileMetadata metadata) {
     static final int DEPTH_MAX = 256;
     private static final int TEXT_BYTES_MAX = FileMetadata.VALUE_BYTES_MAX;
 
     /** The type of a file, with its code in the stream. */
-    enum Type {
+    enum FileType {
         DIRECTORY('d'),
         FILE('f'),
         SYMBOLIC_LINK('l'),
@@ -31,11 +31,11 @@ record TreeEntry(Type type, String name, long size, String target, FileMetadata 
 
         private final char code;
 
-        Type(char code) {
+        FileType(char code) {
             this.code = code;
         }
 
-        private static Type of(int code) throws IOException {
+        private static FileType of(int code) throws IOException {
             for (var type : values()) {
                 if (type.code == code) {
                     return type;
@@ -66,7 +66,7 @@ record TreeEntry(Type type, String name, long size, String target, FileMetadata 
 
     static TreeEntry readFrom(DataInputStream in) throws IOException {
         return new TreeEntry(
-                Type.of(in.readByte()),
+                FileType.of(in.readByte()),
                 readText(in),
                 in.readLong(),
                 readText(in),

@@ -75,11 +75,11 @@ final class TreeIndex implements AutoCloseable {
     }
 
     void skipContent(TreeEntry entry) throws IOException {
-        if (entry.type() == TreeEntry.Type.DIRECTORY) {
+        if (entry.type() == TreeEntry.FileType.DIRECTORY) {
             for (var child = nextEntry(); child.isPresent(); child = nextEntry()) {
                 skipContent(child.get());
             }
-        } else if (entry.type() == TreeEntry.Type.FILE) {
+        } else if (entry.type() == TreeEntry.FileType.FILE) {
             while (nextChunk() != NO_CHUNK) {
                 digests();
             }

@@ -1,6 +1,6 @@
 package io.moorage.agent.daemon.volumes.copy;
 
-import io.moorage.agent.daemon.volumes.copy.TreeEntry.Type;
+import io.moorage.agent.daemon.volumes.copy.TreeEntry.FileType;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -37,9 +37,9 @@ final class TreePass {
         if (!known || !old.equals(Optional.of(entry))) {
             sink.markChanged();
         }
-        if (entry.type() == Type.DIRECTORY) {
+        if (entry.type() == FileType.DIRECTORY) {
             visitChildren(file, status, known, depth + 1);
-        } else if (entry.type() == Type.FILE) {
+        } else if (entry.type() == FileType.FILE) {
             files.compare(file, entry.size(), known);
         }
         sink.end();
@@ -50,13 +50,13 @@ final class TreePass {
         var metadata = FileMetadata.of(file, status);
         var firstName = names.earlierPath(file, status);
         if (firstName.isPresent()) {
-            return new TreeEntry(Type.HARD_LINK, name, 0, firstName.get(), metadata);
+            return new TreeEntry(FileType.HARD_LINK, name, 0, firstName.get(), metadata);
         }
         return new TreeEntry(
                 type,
                 name,
-                type == Type.FILE ? status.size() : 0,
-                type == Type.SYMBOLIC_LINK ? file.linkTarget() : "",
+                type == FileType.FILE ? status.size() : 0,
+                type == FileType.SYMBOLIC_LINK ? file.linkTarget() : "",
                 metadata);
     }
 
@@ -104,7 +104,7 @@ final class TreePass {
             if (status.isMountedIn(parent)) {
                 throw child.failure("copy", "a file system is mounted there");
             }
-            if (status.type() == Type.OMITTED) {
+            if (status.type() == FileType.OMITTED) {
                 remove(old);
             } else {
                 visit(child, status, name, old, depth);

@@ -66,7 +66,7 @@ final class TreeRemoval {
     }
 
     private static FileHandle enter(FileHandle parent, String name) throws IOException {
-        var directory = parent.child(name, TreeEntry.Type.DIRECTORY);
+        var directory = parent.child(name, TreeEntry.FileType.DIRECTORY);
         try {
             if (FileStatus.of(directory).isMountedIn(FileStatus.of(parent))) {
                 throw directory.failure("delete", "a file system is mounted there");

@@ -4,7 +4,7 @@ import static io.moorage.agent.daemon.volumes.copy.FileCalls.failedWith;
 import static io.moorage.agent.daemon.volumes.copy.FileCalls.terminated;
 
 import io.moorage.agent.daemon.disk.DiskSpace;
-import io.moorage.agent.daemon.volumes.copy.TreeEntry.Type;
+import io.moorage.agent.daemon.volumes.copy.TreeEntry.FileType;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -36,17 +36,17 @@ final class TreeWriter implements TreeSink, AutoCloseable {
 
     @Override
     public void begin(TreeEntry entry) throws IOException {
-        if (begun.size() > TreeEntry.DEPTH_MAX || (begun.isEmpty() && entry.type() != Type.DIRECTORY)) {
+        if (begun.size() > TreeEntry.DEPTH_MAX || (begun.isEmpty() && entry.type() != FileType.DIRECTORY)) {
             throw outOfOrder();
         }
         account(FileChunk.PAGE_BYTES);
         var file = begun.isEmpty()
-                ? root.child(".", Type.DIRECTORY)
-                : create(current(Type.DIRECTORY).file(), entry);
+                ? root.child(".", FileType.DIRECTORY)
+                : create(current(FileType.DIRECTORY).file(), entry);
         begun.push(new Begun(entry, file));
-        if (entry.type() == Type.DIRECTORY) {
+        if (entry.type() == FileType.DIRECTORY) {
             file.setMode(0700); // An agent that is not root needs this for read-only directories.
-        } else if (entry.type() == Type.FILE) {
+        } else if (entry.type() == FileType.FILE) {
             file.resize(entry.size());
         }
     }
@@ -82,10 +82,10 @@ final class TreeWriter implements TreeSink, AutoCloseable {
 
     private void link(String existing, FileHandle parent, String name) throws IOException {
         var steps = List.of(existing.split("/", -1));
-        var directory = root.child(".", Type.DIRECTORY);
+        var directory = root.child(".", FileType.DIRECTORY);
         try {
             for (var step : steps.subList(0, steps.size() - 1)) {
-                var inner = directory.child(valid(step), Type.DIRECTORY);
+                var inner = directory.child(valid(step), FileType.DIRECTORY);
                 directory.close();
                 directory = inner;
             }
@@ -110,7 +110,7 @@ final class TreeWriter implements TreeSink, AutoCloseable {
             throw outOfOrder();
         }
         try (var file = ended.file()) {
-            if (ended.entry().type() != Type.HARD_LINK) {
+            if (ended.entry().type() != FileType.HARD_LINK) {
                 ended.entry().metadata().applyTo(file, ended.entry().type());
             }
         }
@@ -118,18 +118,18 @@ final class TreeWriter implements TreeSink, AutoCloseable {
 
     @Override
     public void remove(String name) throws IOException {
-        TreeRemoval.remove(current(Type.DIRECTORY).file(), valid(name));
+        TreeRemoval.remove(current(FileType.DIRECTORY).file(), valid(name));
     }
 
     @Override
     public void write(long offset, ByteBuffer data) throws IOException {
         account(data.remaining());
-        current(Type.FILE).file().write(offset, data);
+        current(FileType.FILE).file().write(offset, data);
     }
 
     @Override
     public void punch(long offset, int length) throws IOException {
-        var file = current(Type.FILE).file();
+        var file = current(FileType.FILE).file();
         int result = FileCalls.fallocate(file.descriptor(), PUNCH_HOLE_KEEP_SIZE, offset, length);
         if (failedWith(result, FileCalls.EOPNOTSUPP)) {
             write(offset, ByteBuffer.allocate(length));
@@ -140,7 +140,7 @@ final class TreeWriter implements TreeSink, AutoCloseable {
 
     /** Implements {@link TreeDiffer.Cloner} with a reflink. */
     boolean cloneFrom(FileHandle source) throws IOException {
-        var target = current(Type.FILE);
+        var target = current(FileType.FILE);
         target.file().resize(0);
         if (target.file().cloneFrom(source)) {
             return true;
@@ -170,7 +170,7 @@ final class TreeWriter implements TreeSink, AutoCloseable {
         }
     }
 
-    private Begun current(Type type) throws IOException {
+    private Begun current(FileType type) throws IOException {
         var current = begun.peek();
         if (current == null || current.entry().type() != type) {
             throw outOfOrder();

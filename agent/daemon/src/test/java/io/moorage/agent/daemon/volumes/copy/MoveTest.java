@@ -4,12 +4,13 @@ import static io.moorage.agent.daemon.volumes.copy.RandomTree.describe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.moorage.agent.daemon.volumes.copy.TreeEntry.Type;
+import io.moorage.agent.daemon.volumes.copy.TreeEntry.FileType;
 import io.moorage.api.Role;
 import io.moorage.api.VolumeSettings;
 import io.moorage.link.volume.MoveProtocol;
 import io.moorage.link.volume.MoveProtocol.Side;
 import io.moorage.link.volume.NamedVolume;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.http.WebSocketClient;
@@ -155,14 +156,14 @@ class MoveTest {
         "OMITTED, device, '', not copied",
         "FILE, unfinished, '', out of order"
     })
-    void shouldRejectAnInvalidEntryAndChangeNothingOutside(Type type, String name, String link, String cause)
+    void shouldRejectAnInvalidEntryAndChangeNothingOutside(FileType type, String name, String link, String cause)
             throws Exception {
         var before = Files.readAttributes(outside, "unix:*");
         var encoder = new ChangeEncoder(connection.output(), bytes -> {});
-        encoder.begin(entry(Type.DIRECTORY, "", ""));
-        encoder.begin(entry(Type.SYMBOLIC_LINK, "toFile", outside.toString()));
+        encoder.begin(entry(FileType.DIRECTORY, "", ""));
+        encoder.begin(entry(FileType.SYMBOLIC_LINK, "toFile", outside.toString()));
         encoder.end();
-        encoder.begin(entry(Type.SYMBOLIC_LINK, "toParent", ".."));
+        encoder.begin(entry(FileType.SYMBOLIC_LINK, "toParent", ".."));
         encoder.end();
 
         encoder.begin(entry(type, name, link));
@@ -176,8 +177,8 @@ class MoveTest {
     void shouldNeverConfirmADamagedOrShortStream() throws Exception {
         var valid = new ByteArrayOutputStream();
         var encoder = new ChangeEncoder(valid, bytes -> {});
-        encoder.begin(entry(Type.DIRECTORY, "", ""));
-        encoder.begin(entry(Type.FILE, "file", ""));
+        encoder.begin(entry(FileType.DIRECTORY, "", ""));
+        encoder.begin(entry(FileType.FILE, "file", ""));
         encoder.write(0, ByteBuffer.wrap(RandomTree.bytes(20)));
         encoder.punch(0, 5);
         encoder.end();
@@ -213,7 +214,7 @@ class MoveTest {
         public void close() {}
     }
 
-    private TreeEntry entry(Type type, String name, String link) throws IOException {
+    private TreeEntry entry(FileType type, String name, String link) throws IOException {
         int user = (int) Files.getAttribute(source, "unix:uid");
         int group = (int) Files.getAttribute(source, "unix:gid");
         return new TreeEntry(
@@ -230,8 +231,10 @@ class MoveTest {
                 .listen(0, "127.0.0.1")
                 .await()
                 .actualPort();
-        return client.connect(port, "127.0.0.1", "/")
+        var opened = Promise.<RelayConnection>promise();
+        vertx.runOnContext(nothing -> client.connect(port, "127.0.0.1", "/")
                 .map(socket -> new RelayConnection(socket, Side.SOURCE, heartbeat))
-                .await();
+                .onComplete(opened));
+        return opened.future().await();
     }
 }
