@@ -11,6 +11,7 @@ import io.moorage.link.volume.MoveProtocol;
 import io.moorage.link.volume.NamedVolume;
 import io.moorage.link.volume.VolumeCopy;
 import io.moorage.master.identity.IdentityConfig;
+import io.moorage.master.identity.Tokens;
 import io.moorage.testing.Await;
 import io.moorage.trust.Authority;
 import io.moorage.trust.ClusterSecret;
@@ -50,9 +51,12 @@ import org.junit.jupiter.api.io.TempDir;
 class VolumeMoveRelayTest {
     private final Authority authority;
     private final Master master;
+    private final String token;
 
     VolumeMoveRelayTest(@TempDir Path data) throws Exception {
-        authority = Authority.of(ClusterSecret.create(data.resolve("secret")));
+        var secret = ClusterSecret.create(data.resolve("secret"));
+        authority = Authority.of(secret);
+        token = new Tokens(secret).ownersFrom(Instant.now());
         master = Master.start(RunningMaster.config(data.resolve("master"), Map.of())
                 .asking(IdentityConfig.OPEN.with(data.resolve("secret"))));
         master.ready().get(60, TimeUnit.SECONDS);
@@ -123,6 +127,7 @@ class VolumeMoveRelayTest {
     private void post(HttpClient client, String action, String body) throws Exception {
         var request = HttpRequest.newBuilder(uri("https", "named-volumes/orders/" + action))
                 .header("content-type", "application/json")
+                .header("authorization", "Bearer " + token)
                 .POST(HttpRequest.BodyPublishers.ofString(body));
         var response = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
         assertThat(response.statusCode()).as(response.body()).isLessThan(300);
