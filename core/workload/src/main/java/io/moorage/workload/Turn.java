@@ -32,37 +32,31 @@ public final class Turn {
     private final Requester caller;
     private final int launchesMax;
     private final List<SchedulerCall> calls = new ArrayList<>();
-    private final KnownVolumes volumes;
     private boolean foreign;
+    private Optional<KnownVolumes> volumes = Optional.empty();
 
     public Turn(Delivery delivery) {
-        this(delivery, RoundLimit.NONE, new KnownVolumes());
+        this(delivery, RoundLimit.NONE);
     }
 
-    Turn(Delivery delivery, int launchesMax, KnownVolumes volumes) {
+    Turn(Delivery delivery, int launchesMax) {
         this(
                 delivery.now(),
                 delivery.entropy(),
                 delivery.event() instanceof SchedulerEvent.Requested requested
                         ? requested.request().caller()
                         : Requester.UNRESTRICTED,
-                launchesMax,
-                volumes);
+                launchesMax);
         foreign = delivery.event() instanceof SchedulerEvent.Requested requested
                 && !requested.request().path().startsWith("/moorage/")
                 && !requested.request().headers().containsKey(Request.NATIVE_CLIENT_HEADER);
     }
 
     public Turn(Instant time, long randomBits) {
-        this(time, randomBits, new KnownVolumes());
+        this(time, randomBits, Requester.UNRESTRICTED, RoundLimit.NONE);
     }
 
-    Turn(Instant time, long randomBits, KnownVolumes volumes) {
-        this(time, randomBits, Requester.UNRESTRICTED, RoundLimit.NONE, volumes);
-    }
-
-    private Turn(Instant time, long randomBits, Requester caller, int launchesMax, KnownVolumes volumes) {
-        this.volumes = volumes;
+    private Turn(Instant time, long randomBits, Requester caller, int launchesMax) {
         this.launchesMax = launchesMax;
         this.caller = caller;
         // Times are stored and shown in milliseconds; what is compared must be what is stored.
@@ -104,7 +98,12 @@ public final class Turn {
      * @since 0.5
      */
     public KnownVolumes volumes() {
-        return volumes;
+        return volumes.orElseGet(KnownVolumes::new);
+    }
+
+    Turn with(KnownVolumes known) {
+        volumes = Optional.of(known);
+        return this;
     }
 
     public Entropy entropy() {

@@ -99,7 +99,7 @@ public abstract class TurnScheduler implements Scheduler, IoListener {
 
     @Override
     public final Batch on(Delivery delivery) {
-        var turn = new Turn(delivery, roundLimit.launchesMax(), volumes);
+        var turn = new Turn(delivery, roundLimit.launchesMax()).with(volumes);
         if (delivery.event() instanceof Requested requested) {
             respond(turn, requested);
         } else if (!delivery.event().equals(CORRECTION_CONTINUES)
@@ -146,7 +146,7 @@ public abstract class TurnScheduler implements Scheduler, IoListener {
      * @since 0.3
      */
     protected final Batch runInTurn(Instant now, long entropy, Consumer<Turn> action) {
-        var turn = new Turn(now, entropy, volumes);
+        var turn = new Turn(now, entropy).with(volumes);
         action.accept(turn);
         settleAll(turn);
         return clock.addWrites(turn.toBatch(), turn.now());
