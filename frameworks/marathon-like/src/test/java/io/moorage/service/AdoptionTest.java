@@ -123,4 +123,15 @@ class AdoptionTest extends FormatScenario {
         assertAllAdopted();
         assertThat(host.request("PUT", "/v2/apps/web", app).status()).isGreaterThanOrEqualTo(400);
     }
+
+    @Test
+    void shouldNotStartOnAnotherVolumeThatTakesTheName() {
+        start(OLD);
+        adopt(200);
+        host.volumes().create(PersistentVolumes.DEFAULT_ROLE, "web-data-0", 1, A1);
+        pass(20);
+
+        assertThat(host.live()).isEmpty();
+        assertThat(host.get(KIND + "/web").toString()).contains("taken the name");
+    }
 }

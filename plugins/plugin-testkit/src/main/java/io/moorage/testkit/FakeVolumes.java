@@ -41,6 +41,7 @@ public final class FakeVolumes {
         final long sizeMib;
         final VolumeSettings settings;
         final List<ClusterVolume.Event> events = new ArrayList<>();
+        Optional<String> adoptedId = Optional.empty();
         State state = State.READY;
         AgentId holder;
 
@@ -144,6 +145,7 @@ public final class FakeVolumes {
                             (long) old.configured().flattened().units(Resources.DISK),
                             call.settings(),
                             agent.id));
+            entry(call.name()).adoptedId = Optional.of(call.volumeId());
         }
     }
 
@@ -183,7 +185,7 @@ public final class FakeVolumes {
         var volume = entry(name);
         var agent = host.agent(volume.holder);
         return new ClusterVolume(
-                name,
+                volume.adoptedId.orElse(name),
                 volume.role,
                 name,
                 volume.state,

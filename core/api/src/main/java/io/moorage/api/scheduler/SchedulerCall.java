@@ -24,12 +24,14 @@ import io.moorage.api.machine.KeptAgent;
 import io.moorage.api.machine.MachineTemplate;
 import io.moorage.api.machine.Retirement;
 import io.moorage.api.machine.SupplyNote;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 
 /**
  * A call from a scheduler to the master. Calls from the Mesos v1 API keep their names; the rest are specific to
@@ -337,14 +339,22 @@ public sealed interface SchedulerCall {
 
     /**
      * Turns a persistent volume of one of the framework's roles into a named volume, without copying. It does nothing while a task
-     * uses the volume or its agent is disconnected, so repeat it until {@link SchedulerEvent.VolumesChanged} reports the name.
+     * uses the volume or its agent is disconnected, so repeat it until {@link SchedulerEvent.VolumesChanged} reports the result.
      *
      * @since 0.5
      */
     @TypeName("AdoptVolume")
     @Compatible("Only sent by plugins that are built for this call.")
     record AdoptVolume(Role role, AgentId agentId, String persistenceId, String name, VolumeSettings settings)
-            implements SchedulerCall {}
+            implements SchedulerCall {
+        /** Returns the {@link ClusterVolume#id} of the result, which tells it from another volume that has taken the name. */
+        public String volumeId() {
+            var source = String.join(" ", role.value(), agentId.value(), persistenceId);
+            return UUID.nameUUIDFromBytes(source.getBytes(StandardCharsets.UTF_8))
+                    .toString()
+                    .replace("-", "");
+        }
+    }
 
     /**
      * Replaces the list of agents that must not be returned to their provider for being idle. The framework needs the label {@link

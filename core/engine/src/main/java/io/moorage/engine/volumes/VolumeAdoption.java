@@ -43,7 +43,9 @@ public final class VolumeAdoption {
                         .flatMap(Disk::persistence)
                         .filter(found -> found.id().equals(call.persistenceId()))
                         .isPresent());
-        if (!allowed || old.isEmpty()) {
+        if (!allowed
+                || old.isEmpty()
+                || view.decided().volumes().find(call.volumeId()).isPresent()) {
             return Result.Outcome.NOTHING;
         }
         long sizeMib = (long) Math.ceil(((Value.Scalar) old.special().getFirst().value()).units());
@@ -54,7 +56,16 @@ public final class VolumeAdoption {
                 call.settings(),
                 new VolumeSource.Adopted(old),
                 Optional.of(call.agentId()));
-        return volumes.handle(view, create, now) instanceof Result.Outcome created ? created : Result.Outcome.NOTHING;
+        if (volumes.handle(view, create, now) instanceof Result.Refusal) {
+            return Result.Outcome.NOTHING;
+        }
+        // The request is valid, but its record must have the ID that the scheduler waits for.
+        var volume = NamedVolume.create(call.volumeId(), call.role(), call.name(), now, sizeMib, call.settings())
+                .edit()
+                .source(Optional.of(create.source()))
+                .holder(create.agent())
+                .build();
+        return VolumeRequests.store(view, List.of(volume));
     }
 
     /** Returns why volumes of these sizes in MiB could not be adopted. Check it before their tasks are stopped. */

@@ -20,6 +20,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The persistent volumes that are becoming named ones. They belong to no instance, so nothing launches on them or deletes them.
@@ -85,7 +87,7 @@ public final class Adoptions {
                     var names = String.join("', '", entry.getValue().names());
                     return bindings.byId(entry.getKey())
                             .map(binding ->
-                                    "The adoption of '%s' waits for the old task to stop, for agent %s, or for room in the role's disk quota."
+                                    "The adoption of '%s' waits for the old task to stop, for agent %s, or for room in the role's disk quota. If another volume has taken the name, destroy that."
                                             .formatted(names, AgentLabel.of(binding.agentId(), binding.host())))
                             .orElse(
                                     "The data for '%s' was lost before its adoption. To start empty, run 'moor volume create'."
@@ -101,7 +103,7 @@ public final class Adoptions {
         }
         var ended = new ArrayList<String>();
         new TreeMap<>(table.all()).forEach((id, row) -> {
-            if (complete(turn, row) || (bindings.byId(id).isEmpty() && !owner.exists(row.workload()))) {
+            if (complete(turn, id) || (bindings.byId(id).isEmpty() && !owner.exists(row.workload()))) {
                 bindings.byId(id).ifPresent(bindings::remove);
                 table.remove(id);
                 if (turn.volumes()
@@ -145,11 +147,14 @@ public final class Adoptions {
         return table.all().isEmpty() ? Optional.empty() : Optional.of(retryAt);
     }
 
-    private static boolean complete(Turn turn, Row row) {
-        return row.names().stream()
-                .allMatch(name -> turn.volumes()
-                        .find(row.role(), name)
+    /** Another volume of the same name counts only once the data is lost. */
+    private boolean complete(Turn turn, String id) {
+        return calls(id)
+                .allMatch(call -> turn.volumes()
+                        .find(call.role(), call.name())
                         .filter(volume -> volume.state() != ClusterVolume.State.RESTORING)
+                        .filter(volume -> volume.id().equals(call.volumeId())
+                                || bindings.byId(id).isEmpty())
                         .isPresent());
     }
 
@@ -160,16 +165,20 @@ public final class Adoptions {
                 .limit(BINDINGS_PER_ATTEMPT_MAX)
                 .toList();
         lastAttempted = ids.size() < BINDINGS_PER_ATTEMPT_MAX ? "" : ids.getLast();
-        ids.stream().flatMap(id -> bindings.byId(id).stream()).forEach(binding -> {
-            var row = table.get(binding.id()).orElseThrow();
-            for (int i = 0; i < row.names().size(); i++) {
-                turn.call(new SchedulerCall.AdoptVolume(
+        ids.stream()
+                .filter(id -> bindings.byId(id).isPresent())
+                .flatMap(this::calls)
+                .forEach(turn::call);
+    }
+
+    private Stream<SchedulerCall.AdoptVolume> calls(String id) {
+        var row = table.get(id).orElseThrow();
+        return IntStream.range(0, row.names().size())
+                .mapToObj(i -> new SchedulerCall.AdoptVolume(
                         row.role(),
-                        binding.agentId(),
-                        VolumeBinding.persistenceId(binding.id(), i),
+                        row.agentId(),
+                        VolumeBinding.persistenceId(id, i),
                         row.names().get(i),
                         row.settings()));
-            }
-        });
     }
 }
