@@ -17,8 +17,7 @@ volumes:
 moorage: 1
 kind: job
 id: reader
-after: [writer]
 mem: 32MiB
-command: cat data/log
+command: until grep started data/log; do sleep 1; done
 volumes:
   data: {name: journal}

@@ -150,13 +150,14 @@ final class VolumeProblems {
                         "kept-copy",
                         false,
                         "has a kept copy",
-                        "Agent '%s' has generation %d, which may have writes that no snapshot has. To go back to it, run %s. Otherwise have an operator delete it from the agent's disk."
+                        "Agent '%s' has generation %d, which may have writes that no snapshot has. To go back to it, run %s. Otherwise have an operator delete the agent's directory work/named-volumes/%s-* whose copy.json has that generation and the state KEPT."
                                 .formatted(
                                         copy.hostname(),
                                         copy.generation(),
                                         command(
                                                 "recover",
-                                                " --copy-on " + copy.agentId() + (volume.lost() ? "" : " --force")))));
+                                                " --copy-on " + copy.agentId() + (volume.lost() ? "" : " --force")),
+                                        volume.id())));
     }
 
     private String newest() {
