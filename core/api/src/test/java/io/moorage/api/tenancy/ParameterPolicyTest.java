@@ -49,7 +49,7 @@ class ParameterPolicyTest {
                 false,
                 false);
         var process = new ProcessAccess(CommandInfo.shell("true", Map.of()), Optional.of(container), Resources.NONE);
-        return rules.violations(process, user -> true).stream()
+        return rules.violations(process, user -> true, false).stream()
                 .map(LaunchRules.Violation::rule)
                 .toList();
     }

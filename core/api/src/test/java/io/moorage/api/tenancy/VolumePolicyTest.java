@@ -44,7 +44,7 @@ class VolumePolicyTest {
         var container = ContainerInfo.process(List.of(), List.of(), List.of())
                 .withVolumes(List.of(new ContainerInfo.Volume(hostPath, "/var/lib/db", false)));
         var process = new ProcessAccess(CommandInfo.shell("true", Map.of()), Optional.of(container), resources);
-        return LaunchRules.RESTRICTED.violations(process, user -> true).stream()
+        return LaunchRules.RESTRICTED.violations(process, user -> true, false).stream()
                 .map(LaunchRules.Violation::rule)
                 .toList();
     }
