@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  *
  * @param path relative to the sandbox, or absolute
  * @param sizeMib the size of a new volume, to which a smaller one grows; 0 if the volume must already exist
- * @param settings replace the volume's settings if present
+ * @param settings replace the volume's settings if present; the defaults do not replace those of another workload's task
  * @param placement what the master must respect when it chooses another agent for the volume
  * @param binding set by the master; a scheduler's value is ignored
  * @since 0.5

@@ -1,6 +1,7 @@
 package io.moorage.engine.volumes;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.VolumeMount;
 import io.moorage.engine.command.View;
 import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.ClusterState;
@@ -90,6 +91,13 @@ public final class VolumeFacts {
                 .filter(task -> task.info().volumes().stream()
                         .flatMap(mount -> mount.binding().stream())
                         .anyMatch(binding -> binding.volumeId().equals(volume.id())));
+    }
+
+    /** Returns the mounts of a volume in its active tasks. */
+    public static Stream<VolumeMount> mounts(ClusterState state, NamedVolume volume) {
+        return tasks(state, volume)
+                .flatMap(task -> task.info().volumes().stream())
+                .filter(mount -> mount.name().equals(volume.name()));
     }
 
     static String hostname(ClusterState state, AgentId id) {

@@ -154,9 +154,7 @@ public final class VolumeLaunches {
                             : "it is " + volume.state().name().toLowerCase(Locale.ROOT)));
         }
         var wanted = VolumeRequests.changed(
-                        volume,
-                        Math.max(volume.sizeMib(), mount.sizeMib()),
-                        mount.settings().orElse(volume.settings()))
+                        volume, Math.max(volume.sizeMib(), mount.sizeMib()), settings(volume, mount))
                 .edit()
                 .holder(Optional.of(agent.id()))
                 .build();
@@ -187,6 +185,19 @@ public final class VolumeLaunches {
         boolean temporary =
                 quota.isEmpty() && volumes.on(agent.id()).size() + next.size() <= VolumeLimits.PER_AGENT_MAX;
         return problem.map(cause -> reject(temporary, mount, cause));
+    }
+
+    /** A job that repeats only the size must not take the hooks, the lease or the retention from a running service. */
+    private VolumeSettings settings(NamedVolume volume, VolumeMount mount) {
+        return mount.settings()
+                .filter(given -> given.equals(volume.settings())
+                        || !given.equals(VolumeSettings.DEFAULT)
+                        || VolumeFacts.mounts(view.state(), volume)
+                                .noneMatch(other -> other.settings().equals(Optional.of(volume.settings()))
+                                        && !other.placement()
+                                                .workload()
+                                                .equals(mount.placement().workload())))
+                .orElse(volume.settings());
     }
 
     private static Rejection reject(boolean temporary, VolumeMount mount, String cause) {

@@ -134,4 +134,17 @@ class VolumeLaunchesTest extends VolumeScene {
         assertThat(tryLaunch(one, VolumeMount.of("x".repeat(10_000), "data", "data", 10)))
                 .contains("TASK_ERROR", "8192");
     }
+
+    @Test
+    void shouldKeepAServicesSettingsWhenAJobRepeatsOnlyTheSize() {
+        var own = new VolumeSettings(Duration.ofHours(1), 100, Duration.ofSeconds(5), "sync", "", Duration.ZERO, false);
+        run(one, mount("data", 100).with(own));
+        assertThat(tryLaunch(one, VolumeMount.of("report", "data", "data", 100).with(VolumeSettings.DEFAULT)))
+                .isEmpty();
+        assertThat(volume("data").settings()).isEqualTo(own);
+
+        assertThat(tryLaunch(one, mount("data", 100).with(VolumeSettings.DEFAULT)))
+                .isEmpty();
+        assertThat(volume("data").settings()).isEqualTo(VolumeSettings.DEFAULT);
+    }
 }
