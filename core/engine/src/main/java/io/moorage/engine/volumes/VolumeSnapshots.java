@@ -125,7 +125,7 @@ final class VolumeSnapshots {
                         .filter(request -> !VolumeFacts.elapsed(LATE_AFTER, request.at(), now))
                         .isEmpty()
                 && volume.lastEvent(Kind.SNAPSHOT_LATE)
-                        .filter(event -> event.at().isAfter(since))
+                        .filter(event -> event.at().isAfter(since.plus(interval)))
                         .isEmpty();
         return late
                 ? List.of(volume.edit()

@@ -302,4 +302,20 @@ class VolumeRecoveryTest extends VolumeScene {
                         .contains("--copy-on " + two.id().value()))
                 .isEqualTo(newer);
     }
+
+    @Test
+    void shouldReportALateSnapshotAfterASlowOne() {
+        run(
+                one,
+                mount("data", 100)
+                        .with(new VolumeSettings(Duration.ofHours(3), 3, Duration.ZERO, "", "", Duration.ZERO, false)));
+        ask(new VolumeChange.StoreAvailable());
+        scene.advance(VolumeSnapshots.FIRST_DELAY);
+        scene.advance(Duration.ofHours(2));
+        finishSnapshot(one, "data", "");
+        scene.advance(Duration.ofHours(3));
+        assertThat(volume("data").events())
+                .extracting(NamedVolume.Event::kind)
+                .containsExactly(Kind.SNAPSHOT_LATE, Kind.SNAPSHOT_LATE);
+    }
 }

@@ -101,6 +101,11 @@ final class VolumeProblems {
                         failure -> add("snapshot", false, "has a failed snapshot", failure.message() + " " + newest()),
                         () -> sinceLast
                                 .apply(Event.Kind.SNAPSHOT_LATE)
+                                // A slow snapshot is dated before the event that reported it late.
+                                .filter(late -> late.at()
+                                                .isAfter(last.plus(
+                                                        volume.settings().snapshotEvery()))
+                                        || sinceLast.apply(Event.Kind.RECOVERED).isPresent())
                                 .ifPresent(late -> add(
                                         "snapshot",
                                         false,

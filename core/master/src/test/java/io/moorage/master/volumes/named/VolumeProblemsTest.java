@@ -61,6 +61,15 @@ class VolumeProblemsTest {
         assertThat(row().problems()).singleElement().asString().contains("cannot be restored", "No agent has room");
     }
 
+    @Test
+    void shouldStopReportingASlowSnapshotOnceItSucceeds() {
+        volume.snapshots(List.of(snapshot(1, false))).event(at(1).plus(Duration.ofHours(2)), Kind.SNAPSHOT_LATE, "");
+        assertThat(row().problems()).isEmpty();
+
+        volume.event(at(3), Kind.SNAPSHOT_LATE, "");
+        assertThat(row().problems()).singleElement().asString().contains("late snapshot");
+    }
+
     private NamedVolumeRow row() {
         var state = ClusterAppliers.apply(ClusterState.EMPTY, new DurableChange.VolumeSet(volume.build()));
         return new VolumeViews(EngineConfig.DEFAULT, true)
