@@ -15,6 +15,8 @@ import io.moorage.testkit.SimTask;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -367,5 +369,28 @@ class NamedVolumesTest extends FormatScenario {
     void shouldRejectWhatCannotBeSafe(String entries, String message) {
         assertThat(run("'command':'v1','volumes':{" + entries + "}", 422).toString())
                 .contains(message);
+    }
+
+    @Test
+    void shouldSurviveNotificationsForMoreVolumesThanCanExist() {
+        host.grantNotifications("https://hooks.example");
+        run(manyVolumes("v".repeat(90)) + ",'instances':1000,'notify':'https://hooks.example/a'", 201);
+
+        send("PUT", KIND, definition("other", DB), 201);
+        pass(1);
+        assertThat(mounts()).containsExactly("orders@a1");
+    }
+
+    @Test
+    void shouldLimitTheVolumesOfAllContainersTogether() {
+        assertThat(run("'containers':{'a':{%s},'b':{%s}}".formatted(manyVolumes("a"), manyVolumes("b")), 422)
+                        .toString())
+                .contains("at most 32");
+    }
+
+    private static String manyVolumes(String prefix) {
+        return IntStream.range(0, 17)
+                .mapToObj(i -> "'d%d':{'name':'%s%d','perInstance':true}".formatted(i, prefix, i))
+                .collect(Collectors.joining(",", "'command':'v1','volumes':{", "}"));
     }
 }

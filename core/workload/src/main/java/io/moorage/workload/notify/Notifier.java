@@ -26,7 +26,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -103,8 +102,7 @@ public final class Notifier implements TurnParticipant {
      * @since 0.5
      */
     public void watchVolumes(String id, Stream<String> names) {
-        Optional.ofNullable(watches.get(id))
-                .ifPresent(watch -> watch.volumes.follow(names.collect(Collectors.toSet())));
+        Optional.ofNullable(watches.get(id)).ifPresent(watch -> watch.volumes.follow(names));
     }
 
     /**

@@ -14,10 +14,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Turns the events of one workload's named volumes into alerts. It stores their numbers, so each is reported once. */
 final class VolumeWatch {
     private static final String FIELD = "volumes";
+
+    /** A team cannot have more volumes, and the record must fit into a stored value. */
+    private static final int NAMES_MAX = 2_000;
 
     private final SortedMap<String, Position> byName = new TreeMap<>();
 
@@ -34,7 +39,8 @@ final class VolumeWatch {
         return Set.copyOf(byName.keySet());
     }
 
-    void follow(Set<String> names) {
+    void follow(Stream<String> wanted) {
+        var names = wanted.distinct().limit(NAMES_MAX).collect(Collectors.toSet());
         byName.keySet().retainAll(names);
         names.forEach(name -> byName.putIfAbsent(name, Position.NEW));
     }

@@ -6,6 +6,7 @@ import io.moorage.api.ConfigFile;
 import io.moorage.api.GroupMemberKind;
 import io.moorage.api.Role;
 import io.moorage.api.TaskLimits;
+import io.moorage.api.VolumeMount;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppId;
 import io.moorage.service.model.AppLimits;
@@ -153,6 +154,10 @@ public final class ServiceReader {
     private TaskSpec wholePod(List<TaskSpec> specs, Sizes total) {
         var first = specs.getFirst();
         var mounts = specs.stream().flatMap(spec -> spec.mounts().stream()).toList();
+        if (mounts.stream().map(NamedMount::name).distinct().count() > VolumeMount.PER_TASK_MAX) {
+            service.invalid(
+                    "containers", "Together they may mount at most %d named volumes.", VolumeMount.PER_TASK_MAX);
+        }
         NamedMount.conflict(mounts).ifPresent(problem -> service.invalid("containers", "%s", problem));
         var image = specs.stream().flatMap(spec -> spec.image().stream()).findFirst();
         return new TaskSpec(
