@@ -1,6 +1,8 @@
 package io.moorage.engine.volumes;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.TaskState;
+import io.moorage.api.TaskStatus;
 import io.moorage.engine.command.View;
 import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.ClusterState;
@@ -26,6 +28,9 @@ final class VolumeMoves {
 
     /** An agent registers again when its description changes. The data has its own connection, so the move can go on. */
     private static final Duration RECONNECT_MAX = Duration.ofSeconds(10);
+
+    /** How long a moved instance that does not become healthy delays the next one. */
+    private static final Duration PEER_START_MAX = Duration.ofMinutes(1);
 
     private VolumeMoves() {}
 
@@ -151,7 +156,7 @@ final class VolumeMoves {
         if (cause.isPresent()) {
             return fail(view, volume, cause.get(), now);
         }
-        if (move.last() || !allAre(sent, members, VolumeCopy.Phase.COPIED_AHEAD)) {
+        if (move.last() || !allAre(sent, members, VolumeCopy.Phase.COPIED_AHEAD) || waitsForPeer(view, members, now)) {
             return List.of();
         }
         // Copying ahead takes long, so check again that the tasks can start before they are stopped.
@@ -161,6 +166,35 @@ final class VolumeMoves {
         return obstacle.isPresent()
                 ? fail(view, volume, obstacle.get(), now)
                 : with(members, new NamedVolume.Move(move.id(), move.target(), move.startedAt(), true));
+    }
+
+    /** Moves stop the instances of a workload one at a time, so that a drain does not cost it its quorum. */
+    private static boolean waitsForPeer(View view, List<NamedVolume> members, Instant now) {
+        var users = members.stream()
+                .filter(member ->
+                        VolumeFacts.tasks(view.state(), member).findAny().isPresent())
+                .flatMap(member -> member.users().stream())
+                .toList();
+        return view.decided().volumes().of(members.getFirst().role()).values().stream()
+                .filter(other -> !members.contains(other) && isStoppedByMove(view, other, now))
+                .flatMap(other -> other.users().stream())
+                .anyMatch(peer -> users.stream()
+                        .anyMatch(user ->
+                                user.is(peer.frameworkId(), peer.placement().workload())));
+    }
+
+    private static boolean isStoppedByMove(View view, NamedVolume volume, Instant now) {
+        return volume.state() == State.MOVING
+                || (volume.lastEvent(Kind.MOVED)
+                                .filter(moved -> !VolumeFacts.elapsed(PEER_START_MAX, moved.at(), now))
+                                .isPresent()
+                        && VolumeFacts.tasks(view.state(), volume)
+                                .noneMatch(task -> task.latest() == TaskState.TASK_RUNNING
+                                        && task.status()
+                                                .flatMap(TaskStatus::healthy)
+                                                .orElse(task.info()
+                                                        .healthCheck()
+                                                        .isEmpty())));
     }
 
     private static List<NamedVolume> members(View view, NamedVolume volume) {

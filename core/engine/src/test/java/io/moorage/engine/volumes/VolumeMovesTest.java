@@ -290,4 +290,23 @@ class VolumeMovesTest extends VolumeScene {
         scene.advance(Duration.ofSeconds(5));
         assertThat(scene.state().decided().volumes().on(rented.id())).hasSize(2);
     }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldStopTheInstancesOfAWorkloadOneAtATime(boolean firstStarts) {
+        run(one, mount("a", 10));
+        run(one, mount("b", 10));
+        drain(one);
+        reaches(one, "a", Phase.COPIED_AHEAD);
+        reaches(one, "b", Phase.COPIED_AHEAD);
+        completeMove(one, two, "a");
+        scene.advance(Duration.ofSeconds(10));
+        assertThat(volume("b").move().orElseThrow().last()).isFalse();
+
+        if (firstStarts) {
+            two.says(framework.id(), run(two, mount("a", 10)), TaskState.TASK_RUNNING);
+        }
+        scene.advance(Duration.ofSeconds(firstStarts ? 5 : 60));
+        assertThat(volume("b").move().orElseThrow().last()).isTrue();
+    }
 }
