@@ -140,6 +140,7 @@ public final class NamedVolumeApi {
                         "damaged",
                         "full",
                         "too-large",
+                        "no-room",
                         "kept-copy"
                     })
             String kind,

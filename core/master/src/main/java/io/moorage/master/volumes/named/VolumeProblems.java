@@ -1,6 +1,7 @@
 package io.moorage.master.volumes.named;
 
 import io.moorage.api.Role;
+import io.moorage.api.VolumeMount;
 import io.moorage.link.volume.NamedVolume;
 import io.moorage.link.volume.NamedVolume.Event;
 import io.moorage.link.volume.VolumeCopy;
@@ -63,6 +64,7 @@ final class VolumeProblems {
                             "It cannot leave agent '%s': %s The master keeps trying."
                                     .formatted(view.holder(volume), cause)));
             view.current(volume).ifPresent(this::size);
+            view.unmetMount(volume).ifPresent(this::unmet);
         }
         snapshots();
         damage();
@@ -132,6 +134,17 @@ final class VolumeProblems {
         if (!copy.warning().isEmpty()) {
             add("too-large", false, "may be too large for snapshots on its agent", copy.warning());
         }
+    }
+
+    private void unmet(VolumeMount mount) {
+        add(
+                "no-room",
+                false,
+                mount.sizeMib() > volume.sizeMib()
+                        ? "has not grown to " + Units.size((double) mount.sizeMib())
+                        : "keeps its earlier snapshot settings",
+                "For the cause, run %s. Make room or move the volume, and then restart its workload."
+                        .formatted(command("describe", "")));
     }
 
     private void damage() {

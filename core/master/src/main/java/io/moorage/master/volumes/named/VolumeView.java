@@ -2,6 +2,7 @@ package io.moorage.master.volumes.named;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.PluginId;
+import io.moorage.api.VolumeMount;
 import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.DecidedFramework;
@@ -9,6 +10,7 @@ import io.moorage.engine.state.DrainInfo;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.Sight;
 import io.moorage.engine.volumes.RecoveryPreview;
+import io.moorage.engine.volumes.VolumeFacts;
 import io.moorage.engine.volumes.VolumePlacement;
 import io.moorage.link.volume.AgentVolumes;
 import io.moorage.link.volume.NamedVolume;
@@ -233,6 +235,17 @@ final class VolumeView {
         return copies(volume)
                 .filter(found -> found.isCurrentOf(volume))
                 .map(Located::copy)
+                .findFirst();
+    }
+
+    /** Returns a running task's mount whose size, or staging space for snapshots, did not fit at its launch. */
+    Optional<VolumeMount> unmetMount(NamedVolume volume) {
+        // Such a launch leaves a warning, so most volumes need no search through their agent's tasks.
+        return volume.lastEvent(NamedVolume.Event.Kind.WARNING).stream()
+                .flatMap(any -> VolumeFacts.mounts(state, volume))
+                .filter(mount -> mount.sizeMib() > volume.sizeMib()
+                        || mount.settings().orElse(volume.settings()).diskMib(1, false)
+                                > volume.settings().diskMib(1, false))
                 .findFirst();
     }
 

@@ -2,13 +2,24 @@ package io.moorage.master.volumes.named;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.api.Filters;
+import io.moorage.api.Resources;
 import io.moorage.api.Role;
+import io.moorage.api.TaskInfo;
+import io.moorage.api.VolumeMount;
 import io.moorage.api.VolumeSettings;
 import io.moorage.engine.EngineConfig;
 import io.moorage.engine.change.DurableChange;
+import io.moorage.engine.command.Command;
+import io.moorage.engine.scene.FakeAgent;
+import io.moorage.engine.scene.FakeFramework;
+import io.moorage.engine.scene.NewTask;
+import io.moorage.engine.scene.Scene;
 import io.moorage.engine.state.ClusterAppliers;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.Sight;
+import io.moorage.link.ToMaster;
+import io.moorage.link.volume.AgentVolumes;
 import io.moorage.link.volume.NamedVolume;
 import io.moorage.link.volume.NamedVolume.Event.Kind;
 import io.moorage.link.volume.NamedVolumeBuilder;
@@ -21,6 +32,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class VolumeProblemsTest {
@@ -68,6 +80,37 @@ class VolumeProblemsTest {
 
         volume.event(at(3), Kind.SNAPSHOT_LATE, "");
         assertThat(row().problems()).singleElement().asString().contains("late snapshot");
+    }
+
+    @Test
+    void shouldReportAVolumeThatCouldNotGrow() {
+        var scene = new Scene();
+        var agent =
+                new FakeAgent(scene, "one").advertises(VolumeMount.CAPABILITY).register();
+        scene.submit(new Command.AgentReportedVolumes(
+                agent.id(), agent.session(), new ToMaster.VolumeReport(1, AgentVolumes.NONE)));
+        var framework = new FakeFramework(scene, "db").subscribe();
+        framework.accept(
+                List.of(framework.offerOf(agent).id()),
+                Filters.DEFAULT,
+                Stream.of(8, 4096)
+                        .map(size ->
+                                NewTask.named("t" + size)
+                                        .on(agent.id())
+                                        .with(Resources.of(1, 64, 0))
+                                        .build()
+                                        .toBuilder()
+                                        .volumes(List.of(VolumeMount.of("/db", "db", "data", size)))
+                                        .build())
+                        .toArray(TaskInfo[]::new));
+
+        assertThat(new VolumeViews(EngineConfig.DEFAULT, true)
+                        .rows(scene.state(), Sight.ALL)
+                        .getFirst()
+                        .problems())
+                .singleElement()
+                .asString()
+                .contains("has not grown to 4GiB");
     }
 
     private NamedVolumeRow row() {
