@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /**
  * Composes the explanation of a workload that every client shows. A scheduler sees only its offers, so the causes that
@@ -28,6 +29,9 @@ public final class WorkloadCauses {
 
     /** The start of the workload library's message about a kept volume. */
     private static final String KEPT_VOLUME = "A kept volume";
+
+    /** The start of its messages about a named volume. */
+    private static final Pattern NAMED_VOLUME = Pattern.compile("[Vv]olumes? '");
 
     private final ClusterState state;
     private final AgentNames names;
@@ -134,6 +138,10 @@ public final class WorkloadCauses {
                 .toList();
         if (!volumes.isEmpty()) {
             return limited(volumes);
+        }
+        // Without a demand, the volume lets the task start nowhere, so no other agent would help.
+        if (report.demands().isEmpty() && NAMED_VOLUME.matcher(report.message()).lookingAt()) {
+            return List.of();
         }
         return quotas
                 .find(waiting, report.row().path("alternativeFix").asText())

@@ -161,6 +161,14 @@ class WorkloadCausesTest {
     }
 
     @Test
+    void shouldNotBlameAnAgentForAMissingVolume() throws IOException {
+        scene.submit(new Command.DeactivateAgent(TICKET, node1.id()));
+
+        assertThat(causes("web", waiting(2, "") + ",'message':'volume \\u0027typo\\u0027 does not exist'"))
+                .containsExactly("Volume 'typo' does not exist.");
+    }
+
+    @Test
     void shouldAddTheEndOfTheIdOnlyWhereAHostHasSeveralAgents() {
         var twin = agent("node2");
         var message = "agent '%1$s' (%2$s) is full; run 'moor reactivate %1$s' for task '%1$s'";
@@ -214,7 +222,7 @@ class WorkloadCausesTest {
     private static List<String> causes(ClusterState state, String role, String status, String fields)
             throws IOException {
         var row = new ObjectMapper().readTree(("{" + fields + "}").replace('\'', '"'));
-        var message = status.equals("unschedulable") ? SHORTAGE : "";
+        var message = row.path("message").asText(status.equals("unschedulable") ? SHORTAGE : "");
         return new WorkloadCauses(
                         state,
                         Sight.ALL,
