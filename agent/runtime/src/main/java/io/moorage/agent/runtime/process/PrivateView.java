@@ -23,6 +23,9 @@ import org.slf4j.LoggerFactory;
 record PrivateView(Path sandbox, int uid, List<Path> needed) {
     static final Path TMP = Path.of("/tmp");
 
+    /** Stays the host's, because a team's tasks share the installations of engines and Slurm's files there. */
+    static final Path VAR_TMP = Path.of("/var/tmp");
+
     /** The content of {@code /tmp} is in the sandbox, so it is measured, limited and deleted with that. */
     static final String DIRECTORY = ".moorage-tmp";
 
@@ -43,6 +46,9 @@ record PrivateView(Path sandbox, int uid, List<Path> needed) {
 
     /** Call this after the task's other mounts, so that the entries which stay visible include them. */
     void mountTmp(MountTree tree) throws IOException {
+        if (Files.isDirectory(VAR_TMP)) {
+            preventRenamesInto(tree, VAR_TMP.toRealPath());
+        }
         if (!Files.isDirectory(TMP)) {
             return;
         }
@@ -51,6 +57,7 @@ record PrivateView(Path sandbox, int uid, List<Path> needed) {
         for (var path : needed) {
             for (var form : Files.exists(path) ? List.of(path, path.toRealPath()) : List.of(path)) {
                 if (form.equals(tmp)) {
+                    preventRenamesInto(tree, tmp);
                     return;
                 }
                 if (form.startsWith(tmp)) {
@@ -70,6 +77,16 @@ record PrivateView(Path sandbox, int uid, List<Path> needed) {
         } catch (IOException e) {
             throw new IOException(
                     "cannot mount the sandbox's '%s' at /tmp (%s)".formatted(DIRECTORY, e.getMessage()), e);
+        }
+    }
+
+    /**
+     * A team's root container can give the files of a volume any owner, and programs trust the owner of an entry in a shared
+     * directory. No rename or hard link crosses a mount, so the task can only copy files there, as its own.
+     */
+    private static void preventRenamesInto(MountTree tree, Path shared) throws IOException {
+        try (var directory = tree.open(shared)) {
+            MountCalls.bind(directory.path(), directory.path(), true);
         }
     }
 

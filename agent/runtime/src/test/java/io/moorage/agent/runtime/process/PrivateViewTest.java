@@ -103,6 +103,22 @@ class PrivateViewTest {
     }
 
     @Test
+    void shouldNotLetATaskMoveAnotherOwnersFileIntoASharedDirectory() throws Exception {
+        var volume = Files.createDirectory(directory.resolve("volume"));
+        Files.setAttribute(volume, "unix:mode", 0777);
+        var file = Files.createFile(volume.resolve("file"));
+        Files.setAttribute(file, "unix:mode", 0644);
+        var script = "mv %1$s %2$s && stat -c %%u %2$s && rm %2$s"
+                .formatted(file, PrivateView.VAR_TMP.resolve(UUID.randomUUID().toString()));
+        var withHostsTmp = CommandInfo.shell(script, Map.of(PrivateViews.VARIABLE, "false"))
+                .as(Optional.of(RED));
+
+        assertThat(agent.output(shell("").command(withHostsTmp))).containsExactly("1900000011");
+        assertThat(agent.output(as(RED, "grep -o ' /var/tmp ' /proc/self/mountinfo")))
+                .isNotEmpty();
+    }
+
+    @Test
     void shouldListOnlyTheTeamsProcesses() throws Exception {
         var red = running("echo; exec sleep 600");
 
