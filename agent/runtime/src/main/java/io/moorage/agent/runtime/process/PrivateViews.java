@@ -55,6 +55,10 @@ public final class PrivateViews {
         }
     }
 
+    static boolean acceptsHostsTmp(ContainerConfig container) {
+        return "false".equals(container.environment().get(VARIABLE));
+    }
+
     /** Returns the view of a task with these mounts, whose isolators put these words before its command. */
     Optional<PrivateView> of(ContainerConfig container, List<Mount> mounts, List<String> wrappers) throws IOException {
         if (!enabled.getAsBoolean() || !config.users().switchesToRoleUser(container.task())) {
@@ -69,7 +73,7 @@ public final class PrivateViews {
                 .forEach(volume -> needed.add(Path.of(volume.hostPath())));
         mounts.forEach(mount -> needed.add(Path.of(mount.containerPath())));
         wrappers.stream().filter(word -> word.startsWith("/tmp/")).map(Path::of).forEach(needed::add);
-        if ("false".equals(container.environment().get(VARIABLE))) {
+        if (acceptsHostsTmp(container)) {
             needed.add(PrivateView.TMP);
         }
         needed.replaceAll(Path::normalize);

@@ -123,7 +123,7 @@ final class StartRequests {
         return mount(container, user, mounts, ofPlugins);
     }
 
-    /** A task without mounts of its own still starts on an agent that cannot mount. */
+    /** A task that needs neither mounts nor its own {@code /tmp} still starts on an agent that cannot mount. */
     private Isolation mount(ContainerConfig container, Optional<HostUser> user, List<Mount> mounts, Isolation ofPlugins)
             throws IOException {
         var view = views.of(
@@ -144,6 +144,12 @@ final class StartRequests {
             // A task's own files can cause other errors, which must not give it the host's view.
             if (!mounts.isEmpty() || (view.isPresent() && !(e instanceof MountNamespace.UnavailableException))) {
                 throw e;
+            }
+            if (view.isPresent() && !PrivateViews.acceptsHostsTmp(container)) {
+                throw new IOException(
+                        "a team's task needs its own /tmp, but the agent cannot create mount namespaces. Give the agent CAP_SYS_ADMIN, or set %s=false in the task"
+                                .formatted(PrivateViews.VARIABLE),
+                        e);
             }
             LOG.warn(
                     "Container '{}' starts without an account for its user, and shares the host's /tmp and process list: {}.",

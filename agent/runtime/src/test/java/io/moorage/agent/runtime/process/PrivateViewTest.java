@@ -2,9 +2,12 @@ package io.moorage.agent.runtime.process;
 
 import static io.moorage.agent.runtime.extension.ExtendedRuntime.shell;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.sun.jna.NativeLibrary;
 import io.moorage.agent.runtime.HostUsers;
+import io.moorage.agent.runtime.IsolatorChain;
 import io.moorage.agent.runtime.contract.ExecResult;
 import io.moorage.agent.runtime.contract.TaskOutput;
 import io.moorage.agent.runtime.extension.ExtendedRuntime;
@@ -25,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -116,6 +120,41 @@ class PrivateViewTest {
         assertThat(agent.output(shell("").command(withHostsTmp))).containsExactly("1900000011");
         assertThat(agent.output(as(RED, "grep -o ' /var/tmp ' /proc/self/mountinfo")))
                 .isNotEmpty();
+    }
+
+    @Test
+    void shouldStartOnlyATaskThatAcceptsTheHostsTmpOnAnAgentThatCannotMount() throws Exception {
+        var config = ProcessConfig.in(directory.resolve("unprivileged")).with(HostUsers.named());
+        var none = new IsolatorChain(List.of());
+        var optOut = CommandInfo.shell("true", Map.of(PrivateViews.VARIABLE, "false"))
+                .as(Optional.of(RED));
+        agent.output(as(RED, "true"));
+        var needsOwn = agent.launched.getLast();
+        agent.output(shell("").command(optOut));
+        var acceptsShared = agent.launched.getLast();
+
+        try (var namespace = new MountNamespace(config.keeperDirectory().resolve("mounts"));
+                var thread = Executors.newSingleThreadExecutor()) {
+            var errors = new WrapperErrors(config.keeperDirectory().resolve("errors"));
+            var requests = new StartRequests(none, none, config, errors, namespace, views);
+            thread.submit(PrivateViewTest::dropRightToMount).get();
+
+            assertThatThrownBy(() ->
+                            thread.submit(() -> requests.prepare(needsOwn)).get())
+                    .hasMessageContainingAll("needs its own /tmp", PrivateViews.VARIABLE);
+            assertThat(thread.submit(() -> requests.prepare(acceptsShared))).succeedsWithin(TIMEOUT);
+        }
+    }
+
+    /** Drops CAP_SYS_ADMIN in this thread and those that it starts; see capset(2). */
+    private static void dropRightToMount() {
+        var sets = new int[6];
+        Object[] arguments = {new int[] {0x20080522, 0}, sets};
+        assertThat(NativeLibrary.getProcess().getFunction("capget").invokeInt(arguments))
+                .isZero();
+        sets[0] &= ~(1 << 21);
+        assertThat(NativeLibrary.getProcess().getFunction("capset").invokeInt(arguments))
+                .isZero();
     }
 
     @Test
