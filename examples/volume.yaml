@@ -1,4 +1,4 @@
-# A service that writes to a named volume, and a job that reads it on the same agent.
+# A service that writes to a named volume, and a job that reads it on the same agent. The first to start creates it.
 #
 #   moor up --detach --agents 2 --archive /tmp/moor-store
 #   moor run examples/volume.yaml
@@ -12,7 +12,7 @@ mem: 32MiB
 command: echo started >> data/log; exec sleep 3600
 health: {command: test -s data/log}
 volumes:
-  data: {name: journal, size: 16MiB, snapshots: 1h}
+  data: {name: journal, size: 16MiB}
 ---
 moorage: 1
 kind: job
@@ -20,4 +20,4 @@ id: reader
 mem: 32MiB
 command: until grep started data/log; do sleep 1; done
 volumes:
-  data: {name: journal}
+  data: {name: journal, size: 16MiB}
