@@ -53,6 +53,13 @@ class VolumeAdoptionTest {
             assertThat(cluster.run("volume", "list"))
                     .contains("db-files-0", "scratch")
                     .doesNotContain("db_0");
+
+            cluster.run("rm", "db");
+            var unnamed = Files.writeString(
+                    cluster.home().resolve("old.yaml"),
+                    "moorage: 1\nkind: service\nid: db\ncommand: sleep 600\nvolumes: {data: 10MiB}\n");
+            assertThat(cluster.run("run", unnamed.toString(), "--force", "--detach"))
+                    .contains("starts with empty volumes", "db-files-0");
         }
     }
 }

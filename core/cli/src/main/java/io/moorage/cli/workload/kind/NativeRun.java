@@ -164,7 +164,7 @@ public final class NativeRun implements Submission {
         if (created
                 && definition.json().findValues("volumes").stream()
                         .flatMap(JsonNode::valueStream)
-                        .anyMatch(volume -> volume.has("size") && !volume.has("name"))) {
+                        .anyMatch(volume -> volume.isTextual() || (volume.has("size") && !volume.has("name")))) {
             new VolumeCommands(verb, kind.master()).warnOfKept(id());
         }
     }
