@@ -389,7 +389,7 @@ class TeamContainersTest {
     }
 
     private static String definition(String kind, String id, String host, String fields) {
-        return "moorage: 1\nkind: %1$s\nid: %2$s\ncpus: 0.1\nmem: 256MiB\nenv: {WORKLOAD: %2$s, LANG: C}\nconstraints: [[hostname, IS, %3$s]]\n%4$s\n"
+        return "moorage: 1\nkind: %1$s\nid: %2$s\ncpus: 0.1\nmem: 256MiB\nenv: {WORKLOAD: %2$s}\nconstraints: [[hostname, IS, %3$s]]\n%4$s\n"
                 .formatted(kind, id, host, fields);
     }
 
