@@ -4,6 +4,7 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.server.master.MasterVerb;
 import io.moorage.server.options.ConfigFile;
+import io.moorage.server.setup.host.DataMount;
 import io.moorage.server.setup.host.HostService;
 import io.moorage.server.setup.host.Installation;
 import io.moorage.server.setup.host.SystemdUnit;
@@ -63,6 +64,9 @@ record HostPlan(List<ServiceSetup> services, Optional<MasterSetup> master, Insta
             }
             if (systemd) {
                 new SystemdUnit(service).file(installation, setup.arguments()).ifPresent(setup.otherFiles::add);
+                if (service == HostService.agent) {
+                    DataMount.dropIn(setup.data()).ifPresent(setup.otherFiles::add);
+                }
             }
             services.add(setup);
         }
