@@ -150,7 +150,7 @@ public final class VolumePlacement {
 
     private static OfferConstraints.Group sameType(AgentInfo machine) {
         return new OfferConstraints.Group(Stream.of(MachineAttributes.POOL, MachineAttributes.TYPE)
-                .filter(machine.attributes()::containsKey)
+                .filter(name -> machine.attributes().containsKey(name))
                 .map(name -> new OfferConstraints.Constraint(
                         new OfferConstraints.Attribute(name),
                         new OfferConstraints.TextEquals(

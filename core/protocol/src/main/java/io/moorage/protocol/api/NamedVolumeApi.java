@@ -17,8 +17,8 @@ import java.util.Optional;
 /** Named volumes. A snapshot, move or recovery continues after its request is committed. */
 public final class NamedVolumeApi {
     static final Parameter ROLE = Parameter.text("role", "The default is the token's only role, or else *.");
-    private static final String AGENT = "An agent ID or hostname. By default, the master chooses.";
-    private static final String SNAPSHOT = "A snapshot's ID, or its start. The default is the newest intact one.";
+    static final String AGENT = "An agent ID or hostname. By default, the master chooses.";
+    static final String SNAPSHOT = "A snapshot's ID, or its start. The default is the newest intact one.";
 
     public static final Operation<Empty, NamedVolumePage> PAGE_NAMED_VOLUMES = Operation.get(
                     "/named-volumes", READ, "List one page of named volumes")

@@ -61,7 +61,7 @@ public final class TaskUsers {
         return name.isPresent() ? given.user() : fallback;
     }
 
-    /** A user that the rule {@code users} grants runs unconfined. An operator's update keeps the confinement if it can. */
+    /** A user that the launch policy grants runs unconfined. An operator's update keeps the confinement if it can. */
     private static boolean needsConfinement(Requester caller, Role role, TaskSpec given, String user) {
         var account = user.matches("(root|0)(:.*)?") ? "root" : user;
         return !namesRole(user)

@@ -11,19 +11,19 @@ import java.util.Optional;
 public final class DataMount {
     private static final Path DROP_IN =
             Path.of("/etc/systemd/system", HostService.agent.unit() + ".d", "data-mount.conf");
-    private static final String TEXT = """
-            # Written by 'moor setup', so that the files of teams' containers give no rights on this host.
-            [Service]
-            ExecStartPre=+/bin/sh -ec 'mkdir -p "$$0"; mountpoint -q "$$0" || mount --rbind "$$0" "$$0"; mount -o remount,bind,nosuid "$$0"' "%s"
-            """;
 
     private DataMount() {}
 
     /** Returns the addition to the agent's unit. An agent that has run without it keeps its tasks' setuid programs. */
     public static Optional<HostFile> dropIn(Path data) {
         var quoted = data.toString().replaceAll("[\\\\\"]", "\\\\$0").replaceAll("[%$]", "$0$0");
+        var text = """
+            # Written by 'moor setup', so that the files of teams' containers give no rights on this host.
+            [Service]
+            ExecStartPre=+/bin/sh -ec 'mkdir -p "$$0"; mountpoint -q "$$0" || mount --rbind "$$0" "$$0"; mount -o remount,bind,nosuid "$$0"' "%s"
+            """.formatted(quoted);
         return Files.exists(data.resolve("journal")) && !Files.exists(DROP_IN)
                 ? Optional.empty()
-                : Optional.of(HostFile.text(DROP_IN, TEXT.formatted(quoted), HostFile.Access.PUBLIC));
+                : Optional.of(HostFile.text(DROP_IN, text, HostFile.Access.PUBLIC));
     }
 }
