@@ -39,7 +39,7 @@ class ImageUsersTest {
         Files.setAttribute(home, "unix:mode", 0755);
         AuthorShell.linkBuild(home.resolve("moorage"));
         var namespaces = new CabledHosts();
-        STARTED.push(namespaces::close);
+        STARTED.push(namespaces);
         host = new TestHost(
                 "host",
                 CabledHosts.MASTER,

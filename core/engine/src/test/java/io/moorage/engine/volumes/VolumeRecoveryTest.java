@@ -139,8 +139,9 @@ class VolumeRecoveryTest extends VolumeScene {
                         new Role("other"), "copy", 100, VolumeSettings.DEFAULT, source, Optional.empty())))
                 .contains("no such snapshot");
         ask(new VolumeChange.Create(SHOP, "copy", 100, VolumeSettings.DEFAULT, source, Optional.empty()));
+        var expired = snapshot(one, "data");
         ask(new VolumeChange.ForgetSnapshots(
-                source.volumeId(), Set.of(source.snapshotId(), snapshot(one, "data"), snapshot(one, "data"))));
+                source.volumeId(), Set.of(source.snapshotId(), expired, snapshot(one, "data"))));
         assertThat(volume("data").snapshots())
                 .hasSize(2)
                 .first()
