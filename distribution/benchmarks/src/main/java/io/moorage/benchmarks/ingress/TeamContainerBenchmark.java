@@ -38,6 +38,10 @@ public final class TeamContainerBenchmark {
             "$MOOR" plugin install firewall
             "$MOOR" run confined.yaml; "$MOOR" run bridged.yaml""";
 
+    /** A poll before the container has its interface loses an ARP request. The usual second until the next would hide the delay. */
+    private static final String QUICK_ARP =
+            "for bridge in docker0 moorage0; do echo 10 >/proc/sys/net/ipv4/neigh/$bridge/retrans_time_ms; done";
+
     /** Without the plugin, nothing restores the rules. A client at another address than the ingress' must time out. */
     private static final String SAVE_RULES = """
             test "$(curl -q -s --noproxy '*' --interface 192.0.2.2 --connect-timeout 1 $ADDRESS:31000; echo $?)" = 28
@@ -87,6 +91,7 @@ public final class TeamContainerBenchmark {
         writeFiles(programs.home());
         try {
             shell(START);
+            shell(QUICK_ARP);
             measureStarts(rounds);
             shell(SAVE_RULES + "\n" + DELETE_RULES);
             measureThroughput(wrk, rounds);
