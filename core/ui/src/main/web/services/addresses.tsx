@@ -21,9 +21,9 @@ interface Discovery extends ProxyRoutes {
   protection?: { ownNetwork?: boolean; metricsPorts: string[]; monitoringRoles: string[]; monitoringAddresses: string[] };
 }
 
-/** The name in tasks leads nowhere without a stable port, so such a service shows its Mesos-DNS name instead. */
-function dnsName({ name, published: { hostName, ports } }: Discovery): Fact {
-  return hostName && ports.some(({ stablePorts }) => stablePorts.length > 0)
+/** The name in tasks leads nowhere without a stable port or an own network, so such a service shows its Mesos-DNS name instead. */
+function dnsName({ name, protection, published: { hostName, ports } }: Discovery): Fact {
+  return hostName && (protection?.ownNetwork || ports.some(({ stablePorts }) => stablePorts.length > 0))
     ? ['Name in tasks', [hostName, <CopyButton text={hostName} />]]
     : ['DNS name', `${name.replaceAll('.', '-')}.marathon.mesos`];
 }

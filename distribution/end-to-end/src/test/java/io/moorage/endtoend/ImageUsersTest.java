@@ -142,6 +142,18 @@ class ImageUsersTest {
     }
 
     @Test
+    void shouldReachAServiceWithoutPortsByNameFromACommandWithItsImagesUser() throws IOException {
+        team.output(run("kind: service\nid: bare\nimage: nginx:test\nhealth: {command: 'wget -O- 127.0.0.1'}\n"));
+
+        assertThat(
+                        team.output(
+                                "moor batch run --cpus 0.1 --image nginx:test --image-user -- sh -c 'id; wget -O- bare.moorage'"))
+                .contains("uid=0", "Welcome to nginx");
+        assertThat(team.output("moor describe bare")).contains("bare.moorage");
+        assertThat(team.run("moor batch run --image-user -- id").output()).contains("needs --image");
+    }
+
+    @Test
     void shouldRejectRootOnTheHostsNetwork() throws IOException {
         var result = team.run(run("kind: job\nid: bad\nimage: nginx:test\nuser: root\nnetwork: host\n"));
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.DockerOptions;
 import io.moorage.api.Role;
+import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.tenancy.ImageUser;
 import io.moorage.api.tenancy.LaunchPolicy;
@@ -111,6 +112,50 @@ class ImageUserRulesTest {
         accept(unlisted, "'image':'i'");
         accept(withoutRoot, "'id':'other','image':'i'");
         assertThat(users()).containsExactly(TEAM_USER, TEAM_USER);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'image':'i'",
+                "'image':'i','ports':{'u':{'port':53,'protocol':'udp'}}",
+                "'image':'i','volumes':{'/d':{'size':'1MiB'}}",
+                "'containers':{'a':{'image':'i'},'b':{'image':'i'}}"
+            })
+    void shouldLeadTheNameOfAServiceWithoutTcpPortsToItsContainer(String fields) {
+        accept(TEAM, fields);
+        assertThat(users()).containsOnly("image:");
+        host.restart();
+        host.settle(5);
+
+        var entries = host.live().stream()
+                .flatMap(task -> task.info().container().orElseThrow().portMappings().stream())
+                .filter(mapping -> mapping.protocol().equals("tcp"))
+                .map(ContainerInfo.PortMapping::hostPort)
+                .toList();
+        var port = host.addresses().firstEntry().getValue().ports().getFirst();
+        assertThat(port.otherPorts()).isTrue();
+        assertThat(port.addresses())
+                .extracting(ServiceAddresses.Address::port)
+                .hasSize(1)
+                .isEqualTo(entries);
+        assertThat(host.live().getFirst().info().command().environment())
+                .doesNotContainValue(entries.getFirst().toString());
+    }
+
+    @Test
+    void shouldKeepTheImagesUserInTheOlderSyntaxOnRequest() {
+        host = new SchedulerHost(new BatchSchedulerFactory(), 1);
+        var job =
+                "{'id':'a','command':'x','user':'@image','networks':[{'mode':'container/bridge'}],'container':{'docker':{'image':'i'}}}";
+        host.actAs(team("blue", Map.of()));
+        assertThat(host.request("POST", "/batch/v1/jobs", job).body().toUtf8()).contains("rule 'image_users'");
+
+        host.actAs(TEAM);
+        assertThat(host.request("POST", "/batch/v1/jobs", job).status()).isEqualTo(201);
+        host.restart();
+
+        assertThat(users()).containsExactly("image:");
     }
 
     @Test

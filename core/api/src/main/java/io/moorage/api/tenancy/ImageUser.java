@@ -20,6 +20,9 @@ public record ImageUser(String name, int roleId) {
     /** The key of the launch policy that lists the roles with such users. */
     public static final String RULE = "image_users";
 
+    /** As a submitted {@code user}, requests the image's default user in any syntax. It is never stored. */
+    public static final String REQUEST = "@image";
+
     private static final String DEFAULT = "image";
     private static final Pattern FORM = Pattern.compile("(.+)@([0-9]{10})");
 

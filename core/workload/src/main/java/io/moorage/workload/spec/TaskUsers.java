@@ -38,6 +38,12 @@ public final class TaskUsers {
                 .or(() -> caller.defaultUser(role))
                 .or(() -> assigned.map(user -> RoleUser.of(role)));
         var roleId = fallback.flatMap(RoleUser::id);
+        if (given.image().isPresent() && given.user().equals(Optional.of(ImageUser.REQUEST))) {
+            // Without a default user, nothing replaces the image's.
+            return fallback.map(user ->
+                            roleId.or(() -> RoleUser.id(RoleUser.of(role))).orElseThrow())
+                    .map(id -> new ImageUser("", id).text());
+        }
         if (assigned.isPresent() && given.user().map(ImageUser::onHost).equals(assigned)) {
             return given.user()
                     .flatMap(ImageUser::parse)

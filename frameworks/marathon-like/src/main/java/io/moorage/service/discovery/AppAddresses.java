@@ -10,6 +10,7 @@ import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppLimits;
+import io.moorage.service.model.EntryPort;
 import io.moorage.service.model.Networking;
 import io.moorage.service.model.ProxyLabels;
 import java.util.ArrayList;
@@ -64,6 +65,15 @@ final class AppAddresses {
                     isPublished(definition, index) ? TaskEnvironment.hostPortNames(definition, index) : List.of(),
                     otherPorts && index == tcp.getFirst()));
         }
+        if (otherPorts && EntryPort.isNeeded(definition)) {
+            var entries = instances.stream()
+                    .flatMap(instance -> of(instance).stream().limit(1))
+                    .sorted(Address.ORDER)
+                    .distinct()
+                    .limit(ServiceAddresses.ADDRESSES_MAX)
+                    .toList();
+            ports.add(new ServiceAddresses.Port("", List.of(), entries, List.of(), true));
+        }
         return new ServiceAddresses(
                 app.id().value(),
                 definition.roles().role(),
@@ -84,6 +94,11 @@ final class AppAddresses {
 
     /** Returns the addresses that can have been published for an instance. */
     static List<Address> of(InstanceAddress instance) {
+        var place = instance.instance().place();
+        var entry = EntryPort.find(instance.launched(), place.ports());
+        if (entry.isPresent() && Address.isValidHost(place.ip()) && isPort(entry.get())) {
+            return List.of(new Address(place.ip(), entry.get()));
+        }
         return instance.endpoints().stream()
                 .filter(endpoint -> endpoint.port().protocol().contains("tcp")
                         && Address.isValidHost(endpoint.host())

@@ -5,6 +5,7 @@ import io.moorage.api.Role;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.ServiceProtection;
 import io.moorage.service.model.AppDefinition;
+import io.moorage.service.model.EntryPort;
 import java.util.Optional;
 
 /** Shows how the launch policy's {@code protect_services} applies to an app. */
@@ -20,17 +21,21 @@ final class ProtectionJson {
 
     /** Adds {@code protection} to a protected app that has ports. */
     static void write(ObjectNode json, AppDefinition app, LaunchPolicy policy) {
-        of(app, policy).filter(setting -> !app.networking().ports().isEmpty()).ifPresent(setting -> {
-            var protection = json.putObject("protection");
-            if (AppAddresses.isConfined(app)) {
-                protection.put("ownNetwork", true);
-            }
-            app.networking().ports().stream()
-                    .flatMap(port -> port.name().stream())
-                    .filter(ServiceProtection::isMetricsPort)
-                    .forEach(protection.putArray("metricsPorts")::add);
-            setting.monitoringRoles().stream().map(Role::value).forEach(protection.putArray("monitoringRoles")::add);
-            setting.monitoringAddresses().forEach(protection.putArray("monitoringAddresses")::add);
-        });
+        of(app, policy)
+                .filter(setting -> !EntryPort.addTo(app).ports().isEmpty())
+                .ifPresent(setting -> {
+                    var protection = json.putObject("protection");
+                    if (AppAddresses.isConfined(app)) {
+                        protection.put("ownNetwork", true);
+                    }
+                    app.networking().ports().stream()
+                            .flatMap(port -> port.name().stream())
+                            .filter(ServiceProtection::isMetricsPort)
+                            .forEach(protection.putArray("metricsPorts")::add);
+                    setting.monitoringRoles().stream()
+                            .map(Role::value)
+                            .forEach(protection.putArray("monitoringRoles")::add);
+                    setting.monitoringAddresses().forEach(protection.putArray("monitoringAddresses")::add);
+                });
     }
 }

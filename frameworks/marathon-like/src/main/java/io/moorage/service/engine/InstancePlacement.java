@@ -17,6 +17,7 @@ import io.moorage.service.engine.stored.InstanceDetails;
 import io.moorage.service.engine.stored.Serving;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppId;
+import io.moorage.service.model.EntryPort;
 import io.moorage.workload.Turn;
 import io.moorage.workload.offer.AgentOffer;
 import io.moorage.workload.offer.Decider;
@@ -205,7 +206,7 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
 
     private List<Integer> choosePorts(App app, AgentOffer offer) {
         return PortAssignment.choose(
-                app.definition().networking(),
+                EntryPort.addTo(app.definition()),
                 offer.free(app.definition().spec().claim()).ports(),
                 turn.entropy());
     }

@@ -10,6 +10,7 @@ import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.format.ServiceWriter;
 import io.moorage.service.model.AppId;
 import io.moorage.service.model.AppWriter;
+import io.moorage.service.model.EntryPort;
 import io.moorage.workload.Turn;
 import io.moorage.workload.format.bundled.BundledFields;
 import io.moorage.workload.json.Cursor;
@@ -100,7 +101,9 @@ public sealed class ServiceKind extends ForwardingKind permits PodKind {
                         .forEach(task -> workload.task(INSTANCES, task, instance.agentId(), instance.state(task)));
                 if (instance.works()) {
                     var place = instance.place();
-                    place.ports().forEach(port -> workload.endpoint(place.host(), place.ip() + ":" + port));
+                    var launched = engine.state().launched(instance).orElse(app);
+                    EntryPort.declared(launched.definition(), place.ports())
+                            .forEach(port -> workload.endpoint(place.host(), place.ip() + ":" + port));
                 }
             }
             if (instances.isEmpty()) {

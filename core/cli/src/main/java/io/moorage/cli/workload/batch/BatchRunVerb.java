@@ -193,7 +193,9 @@ public final class BatchRunVerb extends AskingVerb {
                 .or(() -> Optional.of(
                                 "-i and -t cannot be combined with --nodes, --id, --attempts, --revocable or --interruptible.")
                         .filter(any -> hasSession() && (options.nodes() > 1 || id.isPresent() || options.restarts())));
-        problem.or(() -> workdir.filter(path -> path.toString().isBlank()).map(empty -> "--workdir must not be empty."))
+        problem.or(options::imageUserProblem)
+                .or(() ->
+                        workdir.filter(path -> path.toString().isBlank()).map(empty -> "--workdir must not be empty."))
                 .ifPresent(why -> {
                     throw FailedException.usage(
                             "Invalid arguments for 'moor batch run'.", why, "Run 'moor batch run --help' for usage.");

@@ -1,6 +1,7 @@
 package io.moorage.cli.workload.batch;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.tenancy.ImageUser;
 import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
@@ -29,6 +30,11 @@ final class RunOptions {
 
     @Option(names = "--image", paramLabel = "IMAGE", description = "run in this Docker image")
     private Optional<String> image = Optional.empty();
+
+    @Option(
+            names = "--image-user",
+            description = "keep the image's user instead of the team's, in a network of its own")
+    private boolean imageUser;
 
     @Option(
             names = "--shm-size",
@@ -110,6 +116,12 @@ final class RunOptions {
         return attempts.isPresent() || revocable || interruptible;
     }
 
+    /** PyTorch's ranks connect to ports of their own choice, which needs the host's network. */
+    Optional<String> imageUserProblem() {
+        return Optional.of("--image-user needs --image, and cannot be combined with --nodes.")
+                .filter(any -> imageUser && (image.isEmpty() || nodes.isPresent()));
+    }
+
     /** Returns a job without its ID and command. */
     ObjectNode job() {
         var json = Json.object()
@@ -120,6 +132,9 @@ final class RunOptions {
                 .put("unreachableTimeoutSeconds", unreachableTimeoutSeconds);
         image.ifPresent(name -> json.putObject("container").putObject("docker").put("image", name));
         shmSize.ifPresent(size -> addShmSize(json, size));
+        if (imageUser) {
+            json.put("user", ImageUser.REQUEST).putArray("networks").addObject().put("mode", "container/bridge");
+        }
         role.ifPresent(name -> json.put("role", name));
         priority.ifPresent(value -> json.put("priority", value));
         if (remoteRegions) {

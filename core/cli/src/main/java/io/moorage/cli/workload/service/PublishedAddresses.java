@@ -16,10 +16,11 @@ final class PublishedAddresses {
     /** Prints labelled lines for a response of {@code /v2/discovery/apps/ID}. */
     static void print(JsonNode discovery, BiConsumer<String, String> field) {
         var published = discovery.path("published");
-        if (published
-                .path("ports")
-                .valueStream()
-                .anyMatch(port -> !port.path("stablePorts").isEmpty())) {
+        if (discovery.at("/protection/ownNetwork").asBoolean()
+                || published
+                        .path("ports")
+                        .valueStream()
+                        .anyMatch(port -> !port.path("stablePorts").isEmpty())) {
             field.accept(
                     "name", ServiceHostName.of(discovery.path("id").asText()).orElse("none; the ID is too long"));
         }

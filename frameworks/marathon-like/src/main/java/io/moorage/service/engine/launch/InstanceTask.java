@@ -13,6 +13,7 @@ import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.ContainerState;
 import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.model.AppDefinition;
+import io.moorage.service.model.EntryPort;
 import io.moorage.service.model.HealthCheckDefinition;
 import io.moorage.service.model.HealthCheckDefinition.Protocol;
 import io.moorage.service.model.Networking;
@@ -47,11 +48,11 @@ public final class InstanceTask {
     public static TaskInfo build(App app, Instance instance, AgentOffer offer, List<Integer> hostPorts) {
         var taskId = instance.taskId();
         var definition = app.definition();
-        var ports = definition.networking().reachable(hostPorts);
+        var ports = definition.networking().reachable(EntryPort.declared(definition, hostPorts));
         var task = builder(definition, instance, TaskEnvironment.of(app, taskId.value(), offer.host(), ports))
                 .ports(
                         PortAssignment.ranges(PortAssignment.published(hostPorts)),
-                        mappings(definition.networking(), hostPorts, index -> true));
+                        mappings(EntryPort.addTo(definition), hostPorts, index -> true));
         return configure(task.build(taskId, app.id().taskName(), offer.agentId()), definition, ports, task)
                 .discovery(discovery(app, ports, index -> true))
                 .build();

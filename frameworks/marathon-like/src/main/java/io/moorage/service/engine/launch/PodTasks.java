@@ -13,6 +13,7 @@ import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.model.AppDefinition;
+import io.moorage.service.model.EntryPort;
 import io.moorage.service.model.PodDefinition;
 import io.moorage.workload.spec.TaskSpec;
 import java.util.List;
@@ -43,13 +44,16 @@ public record PodTasks(App app, Instance instance, List<Integer> hostPorts) {
 
     private TaskInfo task(PodDefinition.Container container, AppDefinition definition, TaskId taskId) {
         var networking = definition.networking();
+        var declared = EntryPort.declared(app.definition(), hostPorts);
+        // The containers share a network, so any one of them can publish the entry port.
+        boolean first = taskId.equals(instance.taskIds().getFirst());
         var env = TaskEnvironment.ofContainer(
                 app,
                 container.name(),
                 definition,
                 taskId.value(),
                 instance.place().host(),
-                hostPorts);
+                declared);
         if (definition.isNative() && !container.ports().isEmpty()) {
             env.put(
                     "PORT",
@@ -59,8 +63,11 @@ public record PodTasks(App app, Instance instance, List<Integer> hostPorts) {
         var task = InstanceTask.builder(definition, instance, env)
                 .ports(
                         PortAssignment.ranges(List.of()),
-                        InstanceTask.mappings(networking, hostPorts, container.ports()::contains));
-        var ports = networking.reachable(hostPorts);
+                        InstanceTask.mappings(
+                                EntryPort.addTo(app.definition()),
+                                hostPorts,
+                                index -> container.ports().contains(index) || (first && index == declared.size())));
+        var ports = networking.reachable(declared);
         var built = task.build(taskId, container.name(), instance.agentId());
         var configured = InstanceTask.configure(built, definition, ports, task);
         if (container.restartsAlone()) {

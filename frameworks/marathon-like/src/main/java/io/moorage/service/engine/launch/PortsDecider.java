@@ -1,5 +1,6 @@
 package io.moorage.service.engine.launch;
 
+import io.moorage.service.model.EntryPort;
 import io.moorage.service.model.Networking;
 import io.moorage.workload.offer.AgentOffer;
 import io.moorage.workload.offer.Decider;
@@ -35,7 +36,7 @@ public final class PortsDecider implements Decider<Candidate> {
                                     ", ", missing.stream().map(String::valueOf).toList()),
                             offered));
         }
-        long needed = app.networking().ports().stream()
+        long needed = EntryPort.addTo(app).ports().stream()
                 .filter(port -> port.hostPort() != Networking.UNPUBLISHED)
                 .count();
         return offered.count() >= needed
