@@ -70,6 +70,7 @@ class TeamContainersTest {
         Files.setPosixFilePermissions(nft, PosixFilePermissions.fromString("rwxr-xr-x"));
         cluster.addPolicy("protect_services", "{\"ingress_addresses\": [\"%s\"]}".formatted(GATEWAY));
         cluster.addPolicy("image_users", "[\"*\"]");
+        cluster.addPolicy("id_prefixes", "{\"shop\": [\"shop-web\"]}");
         cluster.start();
         api = new ClusterApi(cluster);
         shop = cluster.team();
