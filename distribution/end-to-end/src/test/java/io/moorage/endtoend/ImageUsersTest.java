@@ -65,11 +65,10 @@ class ImageUsersTest {
         host.output(StockImages.postgres("postgres:test"));
         host.output("moor cluster init; echo '{\"protect_services\": {}}' >policy.json");
         STARTED.push(() -> Keepers.endBelow(home));
-        STARTED.push(
-                host.start(
-                                "moor",
-                                "moor up --data data --cluster-secret .moor/cluster.secret --launch-policy policy.json")
-                        ::killHard);
+        STARTED.push(host.start(
+                "moor",
+                "moor up --data data --cluster-secret .moor/cluster.secret --launch-policy policy.json --ip "
+                        + host.address())::killHard);
         host.await("cat moor.log", "is ready");
         host.output("moor token create operator --save && moor plugin install firewall --data data");
         team = host.with(
