@@ -26,7 +26,9 @@ public final class VolumeBenchmark {
     public enum Case {
         move,
         restic,
-        snapshot
+        snapshot,
+        /** Restores the snapshot and checks its pages. It includes that case. */
+        recover
     }
 
     private interface Step {
@@ -53,10 +55,14 @@ public final class VolumeBenchmark {
                 benchmark.move(moves);
             }
             var peerNanos = cases.contains(Case.restic) ? OptionalLong.of(benchmark.restic()) : OptionalLong.empty();
-            if (cases.contains(Case.snapshot)) {
+            long roundBefore = service.round();
+            if (cases.contains(Case.snapshot) || cases.contains(Case.recover)) {
                 double nanos = (double) benchmark.snapshot();
                 peerNanos.ifPresent(
                         peer -> report.single("snapshotRatio", "first snapshot / restic", nanos / peer, ""));
+            }
+            if (cases.contains(Case.recover)) {
+                benchmark.recover(roundBefore);
             }
         }
     }
@@ -127,7 +133,6 @@ public final class VolumeBenchmark {
     }
 
     private long snapshot() throws Exception {
-        long roundBefore = service.round();
         var snapshot = timed(() -> cluster.moor("volume", "snapshot", NAME));
         long gapNanos = service.writeDuring(snapshot);
         var request = ApiRequest.of(NamedVolumeApi.GET_NAMED_VOLUME, NAME);
@@ -135,13 +140,16 @@ public final class VolumeBenchmark {
         report.single("snapshotSeconds", "first snapshot", snapshot.get() / 1e9, "s");
         report.single("freezeMillis", "freeze", stored.frozenSeconds().toNanos() / 1e6, "ms");
         report.single("snapshotGapMillis", "longest gap between responses", gapNanos / 1e6, "ms");
+        return snapshot.get();
+    }
+
+    private void recover(long roundBefore) throws Exception {
 
         var source = service.directory();
         var recovery = timed(() -> cluster.moor("volume", "recover", NAME, "--force"));
         service.writeUntilReplaced(recovery);
         report.single("recoverySeconds", "recovery", recovery.get() / 1e9, "s");
         verifyReplacement(source, roundBefore);
-        return snapshot.get();
     }
 
     /** Also empties the copy that the agent keeps, to make room for the next step. */
