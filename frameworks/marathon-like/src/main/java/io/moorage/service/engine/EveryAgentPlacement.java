@@ -26,12 +26,11 @@ final class EveryAgentPlacement {
                 (work, offer) -> !work.app().everyAgent() || apps.vacant(work.app(), offer.agentId())
                         ? Verdict.YES
                         : NOT_NEEDED);
-        return Stream.concat(Stream.of(vacant), others.stream().map(EveryAgentPlacement::ignoringMaintenance))
-                .toList();
+        return Stream.concat(Stream.of(vacant), others.stream()).toList();
     }
 
     /** An agent needs its instance until it goes down. */
-    private static Decider<Candidate> ignoringMaintenance(Decider<Candidate> decider) {
+    static Decider<Candidate> ignoringMaintenance(Decider<Candidate> decider) {
         return decider instanceof StayingDecider
                 ? Decider.named(
                         decider.name(),

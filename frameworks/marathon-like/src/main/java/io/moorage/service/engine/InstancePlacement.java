@@ -72,7 +72,9 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
         indexes = new IndexedPlacement(state);
         var deciders = Stream.<Decider<Candidate>>concat(
                         Stream.<Decider<Candidate>>of(moves::decide, region),
-                        DECIDERS.stream().map(indexes::wrap))
+                        DECIDERS.stream()
+                                .map(EveryAgentPlacement::ignoringMaintenance)
+                                .map(indexes::wrap))
                 .toList();
         round = new OfferRound<>(
                 residents.matcher(EveryAgentPlacement.deciders(demands.everyAgent(), deciders)),
