@@ -275,8 +275,9 @@ class TeamContainersTest {
         node1.output("touch broken; nft flush ruleset");
         assertClosedOnNode1();
 
-        var request = "(sleep 1; rm broken) & setpriv --reuid=65534 curl -q -sS -m 20 %s || true; wait";
-        assertThat(node1.output(request.formatted(url("web-address")))).containsPattern("\\((52|56)\\)");
+        var request = "(sleep 1; rm broken) & setpriv --reuid=65534 curl -q -sS -m 20 %s || true; wait"
+                .formatted(url("web-address"));
+        assertThat(node1.output(request)).containsPattern("\\((52|56)\\)");
         node1.await("nft list tables", "moorage_");
         cluster.assertCleanLogs();
     }
