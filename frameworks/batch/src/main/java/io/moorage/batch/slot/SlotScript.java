@@ -86,6 +86,9 @@ public final class SlotScript {
     /**
      * The slot exits with the code of an index that got SIGKILL or SIGTERM, or that failed after an OOM kill on the host. Only
      * the agent knows whether the cause was the memory limit or a drain.
+     *
+     * <p>The loop tests the inbox's existence before its size. In the other order, an inbox that arrives between the two tests
+     * would look closed.
      */
     @SuppressWarnings("InlineFormatString") // It is a script of its own.
     private static final String LOOP = """
@@ -107,7 +110,7 @@ public final class SlotScript {
               case $_moor_code in 0) ;; 137 | 143) false ;; *) _moor_no_oom ;; esac && [ -e "$_moor_out" ] || exit $_moor_code
               echo "exit $2 $_moor_code" >&9 || exit
             }
-            while [ -s "$_moor_in" ] || [ ! -e "$_moor_in" ]; do
+            while [ ! -e "$_moor_in" ] || [ -s "$_moor_in" ]; do
               _moor_idle=yes
               [ ! -e "$_moor_in" ] || . "$_moor_in"
               [ -z "$_moor_idle" ] || _moor_tool sleep 0.05 2>/dev/null || _moor_tool sleep 1 || exit

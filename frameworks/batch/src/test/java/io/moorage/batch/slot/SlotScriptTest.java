@@ -16,6 +16,8 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs a slot's program in its own session, without an agent. */
 @Tag("system")
@@ -24,6 +26,7 @@ class SlotScriptTest {
     private static final String CLOSE = "true >" + TaskMailbox.INBOX;
 
     private final ObjectNode env = JsonText.object();
+    private String prelude = "";
 
     @TempDir
     private Path sandbox;
@@ -69,6 +72,24 @@ class SlotScriptTest {
         assertThat(outbox()).containsExactly("start 0", "exit 0 3", "start 1");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
+    void shouldRunAnInboxThatArrivesBetweenAnyTwoTests(int earlierTests) throws Exception {
+        prelude = """
+                mv %1$s pending
+                counted() {
+                  command [ "$@"; result=$?
+                  test $((tests += 1)) != %2$d || mv pending %1$s
+                  return $result
+                }
+                alias [=counted
+                """.formatted(TaskMailbox.INBOX, earlierTests);
+
+        assertThat(run(false, 60, CLOSE)).isZero();
+
+        assertThat(outbox()).containsExactly("start 0", "exit 0 0");
+    }
+
     private int run(boolean ownGroups, int limitSeconds, String... commands) throws Exception {
         var json = JsonText.object().put("id", "j").put("reuse", true).put("timeoutSeconds", limitSeconds);
         json.set("env", env);
@@ -82,7 +103,7 @@ class SlotScriptTest {
                 sandbox.resolve(TaskMailbox.INBOX),
                 SlotScript.inbox(job.work(), slot, ordinal -> 0).toBytes());
         // The trap stands in for the agent, which kills what the slot leaves behind.
-        var program = "trap 'trap \"\" TERM; kill 0' EXIT\n" + SlotScript.program(job, ownGroups);
+        var program = "trap 'trap \"\" TERM; kill 0' EXIT\n" + prelude + SlotScript.program(job, ownGroups);
         var builder = new ProcessBuilder("setsid", "/bin/sh", "-c", program).directory(sandbox.toFile());
         builder.environment().put("MESOS_SANDBOX", sandbox.toString());
         return builder.start().waitFor();
