@@ -17,6 +17,11 @@ public record Answer(String request, int status, JsonNode json, String text) {
         return status < ERROR_MIN;
     }
 
+    /** Returns whether the request's content was rejected. */
+    public boolean invalid() {
+        return status == 400 || status == 422;
+    }
+
     public boolean forbidden() {
         return status == FORBIDDEN;
     }

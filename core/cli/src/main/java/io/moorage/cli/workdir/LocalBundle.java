@@ -62,7 +62,7 @@ public final class LocalBundle {
             throw FailedException.refused(
                     failure, "It does not exist, or is not a directory.", "Name a local directory, such as '.'.");
         }
-        limits = readLimits();
+        limits = readLimits(master, failure);
         cache = new DigestCache(verb.surroundings().moorHome(), directory);
         try {
             var environment = verb.surroundings().environment();
@@ -94,6 +94,11 @@ public final class LocalBundle {
     /** Returns the role of the caller's workloads that name none. */
     public String defaultRole() {
         return limits.defaultRole();
+    }
+
+    /** Like {@link #defaultRole()}, without a directory. */
+    public static String defaultRole(MasterClient master) {
+        return readLimits(master, "Cannot upload local files.").defaultRole();
     }
 
     /** Returns the ID that the bundle has in a role. */
@@ -179,7 +184,7 @@ public final class LocalBundle {
         }
     }
 
-    private BundleApi.BundleLimits readLimits() {
+    private static BundleApi.BundleLimits readLimits(MasterClient master, String failure) {
         var request = ApiRequest.of(BundleApi.GET_BUNDLE_LIMITS);
         var answer = master.send(request);
         if (answer.notFound()) {

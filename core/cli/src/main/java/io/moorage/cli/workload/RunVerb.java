@@ -10,6 +10,7 @@ import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.client.UserFile;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Words;
+import io.moorage.cli.workload.batch.PreparationJobs;
 import io.moorage.cli.workload.compose.ComposeRun;
 import io.moorage.cli.workload.definition.Definition;
 import io.moorage.cli.workload.definition.DefinitionDirectory;
@@ -18,6 +19,7 @@ import io.moorage.cli.workload.definition.PassedVariables;
 import io.moorage.cli.workload.definition.VariableOptions;
 import io.moorage.cli.workload.kind.ChangeOptions;
 import io.moorage.cli.workload.kind.Submission;
+import io.moorage.cli.workload.prepare.Preparations;
 import io.moorage.workload.spec.SharedFieldsOptIn;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -236,12 +238,12 @@ public final class RunVerb extends AskingVerb {
         return new Outage(master(), Outage.SUBMIT_MAX, line -> warn(line.strip()));
     }
 
-    private RunSequence sequence(List<Definition> definitions) {
+    private RunSequence sequence(List<Definition> definitions) throws InterruptedException {
         definitions.stream()
                 .filter(Definition::isNative)
                 .forEach(definition ->
                         PassedVariables.expand(definition.json(), surroundings().environment(), this::warn));
-        definitions.forEach(new Workdirs(this, master(), !dryRun, replace)::resolve);
+        new Preparations(this, master(), new PreparationJobs(this, master()), dryRun, replace).resolve(definitions);
         return submissions(definitions);
     }
 

@@ -12,6 +12,7 @@ import io.moorage.cli.explain.causes.Causes;
 import io.moorage.cli.tasks.client.Sandbox;
 import io.moorage.cli.tasks.client.TaskEnding;
 import io.moorage.protocol.api.HistoryApi;
+import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,15 +43,25 @@ final class BatchTaskFollower {
     private volatile JsonNode first = Json.object();
 
     BatchTaskFollower(Verb verb, BatchJobs jobs, String id, int tasks, boolean named) {
+        this(verb, jobs, id, tasks, named, verb.surroundings().out());
+    }
+
+    private BatchTaskFollower(Verb verb, BatchJobs jobs, String id, int tasks, boolean named, PrintStream out) {
         this.named = named;
         this.verb = verb;
         this.jobs = jobs;
         this.id = id;
         outage = new Outage(jobs.master(), Outage.FOLLOW_MAX, line -> verb.warn(line.strip()));
         members = IntStream.range(0, tasks)
-                .mapToObj(rank ->
-                        new TaskOutput(verb.surroundings(), tasks == 1 ? "" : "[" + rank + "] ", this::reportRestart))
+                .mapToObj(rank -> new TaskOutput(
+                        out, verb.surroundings().err(), tasks == 1 ? "" : "[" + rank + "] ", this::reportRestart))
                 .toList();
+    }
+
+    /** Follows a job with one task, and leaves standard output to the command's own result. */
+    static BatchTaskFollower toStandardError(Verb verb, BatchJobs jobs, String id) {
+        return new BatchTaskFollower(
+                verb, jobs, id, 1, false, verb.surroundings().err());
     }
 
     /** Returns the latest attempt of the first task. Thread-safe. */

@@ -1,7 +1,6 @@
 package io.moorage.cli.workload.batch;
 
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.tasks.client.RemoteFile;
 import io.moorage.cli.tasks.client.Sandbox;
 import io.moorage.endpoints.TrimNotice;
@@ -28,10 +27,10 @@ final class TaskOutput {
      *
      * @param restarts receives each attempt that another one replaces, after its last output
      */
-    TaskOutput(Surroundings local, String prefix, Consumer<Sandbox> restarts) {
+    TaskOutput(PrintStream out, PrintStream err, String prefix, Consumer<Sandbox> restarts) {
         this.prefix = prefix.getBytes(StandardCharsets.UTF_8);
         this.restarts = restarts;
-        logs = List.of(new Log("stdout", local.out()), new Log("stderr", local.err()));
+        logs = List.of(new Log("stdout", out), new Log("stderr", err));
     }
 
     /**

@@ -72,16 +72,25 @@ public record Definition(Kind kind, ObjectNode json, String file, SourceMap sour
         return namesKind() || kind == Kind.BATCH;
     }
 
-    /** Returns the definition and those of its parts whose {@code workdir} is a local directory. */
-    public static List<ObjectNode> localWorkdirs(ObjectNode json) {
+    /** Returns the definition and those of its parts that can have task fields. */
+    public static List<ObjectNode> tasks(ObjectNode json) {
         return Stream.concat(
                         Stream.of(json),
                         Stream.of("steps", "containers", "components")
                                 .flatMap(field -> json.path(field).valueStream()))
-                .filter(node -> node.path(SharedFields.WORKDIR).isTextual()
-                        && !BundleManifest.isId(node.get(SharedFields.WORKDIR).asText()))
+                .filter(JsonNode::isObject)
                 .map(ObjectNode.class::cast)
                 .toList();
+    }
+
+    /** Returns the {@link #tasks} whose {@code workdir} is a local directory. */
+    public static List<ObjectNode> localWorkdirs(ObjectNode json) {
+        return tasks(json).stream().filter(Definition::hasLocalWorkdir).toList();
+    }
+
+    public static boolean hasLocalWorkdir(JsonNode task) {
+        var workdir = task.path(SharedFields.WORKDIR);
+        return workdir.isTextual() && !BundleManifest.isId(workdir.asText());
     }
 
     /** Returns the definition without {@code kind}, in the spelling of the {@code stored} one. */

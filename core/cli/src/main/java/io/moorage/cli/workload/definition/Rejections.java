@@ -23,7 +23,7 @@ public final class Rejections {
 
     /** Returns a successful response, or throws {@link FailedException}. */
     public static Answer check(Answer answer, Definition definition, String what, String remedy) {
-        if (answer.status() != 400 && answer.status() != 422) {
+        if (!answer.invalid()) {
             return answer.orFail(what, remedy);
         }
         if (definition.isNative()

@@ -1,0 +1,36 @@
+package io.moorage.cli.workload.prepare;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.command.Verb;
+import io.moorage.cli.workload.definition.Definition;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+
+/** The workload for which an input is prepared, and the role that will own the result. */
+public record Destination(
+        Verb verb, MasterClient master, JobRunner jobs, Definition definition, String role, boolean dryRun) {
+
+    /** Returns the local path that a field of the task gives, relative to the definition's file. */
+    public Path path(ObjectNode task, String field, String given) {
+        try {
+            if (given.isBlank()) {
+                throw new InvalidPathException(given, "It is empty");
+            }
+            return Path.of(definition.file())
+                    .toAbsolutePath()
+                    .resolveSibling(given)
+                    .normalize();
+        } catch (InvalidPathException e) {
+            throw FailedException.refused(
+                    "Invalid '%s' in '%s', line %d."
+                            .formatted(
+                                    field,
+                                    definition.file(),
+                                    definition.source().line(task, field)),
+                    e.getReason() + ".",
+                    "Name a local directory, such as \".\".");
+        }
+    }
+}

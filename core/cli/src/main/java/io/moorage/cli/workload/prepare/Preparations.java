@@ -1,0 +1,105 @@
+package io.moorage.cli.workload.prepare;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.cli.client.Answer;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.command.Verb;
+import io.moorage.cli.workdir.LocalBundle;
+import io.moorage.cli.workload.definition.Definition;
+import io.moorage.cli.workload.definition.Rejections;
+import io.moorage.cli.workload.kind.KindClient;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Prepares all local inputs of the definitions of one command, before any of them is submitted. */
+public final class Preparations {
+    /** In the order in which they run. */
+    private final List<Preparation> all = List.of(new Workdirs());
+
+    private final Verb verb;
+    private final MasterClient master;
+    private final JobRunner jobs;
+    private final boolean dryRun;
+    private final boolean replace;
+
+    public Preparations(Verb verb, MasterClient master, JobRunner jobs, boolean dryRun, boolean replace) {
+        this.verb = verb;
+        this.master = master;
+        this.jobs = jobs;
+        this.dryRun = dryRun;
+        this.replace = replace;
+    }
+
+    /** Changes the definitions in place. */
+    public void resolve(List<Definition> definitions) throws InterruptedException {
+        var destinations = new ArrayList<Destination>();
+        for (var definition : definitions) {
+            if (hasLocalInputs(definition)) {
+                var role = role(definition, definitions.size() == 1);
+                destinations.add(new Destination(verb, master, jobs, definition, role, dryRun));
+            }
+        }
+        for (var destination : destinations) {
+            for (var preparation : all) {
+                for (var task : tasks(destination.definition().json(), preparation)) {
+                    preparation.prepare(task, destination);
+                }
+            }
+        }
+    }
+
+    private boolean hasLocalInputs(Definition definition) {
+        if (!definition.readsSharedFields() || needed(definition).isEmpty()) {
+            return false;
+        }
+        // A plugin that accepts the path has a field of this name for another purpose.
+        return definition.kind() != Definition.Kind.OTHER
+                || definition.isNative()
+                || !dryRun(definition, definition.json()).ok();
+    }
+
+    private List<Preparation> needed(Definition definition) {
+        return all.stream()
+                .filter(preparation -> !tasks(definition.json(), preparation).isEmpty())
+                .toList();
+    }
+
+    private static List<ObjectNode> tasks(ObjectNode definition, Preparation preparation) {
+        return Definition.tasks(definition).stream()
+                .filter(preparation::appliesTo)
+                .toList();
+    }
+
+    /**
+     * Asks the plugin, because the role can follow from a group, a volume or the existing workload. A rejection is final only for
+     * a definition that is alone, because it may depend on another one of its file.
+     */
+    private String role(Definition definition, boolean alone) {
+        var named = definition.json().path("role");
+        if (definition.isStored() && named.isTextual()) {
+            return named.asText();
+        }
+        var probe = definition.json().deepCopy();
+        if (definition.isNative()) {
+            probe.remove(List.of("after", "source"));
+        }
+        all.forEach(preparation -> tasks(probe, preparation).forEach(preparation::stub));
+        var known = definition.isStored()
+                ? master.get(MasterClient.path("/moorage/v1/batch/_stored", definition.id()))
+                : dryRun(definition, probe);
+        if (alone && known.invalid() && needed(definition).stream().anyMatch(Preparation::isSlow)) {
+            Rejections.check(
+                    known, definition, "Cannot run '%s'.".formatted(definition.file()), "Fix the file and retry.");
+        }
+        var role = known.json().has("role") ? known.json().get("role") : named;
+        return role.isTextual() ? role.asText() : LocalBundle.defaultRole(master);
+    }
+
+    private Answer dryRun(Definition definition, JsonNode json) {
+        var kind = definition.isNative()
+                ? KindClient.forFormat(master, definition.kindName())
+                : KindClient.named(master, definition.kindName());
+        return kind.submit(json, true, true, replace);
+    }
+}
