@@ -8,6 +8,7 @@ import io.moorage.api.SecretReference;
 import io.moorage.api.TaskMailbox;
 import io.moorage.api.TokenScope;
 import io.moorage.api.VolumeMount;
+import io.moorage.api.bundle.ImageBuild;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.ServiceProtection;
 import java.util.Collection;
@@ -112,6 +113,7 @@ public final class Capabilities {
             "executors",
             "health-checks",
             ContainerInfo.IMAGE_USERS_CAPABILITY,
+            ImageBuild.CAPABILITY,
             "mesos-images",
             "metrics",
             "networks",

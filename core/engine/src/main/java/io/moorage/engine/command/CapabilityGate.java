@@ -6,6 +6,7 @@ import io.moorage.api.Disk;
 import io.moorage.api.GroupMemberKind;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskMailbox;
+import io.moorage.api.bundle.ImageBuild;
 import io.moorage.engine.change.Change;
 import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.registry.Registry;
@@ -108,6 +109,9 @@ public record CapabilityGate(
         }
         if (GroupMemberKind.of(task) != GroupMemberKind.MAIN) {
             needed.add(GroupMemberKind.CAPABILITY);
+        }
+        if (ImageBuild.isBuild(task)) {
+            needed.add(ImageBuild.CAPABILITY);
         }
         if (TaskMailbox.isRequestedBy(task)) {
             needed.add(TaskMailbox.CAPABILITY);

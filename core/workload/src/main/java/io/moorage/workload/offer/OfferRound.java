@@ -9,6 +9,7 @@ import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerCall.Accept;
 import io.moorage.api.scheduler.SchedulerCall.Decline;
 import io.moorage.workload.Turn;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -147,6 +149,10 @@ public final class OfferRound<K, G, W> {
     }
 
     private AgentOrder order(K key, W work) {
+        var affinity = placement.affinity(work);
+        if (affinity.isPresent()) {
+            return launch -> byAffinity(affinity.get()).anyMatch(launch);
+        }
         if (!packing.enabled() || owned.size() < 2 || comparisons >= COMPARISONS_MAX) {
             return this::nextInTurn;
         }
@@ -156,6 +162,17 @@ public final class OfferRound<K, G, W> {
                         kind -> new PackedOrder(
                                 owned, packing, placement.size(work), placement.claim(work), placement.replicas(key)))
                 ::launchOnFirst;
+    }
+
+    /** Rendezvous hashing (Thaler and Ravishankar): an agent that comes or goes does not reorder the others. */
+    private Stream<AgentOffer> byAffinity(String name) {
+        return owned.stream()
+                .map(offer -> Map.entry(
+                        UUID.nameUUIDFromBytes(
+                                (name + "\n" + offer.agentId().value()).getBytes(StandardCharsets.UTF_8)),
+                        offer))
+                .sorted(Map.Entry.comparingByKey())
+                .map(Map.Entry::getValue);
     }
 
     /** Launches workloads on the offers that are held for them, and returns what is left to place. */

@@ -62,6 +62,16 @@ public interface Placement<K, G, W> {
         return Optional.empty();
     }
 
+    /**
+     * Returns the name of a cache that the workload leaves on its agent. Workloads with the same name try the agents in the same
+     * order, also after a failover.
+     *
+     * @since 0.5
+     */
+    default Optional<String> affinity(W work) {
+        return Optional.empty();
+    }
+
     /** Returns whether the framework can launch another task. */
     default boolean hasRoom() {
         return true;

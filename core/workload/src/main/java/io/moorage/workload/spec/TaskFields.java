@@ -64,6 +64,7 @@ public final class TaskFields {
                                     .formerly("parameters"))
                     .shortFor("name")
                     .formerly("container"),
+            BuildField.FIELD,
             COMMAND,
             Field.text(
                     "workdir",
@@ -207,7 +208,7 @@ public final class TaskFields {
      * @param launchVariables tests for the variables that the kind sets at launch, which templates may use
      */
     public static TaskSpec read(Values task, Predicate<String> launchVariables) {
-        return new TaskFieldReader(task, launchVariables).read();
+        return BuildField.apply(task, new TaskFieldReader(task, launchVariables).read());
     }
 
     /**
@@ -217,6 +218,7 @@ public final class TaskFields {
      */
     public static void writeProgram(ObjectNode task, TaskSpec spec, Consumer<String> lost) {
         new TaskFieldWriter(task, spec, lost).program();
+        BuildField.write(task, spec);
     }
 
     /** Like {@link #writeProgram}, for {@link #PLACEMENT}, {@code revocable} and {@code remoteRegions}. */

@@ -13,6 +13,7 @@ import io.moorage.workload.offer.OfferRound;
 import io.moorage.workload.offer.Placement;
 import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.offer.Verdict;
+import io.moorage.workload.spec.BuildField;
 import io.moorage.workload.spec.HomeRegion;
 import io.moorage.workload.spec.TaskBuilder;
 import io.moorage.workload.spec.TaskCandidate;
@@ -21,6 +22,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -154,6 +156,13 @@ final class TaskPlacement implements Placement<TaskClass, TaskClass, TaskCandida
     @Override
     public RoleClaim claim(TaskCandidate candidate) {
         return candidate.spec().claim();
+    }
+
+    @Override
+    public Optional<String> affinity(TaskCandidate candidate) {
+        return Optional.of(candidate.spec())
+                .filter(BuildField::isBuild)
+                .map(spec -> "layers of " + spec.claim().role().value());
     }
 
     @Override

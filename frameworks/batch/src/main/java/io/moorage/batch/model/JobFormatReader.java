@@ -143,6 +143,7 @@ public final class JobFormatReader {
             job.invalid("command", "Cannot be combined with 'tasks', which lists one command per task.");
         } else if (!job.has("tasks")
                 && !job.has("image")
+                && !job.has("build")
                 && job.json().path("command").asText().isEmpty()
                 && job.texts("command").isEmpty()) {
             job.invalid("command", "Is required, unless the job has an image or 'tasks'.");

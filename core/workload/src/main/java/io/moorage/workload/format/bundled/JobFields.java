@@ -3,6 +3,7 @@ package io.moorage.workload.format.bundled;
 import io.moorage.workload.format.Field;
 import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.json.Cursor;
+import io.moorage.workload.spec.BuildField;
 import io.moorage.workload.spec.NotifyField;
 import io.moorage.workload.spec.TaskFields;
 import java.time.Duration;
@@ -146,6 +147,7 @@ final class JobFields {
                     "outputsFrom", 0, Integer.MAX_VALUE, "The only index that must have the outputs and saves them."),
             Field.flag(
                     "partialOutputs", "With 'outputsFrom', whether the other indexes save the outputs that they have."),
+            BuildField.ONLY,
             Field.rejected("steps", "Only a workflow has steps. Write 'kind: workflow'."));
 
     private static final List<Field> EDGES = List.of(
