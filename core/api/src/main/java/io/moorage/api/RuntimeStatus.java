@@ -16,6 +16,9 @@ public record RuntimeStatus(String name, boolean available, String warning) {
     /** Not a runtime, but listed as missing in an offer whose role needs the protection of services; since 0.4. */
     public static final String FIREWALL = "firewall";
 
+    /** Not a runtime, but listed as missing in the offers of an agent that cannot install Python environments; since 0.5. */
+    public static final String PYTHON = "python";
+
     /** The length to which warnings are truncated. */
     public static final int WARNING_LENGTH_MAX = 1024;
 

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param submission what the task history records beside the fields above; since 0.4
  * @param restartsAlone see {@link TaskInfoBuilder#restartsAlone}; since 0.5
  * @param volumes the named volumes that the task mounts; since 0.5
+ * @param python the task's Python environment; since 0.5
  */
 public record TaskInfo(
         TaskId taskId,
@@ -59,7 +60,8 @@ public record TaskInfo(
         @Compatible("An older agent stops the group when the sidecar fails, and the scheduler replaces the group.")
         Boolean restartsAlone,
 
-        @Requires(VolumeMount.CAPABILITY) List<VolumeMount> volumes) {
+        @Requires(VolumeMount.CAPABILITY) List<VolumeMount> volumes,
+        @Requires(PythonEnvironment.CAPABILITY) Optional<PythonEnvironment> python) {
     private static final CommandInfo NO_COMMAND = new CommandInfo(false, "", List.of(), new TreeMap<>());
 
     public TaskInfo {
@@ -84,6 +86,7 @@ public record TaskInfo(
         pullSecret = pullSecret == null ? Optional.empty() : pullSecret;
         submission = submission == null ? Optional.empty() : submission;
         volumes = volumes == null ? List.of() : List.copyOf(volumes);
+        python = python == null ? Optional.empty() : python;
         restartsAlone = Boolean.TRUE.equals(restartsAlone);
         files = files == null ? Optional.empty() : files;
         devices = devices == null || devices.isEmpty() ? Collections.emptySortedMap() : SortedArrayMap.copyOf(devices);
@@ -148,7 +151,8 @@ public record TaskInfo(
                 configFiles,
                 submission,
                 false,
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     /** Creates a task without a submission. */

@@ -35,6 +35,7 @@ public final class TaskInfoBuilder {
     private Optional<TaskSubmission> submission;
     private boolean restartsAlone;
     private List<VolumeMount> volumes;
+    private Optional<PythonEnvironment> python;
 
     TaskInfoBuilder(TaskInfo task) {
         taskId = task.taskId();
@@ -65,6 +66,7 @@ public final class TaskInfoBuilder {
         submission = task.submission();
         restartsAlone = task.restartsAlone();
         volumes = task.volumes();
+        python = task.python();
     }
 
     public TaskInfoBuilder taskId(TaskId value) {
@@ -238,6 +240,16 @@ public final class TaskInfoBuilder {
         return this;
     }
 
+    /**
+     * Sets the Python environment of a task without an image.
+     *
+     * @since 0.5
+     */
+    public TaskInfoBuilder python(Optional<PythonEnvironment> value) {
+        python = value;
+        return this;
+    }
+
     public TaskInfo build() {
         return new TaskInfo(
                 taskId,
@@ -267,6 +279,7 @@ public final class TaskInfoBuilder {
                 configFiles,
                 submission,
                 restartsAlone,
-                volumes);
+                volumes,
+                python);
     }
 }

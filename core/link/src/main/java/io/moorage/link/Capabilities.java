@@ -4,6 +4,7 @@ import io.moorage.api.ConfigFile;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.Devices;
 import io.moorage.api.GroupMemberKind;
+import io.moorage.api.PythonEnvironment;
 import io.moorage.api.SecretReference;
 import io.moorage.api.TaskMailbox;
 import io.moorage.api.TokenScope;
@@ -65,6 +66,7 @@ public final class Capabilities {
             ARCHIVE,
             BUNDLES,
             PORT_FORWARD,
+            PythonEnvironment.CAPABILITY,
             RECLAIM,
             Devices.CAPABILITY,
             "config-files",
@@ -97,12 +99,13 @@ public final class Capabilities {
             VolumeMount.CAPABILITY,
             WITHDRAWALS));
 
-    /** The capabilities of every agent, whatever its host and configuration. */
+    /** The capabilities of agents. Only {@link PythonEnvironment#CAPABILITY} depends on the host. */
     public static final SortedSet<String> AGENT = sorted(Set.of(
             ADVERTISED,
             ARCHIVE,
             BUNDLES,
             PORT_FORWARD,
+            PythonEnvironment.CAPABILITY,
             RECLAIM,
             Devices.CAPABILITY,
             ADDRESSES,

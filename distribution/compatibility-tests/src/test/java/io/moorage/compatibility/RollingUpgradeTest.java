@@ -51,7 +51,8 @@ class RollingUpgradeTest {
             // then
             assertTasksSurviveAndNewOnesStart(cluster, "upgraded", 3);
             assertThat(cluster.runningTasks()).hasSize(6);
-            assertThat(UpgradeTest.capabilities(cluster, "/state", "/agents/0")).containsAll(Capabilities.AGENT);
+            assertThat(UpgradeTest.capabilities(cluster, "/state", "/agents/0"))
+                    .containsAll(UpgradeTest.ofEveryAgent());
             for (int i = 0; i < masters.size(); i++) {
                 var member = "/masters/" + i;
                 ProcessCluster.AWAIT.untilAsserted(

@@ -148,7 +148,8 @@ class TaskFieldsTest {
                         "configFiles",
                         "submission",
                         "restartsAlone",
-                        "volumes");
+                        "volumes",
+                        "python");
     }
 
     @Test
@@ -173,7 +174,8 @@ class TaskFieldsTest {
                         "configFiles",
                         "submission",
                         "restartsAlone",
-                        "volumes");
+                        "volumes",
+                        "python");
     }
 
     private static TaskInfo copy(TaskInfo task) throws CodecException {

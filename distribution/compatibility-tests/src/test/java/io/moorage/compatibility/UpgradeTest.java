@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.agent.keeper.KeeperClient;
 import io.moorage.agent.keeper.KeeperListener;
 import io.moorage.agent.keeper.KeeperTask;
+import io.moorage.api.PythonEnvironment;
 import io.moorage.link.Capabilities;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,7 +47,7 @@ class UpgradeTest {
 
             cluster.restartAgent(CURRENT);
             assertTasksSurviveAndNewOnesStart(cluster, "new-agent", 6);
-            assertThat(capabilities(cluster, "/state", "/agents/0")).containsAll(Capabilities.AGENT);
+            assertThat(capabilities(cluster, "/state", "/agents/0")).containsAll(ofEveryAgent());
             assertThat(cluster.keeper()).contains(keeper);
             try (var client =
                     KeeperClient.connect(cluster.keeperDirectory(), new IgnoredEvents(), Duration.ofMinutes(1))) {
@@ -229,5 +231,10 @@ class UpgradeTest {
 
         @Override
         public void disconnected(String reason) {}
+    }
+
+    /** Returns the capabilities that do not depend on the host. */
+    static List<String> ofEveryAgent() {
+        return Capabilities.missing(Capabilities.AGENT, Set.of(PythonEnvironment.CAPABILITY));
     }
 }

@@ -34,6 +34,7 @@ import io.moorage.api.ContainerId;
 import io.moorage.api.Epoch;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.HealthResult;
+import io.moorage.api.PythonEnvironment;
 import io.moorage.api.SecretReference;
 import io.moorage.api.StatusReason;
 import io.moorage.api.TaskKey;
@@ -71,6 +72,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SortedMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -197,7 +199,7 @@ public final class Agent implements AutoCloseable {
         var masters = new KnownMasters(settings.masters(), settings.lookup(), settings.dataDirectory());
         var place = settings.httpPlace(identity);
         http = AgentHttp.listen(vertx, place);
-        var info = info(settings, http.port());
+        var info = info(settings, http.port(), host.runtimes());
         var engine = new AgentEngine(config(settings, info), journal.recovery().image(), RecordCodec::cborSize);
         containerizers = new Containerizers(runtimes, this::heard);
         closers.push(containerizers);
@@ -520,7 +522,11 @@ public final class Agent implements AutoCloseable {
         }
     }
 
-    private static AgentInfo info(AgentSettings settings, int port) {
+    private static AgentInfo info(AgentSettings settings, int port, RuntimeReports runtimes) {
+        var capabilities = new TreeSet<>(Capabilities.AGENT);
+        if (!runtimes.installsPython()) {
+            capabilities.remove(PythonEnvironment.CAPABILITY);
+        }
         return new AgentInfo(
                 settings.hostname(),
                 settings.ip(),
@@ -529,7 +535,7 @@ public final class Agent implements AutoCloseable {
                 settings.attributes(),
                 settings.version(),
                 settings.domain(),
-                Capabilities.AGENT);
+                capabilities);
     }
 
     private static AgentConfig config(AgentSettings settings, AgentInfo info) {

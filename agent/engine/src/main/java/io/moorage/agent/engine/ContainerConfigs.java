@@ -47,7 +47,7 @@ final class ContainerConfigs {
                 .executor(first.executor())
                 .devices(first.devices())
                 .build();
-        var container = ofTask(turn, launch.frameworkId(), program);
+        var container = ofTask(turn, launch, program);
         boolean checkpoint = launch.terms()
                 .framework()
                 .map(framework -> framework.profile().checkpoint())
@@ -90,6 +90,8 @@ final class ContainerConfigs {
                 executor.containerId(), executor.container().sandbox(), ports);
         return tasks.stream()
                 .map(task -> ofMember(turn, executor, parent, task))
+                .map(member -> PythonLayout.activate(
+                        member, config.workDir(), executor.terms().role()))
                 .toList();
     }
 
@@ -153,11 +155,12 @@ final class ContainerConfigs {
         return "%s/%s/%s".formatted(parent.sandbox(), SandboxLayout.NESTED, containerId.value());
     }
 
-    ContainerConfig ofTask(Turn turn, FrameworkId frameworkId, TaskInfo task) {
+    ContainerConfig ofTask(Turn turn, ToAgent.Launch launch, TaskInfo task) {
+        var frameworkId = launch.frameworkId();
         var containerId = new ContainerId(turn.entropy().uuid());
         var sandbox = SandboxLayout.sandbox(
                 config.workDir(), turn.agentId().orElseThrow(), frameworkId, task.taskId(), containerId);
-        return new ContainerConfig(
+        var container = new ContainerConfig(
                 containerId,
                 frameworkId,
                 task,
@@ -165,6 +168,7 @@ final class ContainerConfigs {
                 volumes(task),
                 environment(turn, frameworkId, task, sandbox),
                 turn.entropy().token());
+        return PythonLayout.activate(container, config.workDir(), launch.terms().role());
     }
 
     private List<MountedVolume> volumes(TaskInfo task) {

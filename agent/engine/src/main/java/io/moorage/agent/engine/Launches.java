@@ -118,7 +118,7 @@ final class Launches {
         if (first.executor().isPresent()) {
             startInExecutor(turn, launch, unit);
         } else {
-            startContainer(turn, launch, containers.ofTask(turn, launch.frameworkId(), first));
+            startContainer(turn, launch, containers.ofTask(turn, launch, first));
         }
         return true;
     }

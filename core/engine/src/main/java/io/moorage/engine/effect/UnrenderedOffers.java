@@ -5,6 +5,7 @@ import io.moorage.api.AgentInfo;
 import io.moorage.api.Devices;
 import io.moorage.api.Offer;
 import io.moorage.api.OfferId;
+import io.moorage.api.PythonEnvironment;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.RuntimeStatus;
@@ -116,11 +117,19 @@ public record UnrenderedOffers(ClusterState state, List<Column> columns, List<Co
     }
 
     private List<String> missingRuntimes(AgentInfo agent, Role role) {
-        if (policy.serviceProtection().isEmpty() || !ServiceProtection.covers(role) || agent.filtersPorts()) {
+        boolean firewall =
+                policy.serviceProtection().isEmpty() || !ServiceProtection.covers(role) || agent.filtersPorts();
+        boolean python = agent.capabilities().contains(PythonEnvironment.CAPABILITY);
+        if (firewall && python) {
             return agent.missingRuntimes();
         }
         var missing = new ArrayList<>(agent.missingRuntimes());
-        missing.add(RuntimeStatus.FIREWALL);
+        if (!firewall) {
+            missing.add(RuntimeStatus.FIREWALL);
+        }
+        if (!python) {
+            missing.add(RuntimeStatus.PYTHON);
+        }
         return missing;
     }
 

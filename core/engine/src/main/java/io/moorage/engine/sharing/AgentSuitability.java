@@ -3,8 +3,10 @@ package io.moorage.engine.sharing;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.Devices;
 import io.moorage.api.FrameworkInfo;
+import io.moorage.api.PythonEnvironment;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
+import io.moorage.api.RuntimeStatus;
 import io.moorage.api.tenancy.ServiceProtection;
 import io.moorage.engine.EngineConfig;
 import io.moorage.engine.command.View;
@@ -38,7 +40,10 @@ public record AgentSuitability(OfferRules rules, boolean protectsServices) {
 
     /** Ignores the demand's lists of agents, in which a framework leaves out the agents that are out of service. */
     public boolean suitsIfListed(FrameworkInfo framework, AgentNeeds needs, AgentInfo agent) {
-        return matches(framework, needs, agent) && isProtected(needs, agent);
+        return matches(framework, needs, agent)
+                && isProtected(needs, agent)
+                && (!needs.runtimes.contains(RuntimeStatus.PYTHON)
+                        || agent.capabilities().contains(PythonEnvironment.CAPABILITY));
     }
 
     /** Tests a machine that a node pool could rent. Its plugins are not known yet, so it is assumed to have a port filter. */

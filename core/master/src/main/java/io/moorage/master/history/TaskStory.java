@@ -72,6 +72,7 @@ public record TaskStory(
                         .map(executor -> ExecutorInfo.process(executor.executorId(), executor.resources(), FORGOTTEN)))
                 .data(Blob.EMPTY)
                 .volumes(List.of())
+                .python(Optional.empty())
                 .files(Optional.empty())
                 .submission(Optional.empty())
                 .configFiles(new TreeMap<>())

@@ -399,6 +399,7 @@ components:
         executor: {type: string}
         image: {type: string, description: Stored as `container.docker.image`.}
         workdir: {type: string, description: 'The ID of a bundle. Stored in `fetch` as `bundle:ID`.'}
+        python: {type: object, additionalProperties: true, description: 'A resolved Python environment, as in the format `moorage: 1`.'}
         outputs: {type: array, items: {type: string}}
         files: {type: array, items: {type: object, additionalProperties: true}}
         notify: {type: object, additionalProperties: true}

@@ -236,7 +236,11 @@ public final class ShapeBuilder {
                         .toList(),
                 List.copyOf(excluded),
                 Math.min(perAgentMax, perHostMax),
-                List.of(spec.image().isPresent() ? RuntimeStatus.DOCKER : RuntimeStatus.PROCESS));
+                spec.options().python().isPresent()
+                        ? List.of(
+                                spec.image().isPresent() ? RuntimeStatus.DOCKER : RuntimeStatus.PROCESS,
+                                RuntimeStatus.PYTHON)
+                        : List.of(spec.image().isPresent() ? RuntimeStatus.DOCKER : RuntimeStatus.PROCESS));
         var needed = claim.revocable() ? resources.asRevocable().plus(resources.minus(resources.scalars())) : resources;
         if (volumeDiskMib > 0 && !claim.revocable()) {
             needed = needed.plus(Resources.of(0, 0, (double) Math.ceilDiv(volumeDiskMib, count)));

@@ -8,9 +8,20 @@ import java.util.function.Predicate;
 @Experimental(since = "0.1")
 public final class RuntimeDecider<W> implements Decider<W> {
     private final Predicate<W> hasImage;
+    private final Predicate<W> hasPython;
 
     public RuntimeDecider(Predicate<W> hasImage) {
+        this(hasImage, work -> false);
+    }
+
+    /**
+     * Creates a decider that also checks the work with a Python environment.
+     *
+     * @since 0.5
+     */
+    public RuntimeDecider(Predicate<W> hasImage, Predicate<W> hasPython) {
         this.hasImage = hasImage;
+        this.hasPython = hasPython;
     }
 
     @Override
@@ -24,6 +35,12 @@ public final class RuntimeDecider<W> implements Decider<W> {
             return new Verdict.No(
                     Verdict.Reason.CONSTRAINT,
                     "agent %s has no working firewall plugin, which 'protect_services' needs (see moor doctor)"
+                            .formatted(offer.label()));
+        }
+        if (!offer.hasRuntime(RuntimeStatus.PYTHON) && hasPython.test(work)) {
+            return new Verdict.No(
+                    Verdict.Reason.CONSTRAINT,
+                    "agent %s cannot install Python environments: it is older than 0.5, or lacked python3 or uv at its start"
                             .formatted(offer.label()));
         }
         boolean image = hasImage.test(work);

@@ -60,7 +60,11 @@ public abstract class SpecReader {
                         ConstraintReader.read(workload),
                         new SecretReader(workload).read(hasImage, executor.isPresent(), replacesStaleTasks()))
                 .withMachines(machines(workload))
-                .withOptions(options(workload, executor.isPresent()));
+                .withOptions(options(workload, executor.isPresent())
+                        .withPython(readsPython() ? PythonSpec.read(workload, hasImage) : Optional.empty()));
+        if (executor.isPresent() && spec.options().python().isPresent()) {
+            workload.invalidAt("executor", "Cannot be combined with 'python'.");
+        }
 
         var field = workload.has("networks") ? "networks" : "container";
         if (spec.network().mode() == NetworkSpec.Mode.BRIDGE && spec.image().isEmpty()) {
@@ -121,6 +125,15 @@ public abstract class SpecReader {
      * @since 0.4
      */
     protected boolean readsWorkdir() {
+        return false;
+    }
+
+    /**
+     * Returns whether the kind has the field {@code python}.
+     *
+     * @since 0.5
+     */
+    protected boolean readsPython() {
         return false;
     }
 

@@ -36,6 +36,9 @@ public final class SpecWriter {
                 .forEach(path -> json.withArray(dialect == Dialect.NATIVE ? "/outputs" : "/outputs/paths")
                         .add(path));
         options.notifications().ifPresent(notifications -> notifications.write(json));
+        if (dialect == Dialect.NATIVE) {
+            options.python().ifPresent(python -> python.write(json));
+        }
     }
 
     /** Writes {@code gpus} and {@code resources} only if they are used, because clients fail on unknown fields. */

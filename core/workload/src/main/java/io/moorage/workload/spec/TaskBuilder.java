@@ -107,6 +107,7 @@ public final class TaskBuilder {
                 .name(name)
                 .resources(resources)
                 .killGracePeriod(spec.options().stopTimeout())
+                .python(spec.options().python().map(PythonSpec::environment))
                 .configFiles(spec.files());
         spec.secrets().addTo(task, spec.options().token());
         if (!spec.mounts().isEmpty()) {

@@ -24,8 +24,8 @@ import java.util.stream.Stream;
  */
 @Experimental(since = "0.2")
 public final class TaskCandidate {
-    private static final RuntimeDecider<TaskSpec> RUNTIME =
-            new RuntimeDecider<>(spec -> spec.image().isPresent());
+    private static final RuntimeDecider<TaskSpec> RUNTIME = new RuntimeDecider<>(
+            spec -> spec.image().isPresent(), spec -> spec.options().python().isPresent());
 
     private final TaskSpec spec;
     private final Groups noPeers = new Groups(Set.of(), 0);
@@ -75,7 +75,9 @@ public final class TaskCandidate {
         var spec = candidate.andThen(TaskCandidate::spec);
         return List.of(
                 Decider.named("volumes", (work, offer) -> checkVolumes(spec.apply(work), offer)),
-                new RuntimeDecider<>(work -> spec.apply(work).image().isPresent()),
+                new RuntimeDecider<>(
+                        work -> spec.apply(work).image().isPresent(),
+                        work -> spec.apply(work).options().python().isPresent()),
                 new ConstraintDecider<>(constraintsName, candidate),
                 new StayingDecider<>(),
                 new ScalarDecider<>(spec.andThen(TaskSpec::sizes), spec.andThen(TaskSpec::claim)),

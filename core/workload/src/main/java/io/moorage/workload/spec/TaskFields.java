@@ -69,6 +69,7 @@ public final class TaskFields {
             Field.text(
                     "workdir",
                     "A local directory, relative to the definition's file, that is uploaded into the sandbox."),
+            PythonSpec.FIELD,
             Field.number(
                             "cpus",
                             0.001,

@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param origin present if the definition is in the format {@code moorage: 1}. Since 0.5.
  * @param token the scope of each task's token. Since 0.5.
  * @param mounts the named volumes. Since 0.5.
+ * @param python the Python environment. Since 0.5.
  */
 @Experimental(since = "0.4")
 public record TaskOptions(
@@ -29,7 +30,8 @@ public record TaskOptions(
         Optional<Duration> stopTimeout,
         Optional<Origin> origin,
         Optional<TokenScope> token,
-        List<NamedMount> mounts) {
+        List<NamedMount> mounts,
+        Optional<PythonSpec> python) {
     public static final TaskOptions NONE = new TaskOptions(List.of(), Optional.empty());
 
     private static final Duration AGENT_STOP_TIMEOUT = Duration.ofSeconds(3);
@@ -47,15 +49,16 @@ public record TaskOptions(
         origin = Objects.requireNonNullElse(origin, Optional.empty());
         token = Objects.requireNonNullElse(token, Optional.empty());
         mounts = mounts == null ? List.of() : List.copyOf(mounts);
+        python = Objects.requireNonNullElse(python, Optional.empty());
     }
 
-    /** Creates options without a token or named volumes. */
+    /** Creates options without a token, named volumes or a Python environment. */
     public TaskOptions(
             List<String> outputs,
             Optional<NotifySpec> notifications,
             Optional<Duration> stopTimeout,
             Optional<Origin> origin) {
-        this(outputs, notifications, stopTimeout, origin, Optional.empty(), List.of());
+        this(outputs, notifications, stopTimeout, origin, Optional.empty(), List.of(), Optional.empty());
     }
 
     /** Creates the options of a definition in the older syntax. */
@@ -65,7 +68,7 @@ public record TaskOptions(
 
     /** Returns a copy without the options that do not affect tasks, so that a change of those restarts none. */
     public TaskOptions affectingTasks() {
-        return new TaskOptions(outputs, Optional.empty(), stopTimeout, Optional.empty(), token, mounts);
+        return new TaskOptions(outputs, Optional.empty(), stopTimeout, Optional.empty(), token, mounts, python);
     }
 
     /**
@@ -74,7 +77,7 @@ public record TaskOptions(
      * @since 0.5
      */
     public TaskOptions withNotifications(Optional<NotifySpec> other) {
-        return new TaskOptions(outputs, other, stopTimeout, origin, token, mounts);
+        return new TaskOptions(outputs, other, stopTimeout, origin, token, mounts, python);
     }
 
     /**
@@ -83,7 +86,16 @@ public record TaskOptions(
      * @since 0.5
      */
     public TaskOptions withMounts(List<NamedMount> others) {
-        return new TaskOptions(outputs, notifications, stopTimeout, origin, token, others);
+        return new TaskOptions(outputs, notifications, stopTimeout, origin, token, others, python);
+    }
+
+    /**
+     * Returns a copy with another Python environment.
+     *
+     * @since 0.5
+     */
+    public TaskOptions withPython(Optional<PythonSpec> other) {
+        return new TaskOptions(outputs, notifications, stopTimeout, origin, token, mounts, other);
     }
 
     static TaskOptions read(Values task) {
@@ -93,13 +105,15 @@ public record TaskOptions(
                 task.optionalDuration("stopTimeout"),
                 Optional.of(Origin.of(task.root().json())),
                 task.optionalText("token").flatMap(TokenScope::parse),
-                MountFields.read(task));
+                MountFields.read(task),
+                PythonSpec.read(task.cursor(), task.has("image") || task.has("build")));
     }
 
     void write(ObjectNode task) {
         mounts.forEach(mount -> MountFields.write(task, mount));
         outputs.forEach(path -> task.withArrayProperty("outputs").add(path));
         notifications.ifPresent(spec -> NotifyField.write(task, spec));
+        python.ifPresent(spec -> spec.write(task));
         token.ifPresent(scope -> task.put("token", scope.word()));
         task.put("stopTimeout", Units.text(stopTimeout.orElse(AGENT_STOP_TIMEOUT)));
     }

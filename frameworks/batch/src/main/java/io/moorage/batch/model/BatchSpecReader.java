@@ -50,6 +50,12 @@ final class BatchSpecReader extends SpecReader {
         return true;
     }
 
+    /** {@code moor batch run} and the Python client's executor submit the older syntax. */
+    @Override
+    protected boolean readsPython() {
+        return true;
+    }
+
     @Override
     protected MachineChoice machines(Cursor job) {
         return MachineChoice.read(job);

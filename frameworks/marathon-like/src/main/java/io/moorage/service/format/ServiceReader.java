@@ -180,7 +180,10 @@ public final class ServiceReader {
                                 NotifyField.read(service),
                                 Optional.empty(),
                                 first.options().origin())
-                        .withMounts(mounts));
+                        .withMounts(mounts)
+                        .withPython(specs.stream()
+                                .flatMap(spec -> spec.options().python().stream())
+                                .findFirst()));
     }
 
     private PodDefinition.Container container(

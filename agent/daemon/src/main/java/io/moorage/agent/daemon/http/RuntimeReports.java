@@ -15,6 +15,11 @@ public interface RuntimeReports {
     /** Reports the current states before returning, and later each change, from any thread. */
     void subscribe(Consumer<List<RuntimeStatus>> listener);
 
+    /** Returns whether the runtimes can install Python environments. */
+    default boolean installsPython() {
+        return false;
+    }
+
     /** Likewise reports the agent's total resources, if plugins can add to the configured ones. */
     default void subscribeResources(Resources configured, Consumer<Resources> listener) {}
 

@@ -29,6 +29,7 @@ final class AlikeTasks {
                         .configFiles(same(before.configFiles(), task.configFiles()))
                         .submission(same(before.submission(), task.submission()))
                         .volumes(same(before.volumes(), task.volumes()))
+                        .python(same(before.python(), task.python()))
                         .build())
                 .orElse(task);
         last = Optional.of(kept);

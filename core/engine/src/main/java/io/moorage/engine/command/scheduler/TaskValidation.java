@@ -4,6 +4,7 @@ import io.moorage.api.AgentId;
 import io.moorage.api.ConfigFileRules;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.ExecutorInfo;
+import io.moorage.api.PythonEnvironment;
 import io.moorage.api.ResourceRules;
 import io.moorage.api.Resources;
 import io.moorage.api.SecretRules;
@@ -31,7 +32,9 @@ public final class TaskValidation {
         if (task.killGracePeriod().filter(Duration::isNegative).isPresent()) {
             return Optional.of("Task '%s' has a negative kill grace period.".formatted(id));
         }
-        var content = SecretRules.problem(task).or(() -> ConfigFileRules.problem(task));
+        var content = SecretRules.problem(task)
+                .or(() -> ConfigFileRules.problem(task))
+                .or(() -> PythonEnvironment.problem(task));
         if (content.isPresent()) {
             return Optional.of("Cannot launch task '%s': %s".formatted(id, content.get()));
         }

@@ -22,8 +22,9 @@ public final class BundleAccess {
 
     /** Returns the IDs of the bundles of a task and of its executor. */
     public static Stream<String> bundles(TaskInfo task) {
-        return Stream.concat(Stream.of(task.command()), task.executor().map(ExecutorInfo::command).stream())
+        var fetched = Stream.concat(Stream.of(task.command()), task.executor().map(ExecutorInfo::command).stream())
                 .flatMap(command -> command.uris().stream())
                 .flatMap(uri -> uri.bundle().stream());
+        return Stream.concat(fetched, task.python().stream().flatMap(python -> python.bundles().stream()));
     }
 }
