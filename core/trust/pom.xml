@@ -10,9 +10,22 @@
   </parent>
   <artifactId>moorage-trust</artifactId>
   <name>Moorage :: Trust</name>
-  <description>The cluster secret, and what is derived from it.</description>
+  <description>The cluster secret and what is derived from it, and content that is verified by its digest.</description>
 
   <dependencies>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-api</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
+    </dependency>
     <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>

@@ -189,13 +189,16 @@ public record AgentInfo(
                 hostname, ip, port, resources, attributes, version, domain, capabilities, runtimes, plugins, others);
     }
 
-    /** Returns the names of the runtimes that the agent reports as unavailable. */
+    /** Returns the names of the runtimes that the agent reports as unavailable, and {@link RuntimeStatus#STORED_IMAGES} if that applies. */
     public List<String> missingRuntimes() {
         // A loop, because this runs for every offer.
         var missing = new ArrayList<String>(0);
         for (var runtime : runtimes) {
             if (!runtime.available()) {
                 missing.add(runtime.name());
+            } else if (runtime.name().equals(RuntimeStatus.DOCKER)
+                    && !capabilities.contains(RuntimeStatus.STORED_IMAGES)) {
+                missing.add(RuntimeStatus.STORED_IMAGES);
             }
         }
         return List.copyOf(missing);

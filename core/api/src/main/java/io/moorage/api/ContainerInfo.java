@@ -161,6 +161,25 @@ public record ContainerInfo(
                 other);
     }
 
+    /**
+     * Returns a copy with another image.
+     *
+     * @since 0.5
+     */
+    public ContainerInfo withImage(String other) {
+        return new ContainerInfo(
+                other,
+                network,
+                portMappings,
+                volumes,
+                parameters,
+                forcePullImage,
+                privileged,
+                networks,
+                mesosImage,
+                imageUser);
+    }
+
     /** Returns whether the task runs in Docker. */
     public boolean hasImage() {
         return !image.isEmpty();

@@ -19,6 +19,9 @@ public record RuntimeStatus(String name, boolean available, String warning) {
     /** Not a runtime, but listed as missing in the offers of an agent that cannot install Python environments; since 0.5. */
     public static final String PYTHON = "python";
 
+    /** Not a runtime, but listed as missing for an agent with Docker that is too old for images in the store; since 0.5. */
+    public static final String STORED_IMAGES = "stored-images";
+
     /** The length to which warnings are truncated. */
     public static final int WARNING_LENGTH_MAX = 1024;
 

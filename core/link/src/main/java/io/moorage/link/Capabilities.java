@@ -10,6 +10,7 @@ import io.moorage.api.TaskMailbox;
 import io.moorage.api.TokenScope;
 import io.moorage.api.VolumeMount;
 import io.moorage.api.bundle.ImageBuild;
+import io.moorage.api.bundle.StoredImage;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.ServiceProtection;
 import java.util.Collection;
@@ -91,6 +92,7 @@ public final class Capabilities {
             ServiceProtection.MONITORING_CAPABILITY,
             SecretReference.UPDATES_CAPABILITY,
             "secrets",
+            StoredImage.CAPABILITY,
             "task-files",
             "task-groups",
             "task-usage",
@@ -124,6 +126,7 @@ public final class Capabilities {
             ServiceProtection.CAPABILITY,
             ServiceProtection.MONITORING_CAPABILITY,
             SIGNAL,
+            StoredImage.CAPABILITY,
             SecretReference.UPDATES_CAPABILITY,
             "secrets",
             "task-files",

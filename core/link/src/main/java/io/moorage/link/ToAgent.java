@@ -14,6 +14,7 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskKey;
 import io.moorage.api.VolumeMount;
+import io.moorage.api.bundle.StoredImage;
 import io.moorage.api.containerizer.ExecRequest;
 import io.moorage.api.format.Compatible;
 import io.moorage.api.format.Requires;
@@ -390,6 +391,21 @@ public sealed interface ToAgent extends LinkMessage {
     @TypeName("LogArchived")
     @Requires(Capabilities.ARCHIVE)
     record LogArchived(long requestId, long offset) implements ToAgent {}
+
+    /** The response to {@link ToMaster.StoreImage}: the digests of the parts to upload with the grant, or else an error. */
+    @TypeName("MissingParts")
+    @Requires(StoredImage.CAPABILITY)
+    record MissingParts(long requestId, List<String> digests, String grant, String error, boolean retry)
+            implements ToAgent {
+        public MissingParts {
+            digests = List.copyOf(digests);
+        }
+
+        @Override
+        public String toString() {
+            return "MissingParts[" + requestId + "]";
+        }
+    }
 
     /** The response to {@link ToMaster.OpenRepository}: a grant and restic's password, or else an error. */
     @TypeName("RepositoryAccess")

@@ -18,6 +18,7 @@ import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.TaskUsage;
 import io.moorage.api.VolumeMount;
+import io.moorage.api.bundle.StoredImage;
 import io.moorage.api.format.Compatible;
 import io.moorage.api.format.Requires;
 import io.moorage.api.format.TypeName;
@@ -329,6 +330,19 @@ public sealed interface ToMaster extends LinkMessage {
     record OpenRepository(long requestId, String volumeId, long generation, boolean write) implements ToMaster {
         public OpenRepository {
             Objects.requireNonNull(volumeId);
+        }
+    }
+
+    /**
+     * Stores an image for a running build of its role, once the store has all parts. The response is {@link ToAgent.MissingParts}.
+     *
+     * @param manifest an encoded {@link io.moorage.api.bundle.BundleManifest}
+     */
+    @TypeName("StoreImage")
+    @Requires(StoredImage.CAPABILITY)
+    record StoreImage(long requestId, Blob manifest) implements ToMaster {
+        public StoreImage {
+            Objects.requireNonNull(manifest);
         }
     }
 

@@ -23,6 +23,7 @@ import io.moorage.master.backup.BackupRepository;
 import io.moorage.master.backup.BackupRoutes;
 import io.moorage.master.backup.BackupSources;
 import io.moorage.master.backup.StoreBackupRoutes;
+import io.moorage.master.bundles.BuiltImages;
 import io.moorage.master.bundles.BundleRoutes;
 import io.moorage.master.bundles.Bundles;
 import io.moorage.master.certificates.AutomaticCertificates;
@@ -286,6 +287,7 @@ final class MasterFeatures {
                         .<StoreArea>flatMap(Optional::stream)
                         .toList());
         agents.links().readBundlesWith(bundles::read);
+        agents.links().storeImagesWith(new BuiltImages(context, bundles, grants)::store);
         publication = config.zooKeeper()
                 .map(zooKeeper -> new LeaderPublication(
                         zooKeeper,

@@ -252,6 +252,7 @@ final class FakeAgent implements AutoCloseable {
             case ToAgent.Addresses addresses -> {}
             case ToAgent.Protection protection -> {}
             case ToAgent.RepositoryAccess access -> {}
+            case ToAgent.MissingParts parts -> {}
             case ToAgent.LogArchived archived -> {}
             case ToAgent.VolumeOrders orders -> {}
             case ToAgent.CheckWithdrawals check -> say(check.response(withdrawal -> false));

@@ -201,6 +201,7 @@ final class SimAgentLinks implements SimLink.End {
             case ToMaster.Pong pong -> {}
             case ToMaster.OpenRepository request ->
                 throw new IllegalStateException("Simulated agents do not run restic.");
+            case ToMaster.StoreImage request -> throw new IllegalStateException("Simulated agents build no images.");
             case ToMaster.ArchiveLog request -> throw new IllegalStateException("Simulated tasks have no logs.");
             case ToMaster.UsageReport report ->
                 world.reach(agentId == null ? "usage report ignored" : "usage report accepted");

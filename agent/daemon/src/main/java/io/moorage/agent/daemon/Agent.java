@@ -610,6 +610,10 @@ public final class Agent implements AutoCloseable {
                 requests.received(data.requestId(), data);
                 return true;
             }
+            if (message instanceof ToAgent.MissingParts parts) {
+                requests.received(parts.requestId(), parts);
+                return true;
+            }
             if (message instanceof ToAgent.RepositoryAccess access) {
                 requests.received(access.requestId(), access);
                 return true;

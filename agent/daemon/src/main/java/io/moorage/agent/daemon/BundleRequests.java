@@ -2,11 +2,13 @@ package io.moorage.agent.daemon;
 
 import io.moorage.api.Role;
 import io.moorage.api.bundle.BundleManifest;
+import io.moorage.api.bundle.StoredImage;
 import io.moorage.link.Capabilities;
 import io.moorage.link.LinkProtocol;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
 import io.moorage.trust.VerifiedStream;
+import io.moorage.trust.image.ImageStore;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -35,6 +37,16 @@ public final class BundleRequests {
     BundleRequests(MasterRequests master, MasterHttp http) {
         this.master = master;
         this.http = http;
+    }
+
+    /** Returns the store for one upload of a built image. */
+    public ImageStore imageStore() {
+        return new ImageRequests(master, http);
+    }
+
+    /** Returns whether the leading master serves images. */
+    public boolean servesImages() {
+        return master.supports(StoredImage.CAPABILITY);
     }
 
     /** Copies a whole object, and fails before its last bytes if it is damaged. {@code partBytes} is absent for a manifest. Blocks. */

@@ -268,6 +268,7 @@ public final class AgentEngine {
             case ToAgent.Addresses addresses -> {}
             case ToAgent.Protection protection -> {}
             case ToAgent.RepositoryAccess access -> {}
+            case ToAgent.MissingParts parts -> {}
             case ToAgent.LogArchived archived -> {}
             case ToAgent.VolumeOrders orders -> {}
             case ToAgent.CheckWithdrawals check -> {}

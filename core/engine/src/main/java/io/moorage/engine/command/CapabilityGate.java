@@ -7,8 +7,10 @@ import io.moorage.api.GroupMemberKind;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskMailbox;
 import io.moorage.api.bundle.ImageBuild;
+import io.moorage.api.bundle.StoredImage;
 import io.moorage.engine.change.Change;
 import io.moorage.engine.change.DurableChange;
+import io.moorage.engine.command.tasks.BundleAccess;
 import io.moorage.engine.registry.Registry;
 import io.moorage.link.Capabilities;
 import io.moorage.link.LaunchTerms;
@@ -115,6 +117,9 @@ public record CapabilityGate(
         }
         if (TaskMailbox.isRequestedBy(task)) {
             needed.add(TaskMailbox.CAPABILITY);
+        }
+        if (BundleAccess.images(task).findAny().isPresent()) {
+            needed.add(StoredImage.CAPABILITY);
         }
         var missing = Capabilities.missing(needed, agent.capabilities());
         return missing.isEmpty()

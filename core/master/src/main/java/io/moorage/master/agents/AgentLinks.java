@@ -46,6 +46,7 @@ public final class AgentLinks {
 
     private volatile Optional<LogArchive> archive = Optional.empty();
     private volatile Optional<BundleReader> bundles = Optional.empty();
+    private volatile Optional<ImageWriter> images = Optional.empty();
     private volatile Optional<RepositoryOpener> repositories = Optional.empty();
 
     /** Archives the logs that agents want to trim. It must not block. */
@@ -80,6 +81,19 @@ public final class AgentLinks {
 
     public void readBundlesWith(BundleReader reader) {
         bundles = Optional.of(reader);
+    }
+
+    /** Responds to an agent that has built an image. */
+    public interface ImageWriter {
+        Future<ToAgent> store(AgentId requester, ToMaster.StoreImage request);
+    }
+
+    public void storeImagesWith(ImageWriter writer) {
+        images = Optional.of(writer);
+    }
+
+    Optional<ImageWriter> images() {
+        return images;
     }
 
     Optional<BundleReader> bundles() {

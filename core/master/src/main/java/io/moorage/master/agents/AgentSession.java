@@ -367,6 +367,9 @@ final class AgentSession implements FrameSender.Port<ToAgent> {
             case ToMaster.ReadBundle request ->
                 registered(id -> links.bundles()
                         .ifPresent(bundles -> bundles.read(id, request).onSuccess(this::send)));
+            case ToMaster.StoreImage request ->
+                registered(id -> links.images()
+                        .ifPresent(images -> images.store(id, request).onSuccess(this::send)));
             case ToMaster.OpenRepository request ->
                 registered(id -> links.repositories()
                         .ifPresent(opener -> opener.open(id, request).onSuccess(this::send)));

@@ -3,6 +3,7 @@ package io.moorage.master.bundles;
 import io.moorage.api.ClusterId;
 import io.moorage.api.Role;
 import io.moorage.api.bundle.BundleManifest;
+import io.moorage.api.bundle.StoredImage;
 import io.moorage.api.store.ObjectStore;
 import io.moorage.master.server.HttpException;
 import io.moorage.protocol.api.BundleApi;
@@ -89,11 +90,14 @@ final class BundleCatalog {
 
     /** Stores the bundle if all its parts are there, and returns those that are missing. */
     List<BundleManifest.Part> create(Account account, BundleManifest manifest) throws IOException {
-        if (manifest.bytes() > config.bundleBytesMax()) {
+        boolean image = StoredImage.isImage(manifest);
+        // The quota counts a repeated part once, so it does not limit what an agent would load.
+        long bytesMax = image ? Math.min(config.quotaBytes(), StoredImage.BYTES_MAX) : config.bundleBytesMax();
+        if (manifest.bytes() > bytesMax) {
             throw new HttpException(
                     PAYLOAD_TOO_LARGE,
-                    "The bundle has %s, and the limit is %s."
-                            .formatted(size(manifest.bytes()), size(config.bundleBytesMax())));
+                    "The %s has %s, and the limit is %s."
+                            .formatted(image ? "image" : "bundle", size(manifest.bytes()), size(bytesMax)));
         }
         return locked(() -> {
             var own = of(account.role());
@@ -160,7 +164,11 @@ final class BundleCatalog {
             var bundles = new ArrayList<BundleApi.Bundle>();
             shown.forEach(one -> new TreeMap<>(one.bundles())
                     .forEach((digest, bytes) -> bundles.add(new BundleApi.Bundle(
-                            BundleManifest.idOf(digest), one.role().value(), bytes, used.contains(digest)))));
+                            BundleManifest.idOf(digest),
+                            one.role().value(),
+                            bytes,
+                            used.contains(digest),
+                            one.image(digest).map(StoredImage::name)))));
             return new BundleApi.BundleList(bundles, usage(visible), config.quotaBytes());
         });
     }
@@ -182,7 +190,12 @@ final class BundleCatalog {
 
     /** Reads the parts without the lock, so that it does not delay uploads. */
     BundleApi.BundleChanges compare(String from, String to, Predicate<Role> allowed) throws IOException {
-        return new BundleDiff(store).between(manifest(from, allowed), manifest(to, allowed));
+        var before = manifest(from, allowed);
+        var after = manifest(to, allowed);
+        if (StoredImage.isImage(before) || StoredImage.isImage(after)) {
+            throw new HttpException(409, "Cannot list the files of an image. Only directories can be compared.");
+        }
+        return new BundleDiff(store).between(before, after);
     }
 
     private BundleManifest manifest(String id, Predicate<Role> allowed) throws IOException {
@@ -297,7 +310,7 @@ final class BundleCatalog {
         }
     }
 
-    private static String size(long bytes) {
+    static String size(long bytes) {
         return String.format(Locale.ROOT, "%.1f MiB", bytes / (double) (1 << 20));
     }
 }

@@ -21,6 +21,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.io.ByteArrayInputStream;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** The routes that upload, list, compare and remove bundles. None returns their content. */
@@ -47,7 +48,8 @@ public final class BundleRoutes implements Feature {
             call.respond(new BundleApi.BundleLimits(
                     bundles.config().bundleBytesMax(),
                     bundles.config().quotaBytes(),
-                    master.authority().requester(call.caller()).defaultRole().value()));
+                    master.authority().requester(call.caller()).defaultRole().value(),
+                    Optional.of(System.getProperty("os.arch"))));
         });
         routes.handle(BundleApi.LIST_BUNDLES, call -> {
             if (bundles.hasNone()) {
@@ -98,7 +100,7 @@ public final class BundleRoutes implements Feature {
                 catalog -> new BundleApi.BundleUpload(
                         id,
                         account.role().value(),
-                        catalog.create(account, manifest).stream()
+                        bundles.create(catalog, account, manifest).stream()
                                 .map(BundleManifest.Part::sha256)
                                 .toList()));
     }

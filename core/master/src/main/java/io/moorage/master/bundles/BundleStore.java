@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -103,6 +104,17 @@ public final class BundleStore implements AutoCloseable {
                             && ObjectKeys.isValid(ownDirectory.relativize(file).toString()))
                     .toList();
         }
+    }
+
+    /** Returns the free space for bundles if they are on the disk of this master's data. */
+    OptionalLong ownUsableBytes() throws IOException {
+        var existing = ownDirectory;
+        while (existing != null && !Files.exists(existing)) {
+            existing = existing.getParent();
+        }
+        return isShared() || existing == null
+                ? OptionalLong.empty()
+                : OptionalLong.of(Files.getFileStore(existing).getUsableSpace());
     }
 
     /** Returns whether this master's own directory has ever held a bundle. */

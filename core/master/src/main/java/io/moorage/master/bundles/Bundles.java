@@ -6,6 +6,7 @@ import io.moorage.api.ClusterLineage;
 import io.moorage.api.Epoch;
 import io.moorage.api.Role;
 import io.moorage.api.bundle.BundleManifest;
+import io.moorage.api.bundle.StoredImage;
 import io.moorage.api.store.ObjectStore;
 import io.moorage.engine.command.plugins.StoredAlerts;
 import io.moorage.engine.command.tasks.BundleAccess;
@@ -44,6 +45,9 @@ public final class Bundles implements StoreArea.Open, AutoCloseable {
     private static final String NOT_SHARED =
             "Several masters need a shared store for bundles. Ask an operator to give all masters --archive or --bundles";
     static final String PARTS = "parts/";
+
+    /** What an image must leave free on the disk that also has the registry. */
+    private static final long DISK_RESERVE_BYTES = 1L << 30;
 
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
     private static final Duration SWEEP_INTERVAL = Duration.ofMinutes(10);
@@ -183,6 +187,22 @@ public final class Bundles implements StoreArea.Open, AutoCloseable {
     /** Runs the work on another thread. The result arrives on the caller's context. */
     <T> Future<T> submit(Work<T> work) {
         return threads.submit(this, () -> work.run(catalog()));
+    }
+
+    /** Stores the bundle if all its parts are there, and returns those that are missing. */
+    List<BundleManifest.Part> create(BundleCatalog catalog, BundleCatalog.Account account, BundleManifest manifest)
+            throws IOException {
+        var missing = catalog.create(account, manifest);
+        if (StoredImage.isImage(manifest) && !missing.isEmpty()) {
+            long needed = missing.stream().mapToLong(BundleManifest.Part::size).sum() + DISK_RESERVE_BYTES;
+            if (store.ownUsableBytes().orElse(needed) < needed) {
+                throw new HttpException(
+                        413,
+                        "The image needs %s free on the master's disk. Ask an operator to free space, or to run 'moor setup --store'."
+                                .formatted(BundleCatalog.size(needed)));
+            }
+        }
+        return missing;
     }
 
     /** Responds to an agent. The future always succeeds. */

@@ -2,6 +2,7 @@ package io.moorage.master.bundles;
 
 import io.moorage.api.Role;
 import io.moorage.api.bundle.BundleManifest;
+import io.moorage.api.bundle.StoredImage;
 import io.moorage.api.store.ObjectStore;
 import io.moorage.trust.VerifiedStream;
 import java.io.ByteArrayInputStream;
@@ -34,6 +35,7 @@ final class RoleBundles {
     private final Map<String, Stored> manifests = new HashMap<>();
     private final Map<String, Stored> parts = new HashMap<>();
     private final Map<String, Long> bundleBytes = new HashMap<>();
+    private final Set<String> images = new HashSet<>();
     private long usedBytes;
 
     RoleBundles(Role role, ObjectStore store) {
@@ -59,15 +61,20 @@ final class RoleBundles {
         return Collections.unmodifiableMap(bundleBytes);
     }
 
+    Optional<StoredImage> image(String digest) {
+        return images.contains(digest) ? Optional.of(new StoredImage(BundleManifest.idOf(digest))) : Optional.empty();
+    }
+
     /** Reads the index from the store. An object that is new to the index counts as just used. */
     void refresh(Instant now) throws IOException {
         // Parts first: a part that is being moved here must not be seen without its manifest.
         refresh(parts, store.list(keys.parts()), now);
         refresh(manifests, store.list(keys.manifests()), now);
         bundleBytes.keySet().retainAll(manifests.keySet());
+        images.retainAll(manifests.keySet());
         for (var digest : manifests.keySet()) {
             if (!bundleBytes.containsKey(digest)) {
-                bundleBytes.put(digest, read(digest).map(BundleManifest::bytes).orElse(0L));
+                read(digest).ifPresentOrElse(manifest -> describe(digest, manifest), () -> bundleBytes.put(digest, 0L));
             }
         }
         usedBytes = Stream.concat(parts.values().stream(), manifests.values().stream())
@@ -137,7 +144,14 @@ final class RoleBundles {
             write(keys.manifest(digest), encoded);
         }
         add(manifests, digest, new Stored(encoded.length, now));
+        describe(digest, manifest);
+    }
+
+    private void describe(String digest, BundleManifest manifest) {
         bundleBytes.put(digest, manifest.bytes());
+        if (StoredImage.isImage(manifest)) {
+            images.add(digest);
+        }
     }
 
     private void add(Map<String, Stored> index, String digest, Stored stored) {
@@ -179,6 +193,7 @@ final class RoleBundles {
     private void deleteManifest(String digest) throws IOException {
         delete(manifests, digest, keys.manifest(digest));
         bundleBytes.remove(digest);
+        images.remove(digest);
     }
 
     /** Deletes those of the candidates that no bundle has. */

@@ -9,7 +9,7 @@ public final class HttpException extends RuntimeException {
         this.status = status;
     }
 
-    int status() {
+    public int status() {
         return status;
     }
 }

@@ -11,8 +11,9 @@ import io.moorage.protocol.Operation;
 import io.moorage.protocol.Parameter;
 import io.moorage.protocol.json.Field;
 import java.util.List;
+import java.util.Optional;
 
-/** Bundles: the local directories that definitions name in {@code workdir}. */
+/** Bundles: the local directories that definitions name in {@code workdir}, and stored images. */
 public final class BundleApi {
     /** Enough for the 65,536 parts that a bundle may have. */
     private static final int MANIFEST_BYTES_MAX = 8 << 20;
@@ -70,7 +71,9 @@ public final class BundleApi {
             long bytes,
 
             @Field("Whether a stored definition, an earlier version of one or a task refers to it.")
-            boolean inUse) {}
+            boolean inUse,
+
+            @Field("For an image, the value for `image`.") Optional<String> image) {}
 
     public record BundleRole(
             String role,
@@ -85,7 +88,13 @@ public final class BundleApi {
             String path,
             @Field("`added`, `changed` or `removed`.") String change) {}
 
-    public record BundleLimits(long bundleBytes, long quotaBytes, String defaultRole) {}
+    public record BundleLimits(
+            long bundleBytes,
+            long quotaBytes,
+            String defaultRole,
+
+            @Field("The CPU architecture of the leading master. Absent if it is too old to store images.")
+            Optional<String> architecture) {}
 
     public record BundleParts(List<BundlePart> parts) implements Confidential {}
 

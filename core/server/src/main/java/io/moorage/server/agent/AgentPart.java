@@ -99,9 +99,10 @@ public final class AgentPart {
         if (keeperAhead) {
             processes.ifPresent(ProcessContainerizer::startKeeperAhead);
         }
-        var docker = DockerPart.runtime(flags, data, ip, plugins.prepared(), secrets, names.source(), images -> {
-            images.enableIf(this::separatesTeams);
-            images.findRolesWith(id -> roles.apply(id));
+        var docker = DockerPart.runtime(flags, data, ip, plugins.prepared(), secrets, names.source(), runtime -> {
+            runtime.imageAccess().enableIf(this::separatesTeams);
+            runtime.imageAccess().findRolesWith(id -> roles.apply(id));
+            runtime.storedImages().connect(fetcher.imageDownloads(), fetcher.images());
         });
         views = processes.map(ProcessContainerizer::views);
         views.ifPresent(own -> own.enableIf(this::separatesTeams));
@@ -189,6 +190,8 @@ public final class AgentPart {
             roles = id -> agent.image().roleOf(id);
             fetcher.inputs().connect(agent::openInput);
             fetcher.bundles().connect(agent.bundles()::copy);
+            fetcher.images().connect(data.resolve("image-layers"), agent.bundles()::imageStore);
+            fetcher.imageDownloads().servedIf(agent.bundles()::servesImages);
             agent.forwardPortsWith(new TaskSockets(users, settings.ip())::connect);
             agent.findAddressUseWith(this::addressUse);
             access.follow(agent::defaults);

@@ -5,7 +5,6 @@ import io.moorage.agent.runtime.docker.DockerContainerizer;
 import io.moorage.agent.runtime.docker.DockerDiscovery;
 import io.moorage.agent.runtime.docker.DockerEngine;
 import io.moorage.agent.runtime.docker.EngineUnavailableException;
-import io.moorage.agent.runtime.docker.ImageAccess;
 import io.moorage.agent.runtime.docker.LeftContainers;
 import io.moorage.agent.runtime.isolation.PortsIsolator;
 import io.moorage.agent.runtime.names.TaskNames;
@@ -42,7 +41,7 @@ public final class DockerPart {
             Isolator plugins,
             TaskSecrets secrets,
             TaskNames.Source names,
-            Consumer<ImageAccess> imageRules) {
+            Consumer<DockerContainerizer> connectImages) {
         var choice = flags.runtime();
         if (choice == RuntimeChoice.process) {
             return Optional.empty();
@@ -51,7 +50,7 @@ public final class DockerPart {
                 () -> probe(choice, data),
                 () -> {
                     var runtime = start(data, ip, flags, plugins, secrets, names);
-                    imageRules.accept(runtime.imageAccess());
+                    connectImages.accept(runtime);
                     return runtime;
                 },
                 usedBefore(data));

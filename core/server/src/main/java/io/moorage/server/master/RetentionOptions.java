@@ -73,7 +73,7 @@ final class RetentionOptions {
             names = "--bundle-quota",
             paramLabel = "SIZE",
             converter = ByteSize.class,
-            description = "size of all uploaded directories of one tenant (default: 10GB)")
+            description = "size of all uploaded directories and stored images of one tenant (default: 50GB)")
     private long quotaBytes = BundleConfig.DEFAULT.quotaBytes();
 
     @Option(

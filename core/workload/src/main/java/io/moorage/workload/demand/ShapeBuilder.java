@@ -5,7 +5,6 @@ import io.moorage.api.Experimental;
 import io.moorage.api.OfferConstraints;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
-import io.moorage.api.RuntimeStatus;
 import io.moorage.api.demand.AgentChoice;
 import io.moorage.api.demand.Shape;
 import io.moorage.api.scheduler.ClusterVolume;
@@ -236,11 +235,7 @@ public final class ShapeBuilder {
                         .toList(),
                 List.copyOf(excluded),
                 Math.min(perAgentMax, perHostMax),
-                spec.options().python().isPresent()
-                        ? List.of(
-                                spec.image().isPresent() ? RuntimeStatus.DOCKER : RuntimeStatus.PROCESS,
-                                RuntimeStatus.PYTHON)
-                        : List.of(spec.image().isPresent() ? RuntimeStatus.DOCKER : RuntimeStatus.PROCESS));
+                spec.runtimes());
         var needed = claim.revocable() ? resources.asRevocable().plus(resources.minus(resources.scalars())) : resources;
         if (volumeDiskMib > 0 && !claim.revocable()) {
             needed = needed.plus(Resources.of(0, 0, (double) Math.ceilDiv(volumeDiskMib, count)));

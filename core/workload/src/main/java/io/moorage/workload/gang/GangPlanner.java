@@ -66,7 +66,7 @@ final class GangPlanner {
                                 member.spec().constraints(),
                                 member.spec().machines(),
                                 member.spec().mounts(),
-                                member.spec().image().isPresent()))
+                                member.spec().runtimes()))
                         .toList());
     }
 

@@ -2,26 +2,28 @@ package io.moorage.workload.offer;
 
 import io.moorage.api.Experimental;
 import io.moorage.api.RuntimeStatus;
+import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** A decider that rejects agents without the required runtime: Docker for an image, and the process runtime otherwise. */
 @Experimental(since = "0.1")
 public final class RuntimeDecider<W> implements Decider<W> {
     private final Predicate<W> hasImage;
-    private final Predicate<W> hasPython;
+    private final Function<W, List<String>> runtimes;
 
     public RuntimeDecider(Predicate<W> hasImage) {
-        this(hasImage, work -> false);
+        this(hasImage, work -> List.of());
     }
 
     /**
-     * Creates a decider that also checks the work with a Python environment.
+     * Creates a decider that also checks the other names of {@link RuntimeStatus} that the work needs.
      *
      * @since 0.5
      */
-    public RuntimeDecider(Predicate<W> hasImage, Predicate<W> hasPython) {
+    public RuntimeDecider(Predicate<W> hasImage, Function<W, List<String>> runtimes) {
         this.hasImage = hasImage;
-        this.hasPython = hasPython;
+        this.runtimes = runtimes;
     }
 
     @Override
@@ -37,10 +39,17 @@ public final class RuntimeDecider<W> implements Decider<W> {
                     "agent %s has no working firewall plugin, which 'protect_services' needs (see moor doctor)"
                             .formatted(offer.label()));
         }
-        if (!offer.hasRuntime(RuntimeStatus.PYTHON) && hasPython.test(work)) {
+        if (!offer.hasRuntime(RuntimeStatus.PYTHON) && runtimes.apply(work).contains(RuntimeStatus.PYTHON)) {
             return new Verdict.No(
                     Verdict.Reason.CONSTRAINT,
                     "agent %s cannot install Python environments: it is older than 0.5, or lacked python3 or uv at its start"
+                            .formatted(offer.label()));
+        }
+        if (!offer.hasRuntime(RuntimeStatus.STORED_IMAGES)
+                && runtimes.apply(work).contains(RuntimeStatus.STORED_IMAGES)) {
+            return new Verdict.No(
+                    Verdict.Reason.CONSTRAINT,
+                    "agent %s is too old for an image in the cluster's store (see moor agents)"
                             .formatted(offer.label()));
         }
         boolean image = hasImage.test(work);

@@ -24,8 +24,8 @@ import java.util.stream.Stream;
  */
 @Experimental(since = "0.2")
 public final class TaskCandidate {
-    private static final RuntimeDecider<TaskSpec> RUNTIME = new RuntimeDecider<>(
-            spec -> spec.image().isPresent(), spec -> spec.options().python().isPresent());
+    private static final RuntimeDecider<TaskSpec> RUNTIME =
+            new RuntimeDecider<>(spec -> spec.image().isPresent(), TaskSpec::runtimes);
 
     private final TaskSpec spec;
     private final Groups noPeers = new Groups(Set.of(), 0);
@@ -77,7 +77,7 @@ public final class TaskCandidate {
                 Decider.named("volumes", (work, offer) -> checkVolumes(spec.apply(work), offer)),
                 new RuntimeDecider<>(
                         work -> spec.apply(work).image().isPresent(),
-                        work -> spec.apply(work).options().python().isPresent()),
+                        work -> spec.apply(work).runtimes()),
                 new ConstraintDecider<>(constraintsName, candidate),
                 new StayingDecider<>(),
                 new ScalarDecider<>(spec.andThen(TaskSpec::sizes), spec.andThen(TaskSpec::claim)),

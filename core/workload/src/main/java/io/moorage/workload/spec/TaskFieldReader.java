@@ -100,16 +100,14 @@ record TaskFieldReader(Values task, Predicate<String> launchVariables) {
                     .filter(any -> !volumes.isEmpty());
         }
         var fields = image.get();
-        if (!fields.text("name").matches("\\S+")) {
-            fields.invalid("", "Must be an image name without spaces, such as python:3.12.");
-        }
+        var name = ImageField.name(fields);
         var options = fields.texts("options").stream()
                 .map(option -> option.split("=", 2))
                 .map(parts -> new ContainerInfo.Parameter(parts[0], parts.length == 2 ? parts[1] : ""))
                 .toList();
         return Optional.of(new ContainerSpec(
                 ContainerSpec.Type.DOCKER,
-                fields.text("name"),
+                name,
                 fields.is("pull", "always"),
                 fields.flag("privileged"),
                 options,

@@ -46,24 +46,7 @@ public final class TaskFields {
 
     /** What a task runs and needs. The parts of a workload, such as containers and steps, can inherit these. */
     public static final List<Field> PROGRAM = List.of(
-            Field.object(
-                            "image",
-                            "The Docker image to run. Without one, the task is a process on the host.",
-                            Field.text("name", "The image's name, such as python:3.12.")
-                                    .required(),
-                            Field.choice("pull", List.of("missing", "always"), "When the agent pulls the image.")
-                                    .byDefault("missing")
-                                    .formerly("forcePullImage", "forcePull"),
-                            Field.text(
-                                            "login",
-                                            "The name of a secret with the registry login, as a Docker config.json. The task cannot read it.")
-                                    .formerly("pullConfig"),
-                            Field.flag("privileged", "Whether the container has access to the host."),
-                            Field.text("options", "Options of 'docker run' as KEY=VALUE, such as shm-size=256m.")
-                                    .list(SpecLimits.PARAMETERS_MAX)
-                                    .formerly("parameters"))
-                    .shortFor("name")
-                    .formerly("container"),
+            ImageField.FIELD,
             BuildField.FIELD,
             COMMAND,
             Field.text(

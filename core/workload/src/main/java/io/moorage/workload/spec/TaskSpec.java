@@ -5,7 +5,9 @@ import io.moorage.api.ContainerInfo;
 import io.moorage.api.Experimental;
 import io.moorage.api.FetchUri;
 import io.moorage.api.Role;
+import io.moorage.api.RuntimeStatus;
 import io.moorage.api.SecretReference;
+import io.moorage.api.bundle.StoredImage;
 import io.moorage.workload.mount.KnownVolumes;
 import io.moorage.workload.mount.NamedMount;
 import io.moorage.workload.offer.PlacementNeeds;
@@ -259,6 +261,19 @@ public record TaskSpec(
     /** Returns the Docker image, or empty for a process. */
     public Optional<String> image() {
         return container.map(ContainerSpec::image).filter(name -> !name.isEmpty());
+    }
+
+    /**
+     * Returns the names that must not be among an agent's missing runtimes.
+     *
+     * @since 0.5
+     */
+    public List<String> runtimes() {
+        if (image().flatMap(StoredImage::parse).isPresent()) {
+            return List.of(RuntimeStatus.DOCKER, RuntimeStatus.STORED_IMAGES);
+        }
+        var runtime = image().isPresent() ? RuntimeStatus.DOCKER : RuntimeStatus.PROCESS;
+        return options().python().isPresent() ? List.of(runtime, RuntimeStatus.PYTHON) : List.of(runtime);
     }
 
     /**

@@ -191,6 +191,7 @@ public final class LinkedAgent implements AutoCloseable, WebSocket.Listener {
             case ToAgent.Addresses addresses -> {}
             case ToAgent.Protection protection -> {}
             case ToAgent.RepositoryAccess access -> {}
+            case ToAgent.MissingParts parts -> {}
             case ToAgent.LogArchived archived -> {}
             case ToAgent.VolumeOrders orders -> {}
             case ToAgent.CheckWithdrawals check -> say(check.response(withdrawal -> false));

@@ -10,6 +10,7 @@ import io.moorage.service.engine.launch.RegionDecider;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.workload.spec.Constraint;
 import io.moorage.workload.spec.TaskSpec;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,9 +60,9 @@ final class MatchingAgents {
     }
 
     private boolean active(Known known, AppDefinition app) {
-        var runtime = app.spec().image().isPresent() ? RuntimeStatus.DOCKER : RuntimeStatus.PROCESS;
         return known.agent.state() == ClusterAgent.State.ACTIVE
-                && !known.agent.missingRuntimes().contains(runtime)
+                && Collections.disjoint(
+                        known.agent.missingRuntimes(), app.spec().runtimes())
                 && !(ServiceProtection.covers(app.roles().role())
                         && known.agent.missingRuntimes().contains(RuntimeStatus.FIREWALL))
                 && matches(known, app.spec());

@@ -141,7 +141,7 @@ final class ContainerUser {
     }
 
     private InspectImageResponse inspect(ContainerConfig container) throws EngineUnavailableException {
-        var image = container.task().container().orElseThrow().image();
+        var image = engine.reference(container.task().container().orElseThrow().image());
         return engine.call(docker -> docker.inspectImageCmd(image).exec());
     }
 

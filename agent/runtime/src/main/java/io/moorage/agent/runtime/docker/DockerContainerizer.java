@@ -120,6 +120,10 @@ public final class DockerContainerizer implements Containerizer, ImageUsers {
         return work.access();
     }
 
+    public StoredImages storedImages() {
+        return work.stored();
+    }
+
     public ImageCollector images() {
         return work.collector();
     }

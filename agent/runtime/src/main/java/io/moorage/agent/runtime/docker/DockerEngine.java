@@ -21,6 +21,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +46,7 @@ public final class DockerEngine implements AutoCloseable {
     private record KnownInfo(JsonNode info, long atNanos) {}
 
     private volatile @Nullable KnownInfo knownInfo;
+    private volatile UnaryOperator<String> references = UnaryOperator.identity();
     private final DockerHttpClient http;
     private final DockerClient client;
     private final URI address;
@@ -116,6 +118,15 @@ public final class DockerEngine implements AutoCloseable {
     private static String absent(String why) {
         return "Cannot reach a Docker engine (%s). To run tasks with an image, start Docker and give the agent's user access to its socket, or set DOCKER_HOST to its address."
                 .formatted(why);
+    }
+
+    void findImagesWith(UnaryOperator<String> source) {
+        references = source;
+    }
+
+    /** Returns the name under which the engine knows a task's image. For a stored image, that is its ID. */
+    String reference(String image) {
+        return references.apply(image);
     }
 
     /** Returns the address for a plain connection. */

@@ -123,7 +123,7 @@ final class DockerStart {
     private boolean create(ContainerConfig container, Isolation isolation)
             throws IOException, EngineUnavailableException {
         var info = container.task().container().orElseThrow();
-        var create = engine.streams().createContainerCmd(info.image());
+        var create = engine.streams().createContainerCmd(engine.reference(info.image()));
         RequestedDirectories.createOnHost(container);
         var logs = LogDrivers.of(engine.info()).limitedTo(DockerDisk.logFileBytes(engine, config));
         creation.describe(container, isolation, logs, MesosImage.inspect(engine, info), create);

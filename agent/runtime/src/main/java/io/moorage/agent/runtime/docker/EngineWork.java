@@ -11,6 +11,7 @@ import io.moorage.agent.runtime.account.ImageUsers;
 import io.moorage.agent.runtime.account.UserIds;
 import io.moorage.api.Blob;
 import io.moorage.api.ContainerId;
+import io.moorage.api.bundle.StoredImage;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.Limitation;
 import io.moorage.api.isolation.Limits;
@@ -62,6 +63,7 @@ final class EngineWork implements AutoCloseable {
     private final ImageAccess access;
     private final DockerDisk disk;
     private final ImageCollector collector;
+    private final StoredImages stored;
     private final ContainerUser user;
     /** The containers whose forced pull is done before their launch. */
     private final Set<ContainerId> pulled = ConcurrentHashMap.newKeySet();
@@ -96,6 +98,7 @@ final class EngineWork implements AutoCloseable {
         access = new ImageAccess(engine, config.stateDirectory());
         disk = new DockerDisk(engine, config);
         collector = new ImageCollector(engine, disk, config.stateDirectory());
+        stored = new StoredImages(engine, access.loaded(), images, collector, config.pullStallTimeout());
         user = new ContainerUser(engine, config);
         starting = new DockerStart(engine, isolators, config, groups, images, access, idle, user, names);
         starters = threads("docker-start-", config.startsMax());
@@ -114,10 +117,26 @@ final class EngineWork implements AutoCloseable {
         return collector;
     }
 
+    StoredImages stored() {
+        return stored;
+    }
+
     /** Returns why the pull failed. */
     private Optional<String> pullImage(ContainerConfig container, boolean forced, Consumer<String> progress)
             throws EngineUnavailableException, InterruptedException {
         var image = container.task().container().orElseThrow().image();
+        var inStore = StoredImage.parse(image);
+        if (inStore.isPresent()) {
+            var role = access.roleOf(container);
+            return role.isPresent()
+                    ? stored.load(role.get(), inStore.get(), progress)
+                    : Optional.of("the master named no role for the task");
+        }
+        if (access.namesStoredImageById(image)) {
+            return Optional.of(
+                    "image '%s' belongs to a role, so it cannot be named by Docker's ID. Use its stored name, which 'moor bundles' lists"
+                            .formatted(image));
+        }
         boolean present = !forced && images.present(image);
         if (present && !access.isClosedTo(container)) {
             return Optional.empty();

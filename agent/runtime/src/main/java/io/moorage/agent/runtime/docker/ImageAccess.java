@@ -4,6 +4,7 @@ import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.core.DockerClientConfig;
 import io.moorage.api.ContainerId;
 import io.moorage.api.Role;
+import io.moorage.api.bundle.StoredImage;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Lets a task run an image that came with a task's credentials only after its own role has pulled it, as in Kubernetes'
- * KEP-2535. The agent's own credentials serve every role. Blocks; thread-safe.
+ * KEP-2535. The agent's own credentials serve every role. A stored image runs only under its stored name, for its own role. Blocks; thread-safe.
  *
  * <p>A role keeps its access until the image is removed, even if its login is revoked. Agents that share an engine do not
  * know of each other's pulls.
@@ -34,6 +35,7 @@ public final class ImageAccess {
 
     private final DockerEngine engine;
     private final PrivateImages records;
+    private final LoadedImages loaded;
     private volatile BooleanSupplier enabled = () -> false;
     private volatile Function<ContainerId, Optional<Role>> roles = id -> Optional.empty();
 
@@ -45,6 +47,8 @@ public final class ImageAccess {
 
     ImageAccess(DockerEngine engine, Path stateDirectory) {
         this.engine = engine;
+        loaded = new LoadedImages(stateDirectory.resolve("stored-images.json"));
+        engine.findImagesWith(loaded::reference);
         records = new PrivateImages(stateDirectory.resolve("private-images.json"));
         records.unsettled().forEach(repository -> abandonedAtNanos.put(repository, System.nanoTime()));
     }
@@ -57,14 +61,35 @@ public final class ImageAccess {
         roles = source;
     }
 
-    /** Returns whether the engine has the container's image, but the container must pull it first. */
+    LoadedImages loaded() {
+        return loaded;
+    }
+
+    Optional<Role> roleOf(ContainerConfig container) {
+        return roles.apply(container.containerId());
+    }
+
+    /** Returns whether the name is the engine's ID of a stored image, or an abbreviation of it. */
+    boolean namesStoredImageById(String name) throws EngineUnavailableException {
+        return !loaded.isEmpty() && inspect(name).filter(loaded::hides).isPresent();
+    }
+
+    /** Returns whether the container must first pull or load its image, even if the engine has it. */
     boolean isClosedTo(ContainerConfig container) throws EngineUnavailableException {
+        if (StoredImage.parse(imageOf(container)).isPresent()) {
+            return roleOf(container)
+                    .filter(role -> loaded.allows(imageOf(container), role))
+                    .isEmpty();
+        }
         return closed(container, imageOf(container)).isPresent();
     }
 
     /** Checks the image that a created container really has, because a pull may have moved the name meanwhile. */
     boolean isClosedTo(ContainerConfig container, String created) throws EngineUnavailableException {
-        return restricts()
+        if (StoredImage.parse(imageOf(container)).isPresent()) {
+            return isClosedTo(container);
+        }
+        return (restricts() || !loaded.isEmpty())
                 && closed(
                                 container,
                                 engine.call(docker -> docker.inspectContainerCmd(created)
@@ -134,7 +159,12 @@ public final class ImageAccess {
             pulling.add(repository);
             if (ownLogin) {
                 if (!records.unsettled().contains(repository)) {
-                    records.begin(repository, list().orElse(List.of()));
+                    // A stored image is not open, so it must not become so when the pull gives it a name.
+                    records.begin(
+                            repository,
+                            list().orElse(List.of()).stream()
+                                    .filter(image -> !loaded.hides(image))
+                                    .toList());
                 }
                 records.save();
             }
@@ -184,7 +214,11 @@ public final class ImageAccess {
     }
 
     private Optional<LocalImage> closed(ContainerConfig container, String name) throws EngineUnavailableException {
-        return restricts() ? inspect(name).filter(image -> !records.allows(image, owner(container))) : Optional.empty();
+        boolean restricts = restricts();
+        return restricts || !loaded.isEmpty()
+                ? inspect(name)
+                        .filter(image -> loaded.hides(image) || (restricts && !records.allows(image, owner(container))))
+                : Optional.empty();
     }
 
     /** Child roles can be separate tenants, so each pulls for itself. */

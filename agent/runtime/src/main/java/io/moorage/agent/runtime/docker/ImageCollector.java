@@ -74,7 +74,7 @@ public final class ImageCollector {
     /** Notes that a container no longer needs its image. Does not block. */
     void released(String name) {
         if (recentUses.size() < RECENT_USES_MAX) {
-            recentUses.put(name, Instant.now());
+            recentUses.put(engine.reference(name), Instant.now());
         }
     }
 
@@ -98,6 +98,20 @@ public final class ImageCollector {
             return error;
         } finally {
             adding.remove(name);
+        }
+    }
+
+    /** Records an image as the agent's own, unless it has a name. */
+    void adopt(LocalImage image) {
+        lock.lock();
+        try {
+            if (image.nameCount() == 0) {
+                own.add(image.id(), image, List.of(), Instant.now());
+                own.save();
+                noneFoundAtNanos.clear();
+            }
+        } finally {
+            lock.unlock();
         }
     }
 
@@ -212,7 +226,9 @@ public final class ImageCollector {
                 .collect(Collectors.toSet());
         images.get().forEach(image -> ids.add(image.parentId()));
         var names = new HashSet<>(adding);
-        wanted.get().forEach(config -> config.task().container().ifPresent(info -> names.add(info.image())));
+        wanted.get()
+                .forEach(config ->
+                        config.task().container().ifPresent(info -> names.add(engine.reference(info.image()))));
         return own.update(
                 images.get(),
                 image -> ids.contains(image.id()) || names.stream().anyMatch(image::isNamed),

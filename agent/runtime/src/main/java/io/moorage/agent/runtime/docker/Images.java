@@ -36,7 +36,9 @@ final class Images {
 
     boolean present(String image) throws EngineUnavailableException {
         try {
-            return engine.call(docker -> docker.inspectImageCmd(image).exec()) != null;
+            return engine.call(docker ->
+                            docker.inspectImageCmd(engine.reference(image)).exec())
+                    != null;
         } catch (NotFoundException e) {
             return false;
         }

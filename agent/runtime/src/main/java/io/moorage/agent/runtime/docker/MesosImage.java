@@ -24,7 +24,8 @@ record MesosImage(List<String> entrypoint, List<String> cmd, String workingDirec
         if (!info.mesosImage()) {
             return Optional.empty();
         }
-        var image = engine.call(docker -> docker.inspectImageCmd(info.image()).exec());
+        var image = engine.call(
+                docker -> docker.inspectImageCmd(engine.reference(info.image())).exec());
         var config = Objects.requireNonNullElseGet(image.getConfig(), ContainerConfig::new);
         return Optional.of(new MesosImage(
                 words(config.getEntrypoint()),

@@ -73,8 +73,8 @@ record VolumeSeeding(DockerEngine engine, String owner) {
             throws IOException, EngineUnavailableException {
         // With these labels it is removed as an orphan if the agent stops now, or at any time.
         var labels = Map.of(ContainerLabels.AGENT, owner, ContainerLabels.CONTAINER, "seed-" + UUID.randomUUID());
-        var id = engine.call(docker -> docker.createContainerCmd(
-                                container.task().container().orElseThrow().image())
+        var id = engine.call(docker -> docker.createContainerCmd(engine.reference(
+                                container.task().container().orElseThrow().image()))
                         .withEntrypoint("/never-started")
                         .withLabels(labels)
                         .withHostConfig(new HostConfig().withNetworkMode("none"))

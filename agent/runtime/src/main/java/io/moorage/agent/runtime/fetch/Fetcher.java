@@ -25,6 +25,8 @@ public final class Fetcher {
     private final FetchSources sources;
     private final FetchCache cache;
     private final TaskBundles bundles;
+    private final ImagePublisher images;
+    private final ImageDownloads imageDownloads;
     private final TaskInputs inputs = new TaskInputs();
     private final CompletableFuture<Function<ContainerId, Optional<Role>>> roles = new CompletableFuture<>();
     private final LongAdder succeeded = new LongAdder();
@@ -37,6 +39,8 @@ public final class Fetcher {
                 new HadoopClient(settings.hadoopHome(), settings.hadoopTimeout(), environment));
         cache = new FetchCache(settings.cacheDirectory(), settings.cacheBytes(), FetchCache.FILES_MAX);
         bundles = new TaskBundles(cache);
+        images = new ImagePublisher();
+        imageDownloads = new ImageDownloads(bundles);
     }
 
     /** Sets whether downloads are kept from protected services. */
@@ -121,6 +125,14 @@ public final class Fetcher {
 
     public TaskBundles bundles() {
         return bundles;
+    }
+
+    public ImagePublisher images() {
+        return images;
+    }
+
+    public ImageDownloads imageDownloads() {
+        return imageDownloads;
     }
 
     public FetchCache cache() {

@@ -5,6 +5,8 @@ import io.moorage.api.ExecutorInfo;
 import io.moorage.api.Role;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
+import io.moorage.api.bundle.ImageBuild;
+import io.moorage.api.bundle.StoredImage;
 import io.moorage.engine.state.ClusterState;
 import java.util.stream.Stream;
 
@@ -20,11 +22,29 @@ public final class BundleAccess {
                         && bundles(task.info()).findAny().isPresent());
     }
 
-    /** Returns the IDs of the bundles of a task and of its executor. */
+    /** Returns whether the agent may store images for the role, which it may only while it runs a build of that role. */
+    public static boolean allowsImageUpload(ClusterState state, AgentId requester, Role role) {
+        return state.agent(requester).stream()
+                .flatMap(agent -> agent.tasks().values().stream())
+                .anyMatch(task ->
+                        !task.latest().terminal() && task.role().equals(role) && ImageBuild.isBuild(task.info()));
+    }
+
+    /** Returns the stored images of a task and of its executor. */
+    public static Stream<StoredImage> images(TaskInfo task) {
+        return Stream.concat(task.container().stream(), task.executor().flatMap(ExecutorInfo::container).stream())
+                .flatMap(container -> StoredImage.parse(container.image()).stream());
+    }
+
+    /** Returns the IDs of the bundles of a task and of its executor, including their images. */
     public static Stream<String> bundles(TaskInfo task) {
         var fetched = Stream.concat(Stream.of(task.command()), task.executor().map(ExecutorInfo::command).stream())
                 .flatMap(command -> command.uris().stream())
                 .flatMap(uri -> uri.bundle().stream());
-        return Stream.concat(fetched, task.python().stream().flatMap(python -> python.bundles().stream()));
+        return Stream.of(
+                        fetched,
+                        task.python().stream().flatMap(python -> python.bundles().stream()),
+                        images(task).map(StoredImage::bundleId))
+                .flatMap(ids -> ids);
     }
 }

@@ -1,0 +1,50 @@
+package io.moorage.agent.runtime.fetch;
+
+import io.moorage.api.Role;
+import io.moorage.api.bundle.BundleManifest;
+import io.moorage.api.bundle.BundleManifest.Part;
+import io.moorage.api.bundle.StoredImage;
+import io.moorage.trust.image.ImageLayout;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/** Reads stored images from the master. Layers bypass the fetcher cache, because Docker keeps them. Blocks; thread-safe. */
+public final class ImageDownloads {
+    private final TaskBundles bundles;
+    private volatile BooleanSupplier served = () -> true;
+
+    ImageDownloads(TaskBundles bundles) {
+        this.bundles = bundles;
+    }
+
+    /** Sets the test of whether the leading master is new enough. */
+    public void servedIf(BooleanSupplier condition) {
+        served = condition;
+    }
+
+    /** Fails unless the image is the role's own. */
+    public ImageLayout layout(Role role, StoredImage image) throws IOException, InterruptedException {
+        if (!served.getAsBoolean()) {
+            throw new IOException("the leading master is too old to serve images");
+        }
+        try {
+            var manifest = BundleManifest.decode(
+                    bundles.download(role, BundleManifest.digestOf(image.bundleId()), Optional.empty()));
+            return ImageLayout.read(manifest, part -> download(role, part));
+        } catch (IllegalArgumentException e) {
+            throw new IOException("its manifest is damaged, or newer than this agent", e);
+        }
+    }
+
+    /** Returns the bytes of a layer. Each part is verified, but not the layer's ID. */
+    public InputStream open(Role role, ImageLayout.Layer layer) {
+        return new PartStream(layer.parts(), part -> new ByteArrayInputStream(download(role, part)));
+    }
+
+    private byte[] download(Role role, Part part) throws IOException, InterruptedException {
+        return bundles.download(role, part.sha256(), Optional.of(part.size()));
+    }
+}
