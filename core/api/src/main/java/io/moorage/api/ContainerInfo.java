@@ -195,8 +195,25 @@ public record ContainerInfo(
     /** A mapping from a host port to a container port. */
     public record PortMapping(int hostPort, int containerPort, String protocol) {}
 
-    /** A host directory mounted in the container. */
-    public record Volume(String hostPath, String containerPath, boolean readOnly) {
+    /**
+     * A directory mounted in the container.
+     *
+     * @param temporary present if the mount is not a path of the host. It needs an image. Since 0.5.
+     */
+    public record Volume(
+            String hostPath,
+            String containerPath,
+            boolean readOnly,
+            @Requires(TemporaryMount.CAPABILITY) Optional<TemporaryMount> temporary) {
+        public Volume {
+            temporary = temporary == null ? Optional.empty() : temporary;
+        }
+
+        /** Creates the mount of a host path. */
+        public Volume(String hostPath, String containerPath, boolean readOnly) {
+            this(hostPath, containerPath, readOnly, Optional.empty());
+        }
+
         /**
          * Returns whether this mounts the whole persistent volume that has the given name in the task's sandbox. The
          * agent then mounts that volume without resolving {@code hostPath}, so the mount gives no access to the host.

@@ -10,9 +10,12 @@ package io.moorage.api;
 public final class DockerVariables {
     /**
      * Paths in the container, separated by colons, whose directories are created if they are missing. Each is the mount point
-     * of a host path, or is in a persistent volume that is still empty.
+     * of a host path, or is in a volume that is still empty.
      */
     public static final String CREATE_DIRECTORIES = "MOORAGE_CREATE_DIRECTORIES";
+
+    /** Paths in the container, separated by colons, whose new named volumes do not get the image's files. */
+    public static final String EMPTY_VOLUMES = "MOORAGE_EMPTY_VOLUMES";
 
     /** With the value {@code true}, the parameter {@code stop-signal} or the image's STOPSIGNAL replaces SIGTERM. */
     public static final String USE_STOP_SIGNAL = "MOORAGE_USE_STOP_SIGNAL";

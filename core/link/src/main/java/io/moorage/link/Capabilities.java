@@ -7,6 +7,7 @@ import io.moorage.api.GroupMemberKind;
 import io.moorage.api.PythonEnvironment;
 import io.moorage.api.SecretReference;
 import io.moorage.api.TaskMailbox;
+import io.moorage.api.TemporaryMount;
 import io.moorage.api.TokenScope;
 import io.moorage.api.VolumeMount;
 import io.moorage.api.bundle.ImageBuild;
@@ -79,6 +80,7 @@ public final class Capabilities {
             "executors",
             "health-checks",
             ContainerInfo.IMAGE_USERS_CAPABILITY,
+            TemporaryMount.CAPABILITY,
             "key-rotation",
             "membership",
             "mesos-images",
@@ -119,6 +121,7 @@ public final class Capabilities {
             "health-checks",
             ContainerInfo.IMAGE_USERS_CAPABILITY,
             ImageBuild.CAPABILITY,
+            TemporaryMount.CAPABILITY,
             "mesos-images",
             "metrics",
             "networks",

@@ -6,6 +6,7 @@ import io.moorage.agent.daemon.disk.LogTimes;
 import io.moorage.agent.daemon.disk.Subdirectories;
 import io.moorage.agent.engine.AgentImage;
 import io.moorage.api.ContainerId;
+import io.moorage.api.containerizer.UploadDirectory;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
@@ -219,6 +220,9 @@ final class OldSandboxes implements AutoCloseable {
 
     private void remove(Path run) {
         try {
+            if (Files.exists(UploadDirectory.of(run))) {
+                FolderRemoval.remove(UploadDirectory.of(run));
+            }
             FolderRemoval.remove(run);
             Files.deleteIfExists(mark(run));
             LogTimes.delete(run);

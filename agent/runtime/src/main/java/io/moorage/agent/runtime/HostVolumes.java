@@ -50,6 +50,9 @@ public final class HostVolumes {
 
     /** Returns the absolute host path of a volume. */
     public static Path source(Path sandbox, ContainerInfo.Volume volume) {
+        if (volume.temporary().isPresent()) {
+            throw new IllegalArgumentException("the volume at '%s' needs an image".formatted(volume.containerPath()));
+        }
         if (volume.hostPath().isEmpty()) {
             throw new IllegalArgumentException("the volume at '%s' has no host path".formatted(volume.containerPath()));
         }

@@ -41,8 +41,11 @@ record ProcessAccess(CommandInfo command, Optional<ContainerInfo> container, Res
         return container.filter(ContainerInfo::hasImage).isPresent();
     }
 
-    /** Returns whether a mount names one of this process's own persistent volumes. */
+    /** Returns whether a mount is temporary, or names one of this process's own persistent volumes. */
     boolean owns(ContainerInfo.Volume mount) {
+        if (mount.temporary().isPresent()) {
+            return hasImage();
+        }
         return resources.persistentVolumes().special().stream()
                 .flatMap(resource -> resource.kind().disk().flatMap(Disk::volume).stream())
                 .anyMatch(volume -> mount.mountsPersistent(volume.containerPath()));

@@ -55,6 +55,13 @@ final class DirectoryScan {
         return scan.entries;
     }
 
+    /** Lists one file under another name. The user has named it, so no ignore file applies and a link is followed. */
+    static List<LocalEntry> ofFile(Path file, String name, Instant now) throws IOException {
+        var scan = new DirectoryScan(file.toRealPath(), now, warning -> {});
+        scan.addFile(scan.root, name, Files.readAttributes(scan.root, BasicFileAttributes.class));
+        return scan.entries;
+    }
+
     /** A program expects the directories of its outputs where they exist locally, even if their contents are not sent. */
     private void addDirectoriesOf(String output) {
         var path = new StringJoiner("/");

@@ -38,6 +38,8 @@ import java.util.stream.Stream;
 
 /** The bundle of a local directory, which is within the master's limit and can be uploaded to any role. */
 public final class LocalBundle {
+    public static final String FILE = "content";
+
     private static final int THREADS = 4;
     private static final int LARGEST_SHOWN = 5;
     private static final int ROUNDS_MAX = 3;
@@ -55,10 +57,19 @@ public final class LocalBundle {
 
     /** Reads the directory, without the {@code omitted} paths. Sends none of it. */
     public LocalBundle(Verb verb, MasterClient master, Path directory, List<String> omitted) {
+        this(verb, master, directory, omitted, false);
+    }
+
+    /** Returns the bundle of one file, which has the name {@link #FILE} there. */
+    public static LocalBundle ofFile(Verb verb, MasterClient master, Path file) {
+        return new LocalBundle(verb, master, file, List.of(), true);
+    }
+
+    private LocalBundle(Verb verb, MasterClient master, Path directory, List<String> omitted, boolean oneFile) {
         this.verb = verb;
         this.master = master;
-        failure = "Cannot upload the directory '%s'.".formatted(directory);
-        if (!Files.isDirectory(directory)) {
+        failure = "Cannot upload the %s '%s'.".formatted(oneFile ? "file" : "directory", directory);
+        if (!oneFile && !Files.isDirectory(directory)) {
             throw FailedException.refused(
                     failure, "It does not exist, or is not a directory.", "Name a local directory, such as '.'.");
         }
@@ -66,7 +77,9 @@ public final class LocalBundle {
         cache = new DigestCache(verb.surroundings().moorHome(), directory);
         try {
             var environment = verb.surroundings().environment();
-            var entries = DirectoryScan.of(directory, omitted, environment, Instant.now(), verb::warn);
+            var entries = oneFile
+                    ? DirectoryScan.ofFile(directory, FILE, Instant.now())
+                    : DirectoryScan.of(directory, omitted, environment, Instant.now(), verb::warn);
             checkSize(entries);
             segments = Segment.split(entries);
         } catch (IOException | UncheckedIOException | IllegalArgumentException e) {

@@ -15,6 +15,7 @@ public final class SourceMap {
     public record Duplicate(String key, int earlierLine, int line) {}
 
     private final IdentityHashMap<JsonNode, Map<String, Integer>> lines = new IdentityHashMap<>();
+    private final IdentityHashMap<JsonNode, Set<String>> replacing = new IdentityHashMap<>();
     private final Set<Duplicate> duplicates = new LinkedHashSet<>();
 
     /** Sets a field and records its line. The last value of a key wins. */
@@ -31,6 +32,15 @@ public final class SourceMap {
     public int line(JsonNode object, String key) {
         var keys = lines.getOrDefault(object, Map.of());
         return keys.getOrDefault(key, keys.values().stream().findFirst().orElse(1));
+    }
+
+    /** Records that a key replaces the one of a file that this one overrides. The key need not have a value. */
+    public void markReplacing(JsonNode object, String key) {
+        replacing.computeIfAbsent(object, absent -> new LinkedHashSet<>()).add(key);
+    }
+
+    public Set<String> replacingKeys(JsonNode object) {
+        return Set.copyOf(replacing.getOrDefault(object, Set.of()));
     }
 
     public List<Duplicate> duplicates() {

@@ -82,13 +82,18 @@ record TaskFieldReader(Values task, Predicate<String> launchVariables) {
                         file.flag("cache")));
             }
         }
+        all.addAll(TemporaryFields.uploads(task));
         return all;
     }
 
     private Optional<ContainerSpec> container(Optional<Values> image) {
         var volumes = new ArrayList<ContainerInfo.Volume>();
         task.objectByName("volumes").forEach((path, volume) -> {
-            if (volume.optionalText("host").filter(host -> !host.isEmpty()).isPresent()) {
+            if (TemporaryFields.selects(volume)) {
+                TemporaryFields.read(task, path, volume).ifPresent(volumes::add);
+            } else if (volume.optionalText("host")
+                    .filter(host -> !host.isEmpty())
+                    .isPresent()) {
                 volumes.add(new ContainerInfo.Volume(volume.text("host"), path, volume.flag("readOnly")));
             } else if (volume.has("host") || volume.json().size() == 1) {
                 // Other fields are the kind's own.

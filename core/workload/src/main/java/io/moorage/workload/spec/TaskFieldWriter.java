@@ -92,14 +92,20 @@ record TaskFieldWriter(ObjectNode json, TaskSpec spec, Consumer<String> lost) {
                 lost.accept("'container.volumes': two volumes have the path '%s'."
                         .formatted(Cursor.shorten(volume.containerPath())));
             }
-            volumes.putObject(volume.containerPath())
-                    .put("host", volume.hostPath())
-                    .put("readOnly", volume.readOnly());
+            var entry = volumes.putObject(volume.containerPath());
+            if (volume.temporary().isPresent()) {
+                TemporaryFields.write(entry, volume, spec.fetch());
+            } else {
+                entry.put("host", volume.hostPath()).put("readOnly", volume.readOnly());
+            }
         }
     }
 
     private void fetch() {
-        var files = spec.fetch();
+        var volumes = spec.container().orElse(ContainerSpec.PROCESS).volumes();
+        var files = spec.fetch().stream()
+                .filter(file -> volumes.stream().noneMatch(volume -> TemporaryFields.fills(file, volume)))
+                .toList();
         var workdir = files.stream()
                 .findFirst()
                 .flatMap(first -> first.bundle().filter(id -> first.equals(FetchUri.ofBundle(id))));

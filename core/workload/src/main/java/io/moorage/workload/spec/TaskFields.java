@@ -42,7 +42,7 @@ public final class TaskFields {
                     Field.text("host", "The path on the agent to mount.").formerly("hostPath"),
                     Field.flag("readOnly", "Whether the task cannot write there.")
                             .formerly("mode")),
-            MountFields.ALL);
+            Field.merge(MountFields.ALL, TemporaryFields.ALL));
 
     /** What a task runs and needs. The parts of a workload, such as containers and steps, can inherit these. */
     public static final List<Field> PROGRAM = List.of(

@@ -81,7 +81,8 @@ public final class TaskUsers {
         return new TaskBuilder(spec, Map.of())
                 .container()
                 .filter(info -> info.hasImage()
-                        && info.volumes().isEmpty()
+                        && info.volumes().stream()
+                                .allMatch(volume -> volume.temporary().isPresent())
                         && ImageUser.conflict(info).isEmpty())
                 .isPresent();
     }

@@ -3,8 +3,11 @@ package io.moorage.agent.daemon.disk;
 import io.moorage.api.ContainerId;
 import io.moorage.api.Resources;
 import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.api.containerizer.UploadDirectory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -12,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /** The disk space that a running task's sandbox occupies, without its volumes. */
 public record SandboxUsage(ContainerConfig container, long usedBytes) {
@@ -26,11 +30,23 @@ public record SandboxUsage(ContainerConfig container, long usedBytes) {
     /** Returns the total of each sandbox, in the unit that an option of {@code du} selects. */
     static <T> List<T> du(String unit, List<ContainerConfig> containers, BiFunction<ContainerConfig, Long, T> result)
             throws IOException {
-        var totals = du(unit, containers.stream().map(ContainerConfig::sandbox).toList());
+        var totals = du(
+                unit,
+                containers.stream()
+                        .flatMap(container -> Stream.concat(
+                                Stream.of(container.sandbox()),
+                                Stream.of(uploads(container)).filter(path -> Files.exists(Path.of(path)))))
+                        .toList());
         return containers.stream()
                 .filter(container -> totals.containsKey(container.sandbox()))
-                .map(container -> result.apply(container, totals.getOrDefault(container.sandbox(), 0L)))
+                .map(container -> result.apply(
+                        container,
+                        totals.getOrDefault(container.sandbox(), 0L) + totals.getOrDefault(uploads(container), 0L)))
                 .toList();
+    }
+
+    private static String uploads(ContainerConfig container) {
+        return UploadDirectory.of(Path.of(container.sandbox())).toString();
     }
 
     /** Returns the total of each directory that exists. */

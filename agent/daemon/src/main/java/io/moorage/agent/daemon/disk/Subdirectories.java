@@ -1,5 +1,6 @@
 package io.moorage.agent.daemon.disk;
 
+import io.moorage.api.containerizer.UploadDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -12,10 +13,11 @@ import java.util.List;
 public final class Subdirectories {
     private Subdirectories() {}
 
-    /** Returns the directories in {@code parent}; none if it does not exist. */
+    /** Returns the directories in {@code parent}, except those of uploads; none if it does not exist. */
     public static List<Path> of(Path parent) throws IOException {
         try (var entries = Files.list(parent)) {
-            return entries.filter(entry -> Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS))
+            return entries.filter(
+                            entry -> Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS) && !UploadDirectory.is(entry))
                     .toList();
         } catch (NoSuchFileException none) {
             return List.of();

@@ -7,6 +7,7 @@ import io.moorage.agent.engine.SandboxLayout;
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.TaskId;
+import io.moorage.api.containerizer.UploadDirectory;
 import io.moorage.endpoints.FilePlaces;
 import io.moorage.endpoints.FileSteps;
 import io.moorage.endpoints.LogPlace;
@@ -98,7 +99,8 @@ final class Sandboxes implements FilePlaces {
             var runs = Path.of(SandboxLayout.runs(
                     agent.workDirectory().toString(), id, new FrameworkId(path.get(1)), new TaskId(path.get(3))));
             var run = path.get(5).equals(LATEST) ? latest(runs) : Optional.of(runs.resolve(path.get(5)));
-            return run.filter(folder -> Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS))
+            return run.filter(folder ->
+                            Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS) && !UploadDirectory.is(folder))
                     .map(folder -> place(folder, path.subList(SHORT.size(), path.size())));
         } catch (IllegalArgumentException noIds) {
             return Optional.empty();
@@ -117,7 +119,7 @@ final class Sandboxes implements FilePlaces {
     /** The run that began last. */
     private static Optional<Path> latest(Path runs) {
         try (var all = Files.list(runs)) {
-            return all.filter(run -> Files.isDirectory(run, LinkOption.NOFOLLOW_LINKS))
+            return all.filter(run -> Files.isDirectory(run, LinkOption.NOFOLLOW_LINKS) && !UploadDirectory.is(run))
                     .max(Comparator.comparingLong(run -> run.toFile().lastModified()));
         } catch (IOException none) {
             return Optional.empty();

@@ -95,6 +95,7 @@ final class ContainerCreation {
                     .ifPresent(bytes -> host.withShmSize(Math.max(SHM_BYTES_DEFAULT, bytes)));
         }
         parameters.apply(create, host);
+        TemporaryMounts.describe(container, host);
         host.withLogConfig(logs.choose(parameters, config));
         var mode = String.valueOf(host.getNetworkMode());
         if (!parameters.last("mac-address", "").isEmpty()

@@ -29,7 +29,9 @@ final class ContainerMounts {
         var mounts = new ArrayList<Mount>();
         mounts.add(bind(sandbox, SANDBOX, false));
         for (var volume : volumes) {
-            mounts.add(bind(source(config, volume), target(volume.containerPath()), volume.readOnly()));
+            if (volume.temporary().isEmpty()) {
+                mounts.add(bind(source(config, volume), target(volume.containerPath()), volume.readOnly()));
+            }
         }
         for (var volume : config.volumes()) {
             mounts.add(bind(

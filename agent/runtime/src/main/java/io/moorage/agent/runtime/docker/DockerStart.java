@@ -179,6 +179,7 @@ final class DockerStart {
             SandboxAccess.grant(container, uid.get());
         }
         RequestedDirectories.createInVolumes(container);
+        TemporaryMounts.fill(container);
         if (!gate.pass()) {
             return new Outcome.Cancelled();
         }

@@ -38,6 +38,7 @@ final class ImageUserProfile {
         ImageUser.conflict(info.withNetworks(container.networks()))
                 .or(() -> info.volumes().stream()
                         .filter(volume -> !volume.readOnly()
+                                && volume.temporary().isEmpty()
                                 && HostVolumes.persistent(container, volume).isEmpty())
                         .findFirst()
                         .map(volume -> "the host path '%s'".formatted(volume.hostPath())))

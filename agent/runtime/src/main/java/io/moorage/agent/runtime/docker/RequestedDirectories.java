@@ -26,6 +26,7 @@ final class RequestedDirectories {
         for (var volume : info.volumes()) {
             var source = Path.of(volume.hostPath()).normalize();
             if (source.isAbsolute()
+                    && volume.temporary().isEmpty()
                     && (root || !volume.readOnly())
                     && requested.contains(Path.of(volume.containerPath()).normalize())) {
                 create(source);
@@ -43,7 +44,7 @@ final class RequestedDirectories {
             var source = Path.of(volume.hostPath());
             if (!wanted.isEmpty()
                     && container.parent().isEmpty()
-                    && container.namedMount(volume).isEmpty()
+                    && (container.namedMount(volume).isEmpty() || VolumeSeeding.isFirstUser(container, source))
                     && isEmpty(source)) {
                 for (var path : wanted) {
                     create(source.resolve(mountPoint.relativize(path)));
@@ -53,7 +54,12 @@ final class RequestedDirectories {
     }
 
     private static List<Path> requested(ContainerConfig container) {
-        var text = container.task().command().environment().getOrDefault(DockerVariables.CREATE_DIRECTORIES, "");
+        return paths(container, DockerVariables.CREATE_DIRECTORIES);
+    }
+
+    /** Returns the paths in one of the {@link DockerVariables}. */
+    static List<Path> paths(ContainerConfig container, String variable) {
+        var text = container.task().command().environment().getOrDefault(variable, "");
         return Stream.of(text.split(":", -1))
                 .filter(path -> path.startsWith("/"))
                 .map(path -> Path.of(path).normalize())

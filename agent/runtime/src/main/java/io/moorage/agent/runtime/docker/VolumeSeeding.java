@@ -3,6 +3,7 @@ package io.moorage.agent.runtime.docker;
 import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.HostConfig;
+import io.moorage.api.DockerVariables;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -54,6 +55,8 @@ record VolumeSeeding(DockerEngine engine, String owner) {
             var seed = Path.of(volume.hostPath()).resolveSibling("seed");
             if (container.namedMount(volume).isEmpty()
                     || !volume.containerPath().startsWith("/")
+                    || RequestedDirectories.paths(container, DockerVariables.EMPTY_VOLUMES)
+                            .contains(Path.of(volume.containerPath()))
                     || !Files.exists(seed.resolve("permit"))) {
                 continue;
             }
@@ -66,6 +69,15 @@ record VolumeSeeding(DockerEngine engine, String owner) {
                 run(seed, id, Integer.toString(uid), Boolean.toString(replaced));
             }
         }
+    }
+
+    /** Returns whether the agent starts no other task with a new named volume until this container runs. */
+    static boolean isFirstUser(ContainerConfig container, Path volume) throws IOException {
+        var permit = volume.resolveSibling("seed").resolve("permit");
+        return Files.exists(permit)
+                && Files.readString(permit)
+                        .strip()
+                        .equals(container.containerId().value());
     }
 
     /** Returns whether the image has the directory. The task's own container would show the mount instead. */

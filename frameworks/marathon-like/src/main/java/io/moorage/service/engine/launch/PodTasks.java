@@ -54,7 +54,9 @@ public record PodTasks(App app, Instance instance, List<Integer> hostPorts) {
                 taskId.value(),
                 instance.place().host(),
                 declared);
-        if (definition.isNative() && !container.ports().isEmpty()) {
+        if (definition.isNative()
+                && !container.ports().isEmpty()
+                && !"false".equals(definition.labels().get(AppDefinition.ADDRESS_LABEL))) {
             env.put(
                     "PORT",
                     TaskEnvironment.listeningPort(
