@@ -1,4 +1,4 @@
-package io.moorage.cli.workload.definition;
+package io.moorage.cli.workload.init;
 
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
@@ -6,6 +6,9 @@ import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.Verb;
 import io.moorage.cli.text.TextResource;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -13,9 +16,17 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "init",
-        description = "Print a commented YAML definition that 'moor run' accepts unchanged.",
-        footer = {"", "Example: moor init service web > web.yaml && moor run web.yaml"})
+        description =
+                "Write moorage.yaml for the project in this directory, from its Dockerfile or Python files. With KIND, print a commented sample instead.",
+        footer = {
+            "",
+            "Examples:",
+            "  moor init && moor run moorage.yaml",
+            "  moor init service web > web.yaml && moor run web.yaml"
+        })
 public final class InitVerb extends Verb {
+    private static final String FILE = "moorage.yaml";
+
     /** The kinds of definitions, with the names that their frameworks accept. */
     enum Kind {
         service(
@@ -49,10 +60,11 @@ public final class InitVerb extends Verb {
 
     @Parameters(
             index = "0",
+            arity = "0..1",
             paramLabel = "KIND",
             description =
                     "one of ${COMPLETION-CANDIDATES}; 'cron' is a job with a schedule, and 'batch' is the same as 'job'")
-    private Kind kind = Kind.service;
+    private Optional<Kind> sampleKind = Optional.empty();
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "name of the service or job")
     private Optional<String> name = Optional.empty();
@@ -60,12 +72,50 @@ public final class InitVerb extends Verb {
     @Option(names = "--older", description = "print the older syntax, for a master before release 0.5")
     private boolean older;
 
+    @Option(names = "--project", paramLabel = "DIR", description = "the project's directory (default: the current one)")
+    private Optional<Path> project = Optional.empty();
+
     public InitVerb(Surroundings surroundings) {
         super(surroundings);
     }
 
     @Override
     protected ExitCode run() {
+        if (sampleKind.isPresent() ? project.isPresent() : older) {
+            throw FailedException.usage(
+                    "Invalid arguments for 'moor init'.",
+                    "--older needs a KIND, and --project cannot have one.",
+                    "Run 'moor init --help' for usage.");
+        }
+        sampleKind.ifPresentOrElse(this::printSample, () -> writeDefinition(project.orElse(Path.of(""))));
+        return ExitCode.OK;
+    }
+
+    private void writeDefinition(Path directory) {
+        var file = directory.resolve(FILE);
+        var failure = "Cannot create '%s'.".formatted(file);
+        if (!Files.isDirectory(directory)) {
+            throw FailedException.usage(failure, "Its directory does not exist.", "Correct --project.");
+        }
+        try {
+            // A shell has already created an empty file for "moor init > moorage.yaml".
+            if (Files.exists(file) && Files.size(file) > 0) {
+                throw FailedException.refused(
+                        failure,
+                        "It exists already.",
+                        "Run it with 'moor run %s', or delete it first.".formatted(file));
+            }
+            var definition = new ProjectDefinition(new ProjectFiles(directory.toRealPath()));
+            Files.writeString(file, definition.yaml());
+            print(definition.kind(), definition.name(), definition.yaml());
+            definition.warnings().forEach(this::warn);
+            note("Wrote %1$s. Check it, and run 'moor run %1$s'.".formatted(file));
+        } catch (IOException e) {
+            throw FailedException.refused(failure, e.toString(), "Check the directory's permissions.");
+        }
+    }
+
+    private void printSample(Kind kind) {
         String chosen = name.orElse(kind.defaultName);
         if (!chosen.matches(kind.namePattern)) {
             throw FailedException.usage(
@@ -82,8 +132,11 @@ public final class InitVerb extends Verb {
         var sample = kind == Kind.batch || kind == Kind.job ? (older ? "batch" : "job") : kind.name();
         String yaml = TextResource.read("init/" + (older ? "older/" : "") + sample + ".yaml")
                 .replace("{{name}}", chosen);
-        answer(Json.object().put("kind", kind.name()).put("name", chosen).put("yaml", yaml));
+        print(kind.name(), chosen, yaml);
+    }
+
+    private void print(String kind, String id, String yaml) {
+        answer(Json.object().put("kind", kind).put("name", id).put("yaml", yaml));
         say(yaml.stripTrailing());
-        return ExitCode.OK;
     }
 }
