@@ -35,6 +35,11 @@ public final class NetworkNamespace {
         return wrapped;
     }
 
+    /** Runs a command in a new namespace with this process's streams, and returns its exit code. */
+    public static int run(List<String> command) throws IOException, InterruptedException {
+        return new ProcessBuilder(around(command)).inheritIO().start().waitFor();
+    }
+
     /** The processes in this process's namespace. Unlike its descendants, they include those that have detached. */
     static Set<ProcessHandle> processes() throws IOException {
         var own = Files.readSymbolicLink(link(ProcessHandle.current()));

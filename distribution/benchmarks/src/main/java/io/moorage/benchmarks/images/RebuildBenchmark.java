@@ -1,0 +1,180 @@
+package io.moorage.benchmarks.images;
+
+import io.moorage.benchmarks.peer.Programs;
+import io.moorage.benchmarks.report.Figures;
+import io.moorage.benchmarks.report.Report;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+
+/**
+ * Times a one-line change of a Dockerfile project until the new version responds, in Moorage and with Docker alone. It runs its own
+ * Docker engine, and needs its own network and mount namespaces.
+ */
+public final class RebuildBenchmark {
+    private static final String ADDRESS = "192.0.2.1";
+    private static final int AGENT_PORT = 31_000;
+    private static final int DOCKER_PORT = 32_000;
+    private static final int PORTS = 4;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+    private static final Duration RESPONSE_MAX = Duration.ofMinutes(3);
+
+    private static final String START = """
+            chmod 755 .; ip address add $ADDRESS dev lo
+            mkdir -p /run/containerd; mount -t tmpfs none /run/containerd; echo '{}' >daemon.json
+            dockerd -H $DOCKER_HOST --config-file daemon.json --data-root ~/docker --exec-root ~/run --pidfile ~/docker.pid >docker.log 2>&1 &
+            timeout 60 sh -c 'until docker ps >/dev/null 2>&1; do sleep 0.2; done' || { cat docker.log; exit 1; }
+            for project in moorage peer; do cp "$(command -v busybox)" $project; done
+            "$MOOR" cluster init
+            "$MOOR" up --detach --ip $ADDRESS --cluster-secret .moor/cluster.secret --resources 'cpus:4;mem:8192;ports:[31000-31003]' $POLICY
+            "$MOOR" token create operator --save
+            [ -z "$POLICY" ] || "$MOOR" plugin install firewall
+            "$MOOR" token create developer ${POLICY:+--role team} 2>/dev/null >token""";
+
+    private static final String STOP = """
+            "$MOOR" down --purge
+            docker ps -q | xargs -r docker rm -f
+            pid=$(cat docker.pid) && kill $pid && timeout 60 tail --pid=$pid -f /dev/null
+            umount -q run/netns/default docker; true""";
+
+    @SuppressWarnings("InlineFormatString") // It is a file of its own.
+    private static final String DOCKERFILE = """
+            FROM scratch
+            COPY busybox /bin/
+            RUN ["/bin/busybox", "--install", "-s", "/bin"]
+            RUN head -c 100000000 /dev/urandom >/dependencies # %s
+            COPY index.html /www/
+            CMD ["httpd", "-f", "-p", "8080", "-h", "/www"]
+            """;
+
+    private static final String DEFINITION = """
+            moorage: 1
+            kind: service
+            id: web
+            build: moorage
+            port: 8080
+            publish: auto
+            stopTimeout: 1s
+            """;
+
+    private final Programs programs;
+    private final Report report;
+
+    /** With {@code team}, a confined token runs the project, so that Buildah builds it. */
+    public RebuildBenchmark(String launcher, Path home, boolean team, Report report) {
+        programs = new Programs(
+                home,
+                Map.of(
+                        "MOOR",
+                        launcher,
+                        "ADDRESS",
+                        ADDRESS,
+                        "POLICY",
+                        team ? "--launch-policy policy.json" : "",
+                        "DOCKER_HOST",
+                        "unix://" + home.resolve("docker.sock")));
+        this.report = report;
+    }
+
+    public void measure(int rounds) throws IOException, InterruptedException {
+        writeFiles();
+        try {
+            shell(START);
+            report.single("firstMillis", "first build and response, Moorage", withMoorage(0) / 1e6, "ms");
+            report.single("firstDockerMillis", "first build and response, Docker", withDocker(0) / 1e6, "ms");
+            var moorage = new Figures();
+            var docker = new Figures();
+            for (int round = 1; round <= rounds; round++) {
+                moorage.add(withMoorage(round));
+                docker.add(withDocker(round));
+                report.progress("rounds", round, rounds);
+            }
+            report.latency("changed", "one changed line, Moorage", moorage);
+            report.latency("changedDocker", "one changed line, Docker", docker);
+        } finally {
+            programs.run("bash", "-c", STOP);
+        }
+    }
+
+    private long withMoorage(int round) throws IOException, InterruptedException {
+        return time("moorage", round, AGENT_PORT, "MOOR_TOKEN=$(cat token) \"$MOOR\" run web.yaml");
+    }
+
+    private long withDocker(int round) throws IOException, InterruptedException {
+        long nanos = time(
+                "peer",
+                round,
+                DOCKER_PORT,
+                "docker build -t peer peer && docker run -d --name peer -p $ADDRESS:%d:8080 peer"
+                        .formatted(DOCKER_PORT));
+        shell("docker rm -f peer");
+        return nanos;
+    }
+
+    /** Returns the nanoseconds from the start of the command until the changed page is served on one of the ports. */
+    private long time(String project, int round, int firstPort, String command)
+            throws IOException, InterruptedException {
+        var page = project + " " + round;
+        Files.writeString(programs.home().resolve(project).resolve("index.html"), page);
+        var running = new FutureTask<>(() -> shell(command));
+        long start = System.nanoTime();
+        Thread.ofVirtual().start(running);
+        try {
+            while (IntStream.range(firstPort, firstPort + PORTS).noneMatch(port -> serves(port, page))) {
+                if (running.isDone()) {
+                    running.get();
+                }
+                if (System.nanoTime() - start > RESPONSE_MAX.toNanos()) {
+                    throw new IOException("'%s' did not serve the new page in time.".formatted(command));
+                }
+                LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+            }
+            long nanos = System.nanoTime() - start;
+            running.get();
+            return nanos;
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof RuntimeException failed ? failed : new IOException(e.getCause());
+        }
+    }
+
+    private static boolean serves(int port, String page) {
+        try {
+            var url = URI.create("http://%s:%d/".formatted(ADDRESS, port)).toURL();
+            var connection = (HttpURLConnection) url.openConnection(Proxy.NO_PROXY);
+            connection.setConnectTimeout(10);
+            connection.setReadTimeout(100);
+            try (var in = connection.getInputStream()) {
+                return new String(in.readAllBytes(), StandardCharsets.UTF_8).equals(page);
+            }
+        } catch (IOException notYet) {
+            return false;
+        }
+    }
+
+    private String shell(String script) throws IOException, InterruptedException {
+        return programs.run("bash", "-ec", script);
+    }
+
+    /** The two projects differ, so that neither side finds the other's layers in the engine that they share. */
+    private void writeFiles() throws IOException {
+        var home = programs.home();
+        Files.writeString(home.resolve("web.yaml"), DEFINITION);
+        Files.writeString(home.resolve("policy.json"), """
+                {"default": {}, "image_users": ["*"], "protect_services": {"ingress_addresses": ["%s"]}}""".formatted(ADDRESS));
+        for (var name : List.of("moorage", "peer")) {
+            Files.writeString(
+                    Files.createDirectory(home.resolve(name)).resolve("Dockerfile"), DOCKERFILE.formatted(name));
+        }
+    }
+}
