@@ -72,4 +72,7 @@ export const shortenIds = (message = ''): string =>
 /** Rewrites the timestamps in a message in the browser's time zone. */
 export const localizeTimes = (text: string): string => text.replace(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, formatTime);
 
+/** Shortens the names of stored images in a text. */
+export const shortImage = (text: string): string => text.replace(/(stored:sha256:[0-9a-f]{12})[0-9a-f]{52}/g, '$1');
+
 export const shortBundleId = (id: string): string => id.slice(0, 'sha256:'.length + 12);

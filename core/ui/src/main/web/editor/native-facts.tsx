@@ -1,5 +1,6 @@
 /** The summary of a complete definition in the format `moorage: 1`. */
 import type { Fact } from '../components';
+import { shortImage } from '../format';
 import type { Definition } from './definitions';
 import { isObject } from './json';
 
@@ -31,7 +32,7 @@ const parts = (noun: string, byName: unknown): Fact[] =>
   Object.entries(isObject(byName) ? (byName as Record<string, Definition>) : {}).map(([name, part]) => [
     `${noun} ${name}`,
     <>
-      {inline(inner(part.image, 'name'))} {code(part.command)}
+      {shortImage(inline(inner(part.image, 'name')))} {code(part.command)}
       <small>{[part.kind, resources(part)].filter(Boolean).join(', ')}</small>
     </>,
   ]);
@@ -40,7 +41,7 @@ export const workFacts = (definition: Definition): Fact[] => [
   ['Schedule', !!inner(definition.schedule, 'at') && [code(inner(definition.schedule, 'at')), ` in ${inner(definition.schedule, 'timeZone') ?? 'UTC'}`]],
   ['Runs after', inline(definition.after ?? inner(definition.schedule, 'after'))],
   ['Command', code(definition.command)],
-  ['Image', code(inner(definition.image, 'name'))],
+  ['Image', code(shortImage(inline(inner(definition.image, 'name'))))],
   ['Per task', resources(definition)],
   ...parts('Container', definition.containers),
   ...parts('Step', definition.steps),

@@ -35,9 +35,9 @@ export function pairs(values: Record<string, unknown> = {}) {
   return lines.length > 0 && lines;
 }
 
-/** A `workdir` is stored as a file to fetch: by the workload itself, or by its containers or steps. */
+/** A `workdir` is stored as a file to fetch: by the workload itself, or by its containers or steps. A stored image is a bundle too. */
 function bundleFact(definition: unknown): Fact {
-  const uses = JSON.stringify(definition).matchAll(/"(?:workdir":"|uri":"bundle:)(sha256:[0-9a-f]{64})"/g);
+  const uses = JSON.stringify(definition).matchAll(/"(?:workdir":"|uri":"bundle:|stored:)(sha256:[0-9a-f]{64})"/g);
   const lines = [...new Set([...uses].map(([, id]) => id))].map((id) => (
     <p>
       <a href={href(['volumes'])} title={id}>

@@ -2,6 +2,7 @@ import type { Fact } from '../components';
 import { useData } from '../data/use-data';
 import type { Stored } from '../editor/definitions';
 import { DefinitionView, type Requested, code, describeResources, pairs } from '../editor/view';
+import { shortImage } from '../format';
 import { type Service, servicePath } from './api';
 
 export type Files = Record<string, string | { text: string; template?: boolean; onChange?: string }>;
@@ -58,7 +59,7 @@ function secretLines(secrets: AppOrPod['secrets'] = {}) {
 export function ServiceDefinition({ service }: { service: Service }) {
   const facts = (app: AppOrPod): Fact[] => [
     ['Command', code(app.cmd ?? app.args?.join(' '))],
-    ['Image', code(app.container?.docker?.image)],
+    ['Image', code(shortImage(app.container?.docker?.image ?? ''))],
     ['Per instance', describeResources(app)],
     ...(app.containers ?? []).map(containerFact),
     ['Health checks', app.healthChecks?.map((check) => `${check.protocol} ${check.path ?? check.command?.value ?? ''}`).join(', ')],

@@ -2,6 +2,7 @@
 import { Plus } from 'lucide';
 import { type Column, Icon, Ratio } from '../components';
 import { useRights } from '../data/rights';
+import { shortImage } from '../format';
 import type { WorkloadRow } from '../schema';
 import { workloadHref } from '../shell/links';
 import { href } from '../shell/router';
@@ -16,7 +17,7 @@ export const nameColumn: Column<WorkloadRow> = {
     <>
       <a href={workloadHref(kind, id)}>{id}</a> {kind === 'pod' && <span class="count">pod</span>}
       {details.type === 'workflow' && <span class="count">workflow</span>}
-      {kind !== 'pod' && <small class="one-line">{details.image ?? details.command}</small>}
+      {kind !== 'pod' && <small class="one-line">{details.image ? shortImage(details.image) : details.command}</small>}
     </>
   ),
 };

@@ -1,5 +1,6 @@
 package io.moorage.cli.workdir;
 
+import io.moorage.api.bundle.StoredImage;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.Surroundings;
@@ -12,7 +13,8 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "bundles",
-        description = "List the directories that were uploaded for 'workdir', and the use of their quota.",
+        description =
+                "List the stored images and the directories that were uploaded for 'workdir', and the use of their quota.",
         footer = {"", "A bundle that is not in use is deleted after a day, or sooner if its tenant needs the room."})
 public final class BundlesVerb extends AskingVerb {
     @Option(names = "--remove", paramLabel = "ID", description = "delete a bundle that is not in use")
@@ -29,7 +31,11 @@ public final class BundlesVerb extends AskingVerb {
     protected ExitCode run() {
         if (removed.isPresent()) {
             call(
-                    ApiRequest.of(BundleApi.REMOVE_BUNDLE, removed.get())
+                    ApiRequest.of(
+                                    BundleApi.REMOVE_BUNDLE,
+                                    StoredImage.parse(removed.get())
+                                            .map(StoredImage::bundleId)
+                                            .orElse(removed.get()))
                             .query("force", Boolean.toString(force))
                             .takingMinutes(),
                     "Cannot remove bundle '%s'.".formatted(removed.get()),
@@ -44,7 +50,10 @@ public final class BundlesVerb extends AskingVerb {
         var table = new Table("BUNDLE", "ROLE", "SIZE", "IN USE");
         list.bundles()
                 .forEach(bundle -> table.row(
-                        bundle.id(), bundle.role(), LocalBundle.size(bundle.bytes()), bundle.inUse() ? "yes" : "no"));
+                        bundle.image().orElse(bundle.id()),
+                        bundle.role(),
+                        LocalBundle.size(bundle.bytes()),
+                        bundle.inUse() ? "yes" : "no"));
         say(table.isEmpty() ? "No bundles. Upload one with 'moor batch run --workdir . -- COMMAND'.\n" : table);
         list.roles()
                 .forEach(role -> say("Role %s uses %s; the quota is %s."

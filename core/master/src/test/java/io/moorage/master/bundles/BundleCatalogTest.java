@@ -8,6 +8,7 @@ import io.moorage.api.Role;
 import io.moorage.api.bundle.BundleEntry;
 import io.moorage.api.bundle.BundleManifest;
 import io.moorage.api.bundle.BundleManifest.Part;
+import io.moorage.api.bundle.StoredImage;
 import io.moorage.api.store.ObjectStore;
 import io.moorage.master.server.HttpException;
 import io.moorage.protocol.api.BundleApi;
@@ -63,6 +64,25 @@ class BundleCatalogTest {
                         account(TEAM), new Part("0".repeat(64), MIB), new ByteArrayInputStream(content(1))))
                 .hasMessageContaining("SHA-256");
         assertThat(storedParts()).isEmpty();
+    }
+
+    @Test
+    void shouldLimitAnImageByTheQuotaAndListItsName() throws IOException {
+        var parts = Stream.concat(Stream.of(Part.of(StoredImage.marker())), manifest(TEAM, 1, 2, 3).parts().stream())
+                .toList();
+        var image = new BundleManifest(TEAM, parts);
+        for (var content : List.of(StoredImage.marker(), content(1), content(2), content(3))) {
+            put(TEAM, content);
+        }
+
+        assertThat(catalog.create(account(TEAM), image)).isEmpty();
+
+        assertThat(newLeader().list(role -> true).bundles().getFirst().image()).contains("stored:" + image.id());
+        var repeating = new BundleManifest(
+                TEAM, Stream.concat(parts.stream(), parts.stream()).toList());
+        assertRejected(
+                413, "The image has 6.0 MiB, and the limit is 3.5 MiB", () -> catalog.create(account(TEAM), repeating));
+        assertRejected(409, "Only directories", () -> catalog.compare(image.id(), image.id(), role -> true));
     }
 
     @Test

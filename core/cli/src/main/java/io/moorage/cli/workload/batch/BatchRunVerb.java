@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.FetchUri;
 import io.moorage.api.TaskFiles;
 import io.moorage.api.TaskKey;
+import io.moorage.api.bundle.StoredImage;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
@@ -12,6 +13,7 @@ import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.tasks.client.ExecSession;
 import io.moorage.cli.tasks.client.PortForward;
 import io.moorage.cli.workdir.LocalBundle;
+import io.moorage.cli.workdir.LocalImage;
 import io.moorage.cli.workdir.OutputCopy;
 import java.io.File;
 import java.nio.file.Path;
@@ -194,6 +196,7 @@ public final class BatchRunVerb extends AskingVerb {
                                 "-i and -t cannot be combined with --nodes, --id, --attempts, --revocable or --interruptible.")
                         .filter(any -> hasSession() && (options.nodes() > 1 || id.isPresent() || options.restarts())));
         problem.or(options::imageUserProblem)
+                .or(options::localImageProblem)
                 .or(() ->
                         workdir.filter(path -> path.toString().isBlank()).map(empty -> "--workdir must not be empty."))
                 .ifPresent(why -> {
@@ -202,7 +205,7 @@ public final class BatchRunVerb extends AskingVerb {
                 });
     }
 
-    private BatchJob submit(BatchJobs jobs, Optional<BatchJob> earlier) {
+    private BatchJob submit(BatchJobs jobs, Optional<BatchJob> earlier) throws InterruptedException {
         var json = options.job()
                 .put(
                         "id",
@@ -223,6 +226,10 @@ public final class BatchRunVerb extends AskingVerb {
                 .flatMap(uri -> FetchUri.of(uri).bundle());
         workdir.map(directory -> sent.orElseGet(() -> upload(jobs.master(), directory)))
                 .ifPresent(bundle -> json.put("workdir", bundle));
+        if (options.localImage().isPresent()) {
+            json.withObject("/container/docker")
+                    .put("image", uploadImage(jobs.master(), earlier).name());
+        }
         var job = jobs.submit(post -> options.submit(json, post), id.isPresent(), line -> warn(line.strip()));
         if (id.isPresent() && !job.path("created").asBoolean(true)) {
             note("Job %s exists already; following it, with the files of its first run.".formatted(id.orElseThrow()));
@@ -233,6 +240,16 @@ public final class BatchRunVerb extends AskingVerb {
     private String upload(MasterClient master, Path directory) {
         var bundle = new LocalBundle(this, master, directory, outputs);
         return bundle.upload(options.role().orElseGet(bundle::defaultRole));
+    }
+
+    /** A retry takes the first run's image. */
+    private StoredImage uploadImage(MasterClient master, Optional<BatchJob> earlier) throws InterruptedException {
+        var sent = earlier.flatMap(job -> StoredImage.parse(
+                job.json().at("/definition/container/docker/image").asText()));
+        return sent.isPresent()
+                ? sent.get()
+                : new LocalImage(this, master, options.localImage().orElseThrow())
+                        .upload(options.role().orElseGet(() -> LocalBundle.defaultRole(master)), false);
     }
 
     private String shellLine() {

@@ -32,6 +32,12 @@ final class RunOptions {
     private Optional<String> image = Optional.empty();
 
     @Option(
+            names = "--local-image",
+            paramLabel = "IMAGE",
+            description = "upload this image of the local Docker, and run in it")
+    private Optional<String> localImage = Optional.empty();
+
+    @Option(
             names = "--image-user",
             description = "keep the image's user instead of the team's, in a network of its own")
     private boolean imageUser;
@@ -108,6 +114,18 @@ final class RunOptions {
         return role;
     }
 
+    Optional<String> localImage() {
+        return localImage;
+    }
+
+    private boolean hasImage() {
+        return image.isPresent() || localImage.isPresent();
+    }
+
+    Optional<String> localImageProblem() {
+        return localImage.filter(any -> image.isPresent()).map(any -> "--local-image cannot be combined with --image.");
+    }
+
     int nodes() {
         return nodes.orElse(1);
     }
@@ -119,7 +137,7 @@ final class RunOptions {
     /** PyTorch's ranks connect to ports of their own choice, which needs the host's network. */
     Optional<String> imageUserProblem() {
         return Optional.of("--image-user needs --image, and cannot be combined with --nodes.")
-                .filter(any -> imageUser && (image.isEmpty() || nodes.isPresent()));
+                .filter(any -> imageUser && (!hasImage() || nodes.isPresent()));
     }
 
     /** Returns a job without its ID and command. */
@@ -180,7 +198,7 @@ final class RunOptions {
     }
 
     private void addShmSize(ObjectNode job, int size) {
-        if (image.isEmpty() || size < 1) {
+        if (!hasImage() || size < 1) {
             throw FailedException.usage(
                     "Invalid value for --shm-size: '%d'.".formatted(size),
                     "It must be at least 1, and needs --image.",

@@ -3,6 +3,7 @@ package io.moorage.cli.workload.kind;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.moorage.api.bundle.StoredImage;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.command.Verb;
 import java.util.ArrayList;
@@ -49,6 +50,7 @@ public final class FieldDiff {
                             path,
                             Stream.concat(before.stream(), after.stream())
                                     .map(Json::compact)
+                                    .map(StoredImage::abbreviate)
                                     .collect(Collectors.joining(" -> ")));
         }
 

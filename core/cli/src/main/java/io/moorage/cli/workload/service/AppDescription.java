@@ -2,6 +2,7 @@ package io.moorage.cli.workload.service;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.bundle.StoredImage;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.command.Verb;
 import io.moorage.cli.explain.causes.Causes;
@@ -77,7 +78,8 @@ record AppDescription(Verb verb, Services services, App app) {
     }
 
     private String command() {
-        String image = app.json().at("/container/docker/image").asText("");
+        String image =
+                StoredImage.abbreviate(app.json().at("/container/docker/image").asText(""));
         String command = app.json().path("cmd").asText("");
         if (command.isEmpty() || "null".equals(command)) {
             command = String.join(" ", Json.texts(app.json().path("args")));
