@@ -2,13 +2,22 @@ package io.moorage.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.api.AgentInfo;
 import io.moorage.api.PluginId;
+import io.moorage.api.Resources;
+import io.moorage.api.Role;
 import io.moorage.api.RuntimeStatus;
+import io.moorage.api.bundle.StoredImage;
 import io.moorage.batch.BatchSchedulerFactory;
 import io.moorage.cron.CronSchedulerFactory;
+import io.moorage.engine.command.tasks.BundleAccess;
+import io.moorage.link.Capabilities;
 import io.moorage.service.ServiceSchedulerFactory;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** The bundled frameworks send an image only to an agent that can run it. */
@@ -60,6 +69,42 @@ class RuntimePlacementTest {
 
         // then
         assertThat(imagesByAgent()).containsExactly(0L, 4L);
+    }
+
+    @Test
+    void shouldKeepAStoredImageFromAnOldAgentAndServeItToANewOne() {
+        // given
+        var image = "stored:sha256:" + "a".repeat(64);
+        var earlier = new TreeSet<>(Capabilities.AGENT);
+        earlier.remove(StoredImage.CAPABILITY);
+        var resources = Resources.of(4, 1024, 1024);
+        cluster.addAgent(
+                new AgentInfo("old", "10.0.0.9", 5051, resources, new TreeMap<>(), "0.4", Optional.empty(), earlier)
+                        .withRuntimes(docker(true)),
+                SimHost::asCommandSays);
+        cluster.agents().subList(0, 2).forEach(agent -> agent.advertise(docker(false)));
+        cluster.boot();
+        cluster.run(Duration.ofSeconds(3));
+        post(
+                BatchWatch.BATCH,
+                "/moorage/v1/batch",
+                "{'id':'sweep','command':'run','array':1,'cpus':0.1,'image':'" + image + "'}");
+        cluster.run(WAIT);
+        assertThat(get(BatchWatch.BATCH, "/moorage/v1/batch/sweep")).contains("too old for an image");
+
+        // when
+        cluster.agents().getFirst().advertise(docker(true));
+        cluster.run(WAIT);
+
+        // then
+        assertThat(imagesByAgent()).containsExactly(1L, 0L, 0L);
+        var agent = cluster.master().released().orElseThrow().agents().stream()
+                .filter(one -> !one.tasks().isEmpty())
+                .findAny()
+                .orElseThrow();
+        assertThat(BundleAccess.allowsImageUpload(cluster.master().released().orElseThrow(), agent.id(), Role.DEFAULT))
+                .as("a task that is no build")
+                .isFalse();
     }
 
     private void submitImages() {

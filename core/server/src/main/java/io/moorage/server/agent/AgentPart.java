@@ -47,6 +47,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -68,7 +69,7 @@ public final class AgentPart {
     private final Optional<PrivateViews> views;
     private final List<Containerizer> runtimes;
     private volatile Supplier<ClusterDefaults> defaults;
-    private volatile Function<ContainerId, Optional<Role>> roles = id -> Optional.empty();
+    private final CompletableFuture<Function<ContainerId, Optional<Role>>> roles = new CompletableFuture<>();
 
     /**
      * Creates the runtimes, which needs no master.
@@ -101,7 +102,7 @@ public final class AgentPart {
         }
         var docker = DockerPart.runtime(flags, data, ip, plugins.prepared(), secrets, names.source(), runtime -> {
             runtime.imageAccess().enableIf(this::separatesTeams);
-            runtime.imageAccess().findRolesWith(id -> roles.apply(id));
+            runtime.imageAccess().findRolesWith(id -> roles.join().apply(id));
             runtime.storedImages().connect(fetcher.imageDownloads(), fetcher.images());
         });
         views = processes.map(ProcessContainerizer::views);
@@ -187,7 +188,7 @@ public final class AgentPart {
             fileUpdates.connect(id -> agent.image().roleOf(id), agent::filesChanged);
             fetcher.cache().follow(() -> agent.defaults().releaseDefaults());
             fetcher.connect(id -> agent.image().roleOf(id));
-            roles = id -> agent.image().roleOf(id);
+            roles.complete(id -> agent.image().roleOf(id));
             fetcher.inputs().connect(agent::openInput);
             fetcher.bundles().connect(agent.bundles()::copy);
             fetcher.images().connect(data.resolve("image-layers"), agent.bundles()::imageStore);
