@@ -144,7 +144,10 @@ public final class RebuildBenchmark {
             running.get();
             return nanos;
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof RuntimeException failed ? failed : new IOException(e.getCause());
+            if (e.getCause() instanceof RuntimeException failed) {
+                throw failed;
+            }
+            throw new IOException(e.getCause());
         }
     }
 
