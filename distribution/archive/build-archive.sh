@@ -40,6 +40,7 @@ cp -R "$root/moor" "$root/README.md" "$root/CHANGELOG.md" "$root/LICENSE" "$root
   "$root/distribution/launcher/scripts/libexec" "$built/moor.jar" "$built/lib" "$built/bench" "$built/plugins" "$built/maven" \
   "$here/target/runtime" "$target/content/$name"
 "$here/fetch-restic.sh" "$target/content/$name"
+"$here/fetch-uv.sh" "$target/content/$name"
 mkdir -p "$target/content/$name/plugins/optional"
 cp "$root/plugins/ec2-provider/target/ec2.zip" "$root/plugins/s3-store/target/s3.zip" "$target/content/$name/plugins/optional"
 # The manual refers to these sources by their path in a checkout.

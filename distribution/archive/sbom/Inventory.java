@@ -1,4 +1,5 @@
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
@@ -61,6 +62,8 @@ final class Inventory {
                 addArchive(file, location);
             } else if (location.equals("libexec/restic")) {
                 addRestic(file, location);
+            } else if (location.equals("libexec/uv")) {
+                addUv(file, location);
             }
         }
     }
@@ -85,6 +88,23 @@ final class Inventory {
                 .put("version", tag)
                 .put("purl", "pkg:golang/%s@%s".formatted(name, tag.replace("+", "%2B"))));
         add(restic, location);
+        texts.put(licenses, Set.of(location));
+    }
+
+    /** The first line of the licenses has the version. uv's wheel lists the Rust crates. */
+    private void addUv(Path program, String location) throws IOException {
+        var licenses = read(program.resolveSibling("uv-licenses.txt"));
+        var release = licenses.substring("uv ".length(), licenses.indexOf('\n'));
+        var purl = "pkg:pypi/uv@" + release;
+        var uv = withHash(component("application", purl, "uv", release, "Apache-2.0"), sha256(program))
+                .put("purl", purl)
+                .put("description", "Also available under MIT. Its Rust crates have their own licenses, including MPL-2.0.");
+        var crates = new ObjectMapper().readTree(program.resolveSibling("uv-components.json").toFile());
+        for (var crate : crates.path("components")) {
+            uv.withArray("components")
+                    .add(crate.<ObjectNode>deepCopy().retain("type", "name", "version", "purl", "licenses"));
+        }
+        add(uv, location);
         texts.put(licenses, Set.of(location));
     }
 

@@ -14,6 +14,8 @@ redis      | redis_there      | redis-server bind9-dnsutils python3 curl | - | R
 hosts      | host_tools_there | docker.io iproute2 iptables nftables bind9-dnsutils python3 curl | - | dockerd with ip, dig and curl (for the multi-host cluster)
 seaweedfs  | find_seaweedfs   | -                  | -             | SeaweedFS' weed, or micromamba to install it (for the S3 store)
 restic     | find_restic      | -                  | -             | restic, or micromamba to install it (for snapshots of volumes)
+uv         | python_there     | python3-venv git   | -             | Python with venv (for Python environments)
+uv         | find_uv          | -                  | -             | uv, or pip to install it (for Python environments)
 python     | python_there     | python3-venv git   | -             | Python with venv (for the Python client)
 tzdata     | tzdata_there     | tzdata             | -             | the time zone database (for the tests that read it)
 root       | is_root          | -                  | -             | root (for tests that use cgroups or network namespaces)
@@ -103,6 +105,13 @@ find_restic() {
     "$root/distribution/archive/fetch-restic.sh" || return 1
   fi
   [ -x "${MOORAGE_RESTIC:-$root/.build/restic/restic}" ]
+}
+
+find_uv() {
+  if [ -z "${MOORAGE_UV:-}${MOOR_NO_SETUP:-}" ] && [ "$setup" != no ]; then
+    "$root/distribution/archive/fetch-uv.sh" || return 1
+  fi
+  [ -x "${MOORAGE_UV:-$root/.build/uv/uv}" ]
 }
 
 # PyPI's build of PyTorch needs gigabytes of CUDA libraries.

@@ -5,6 +5,14 @@
 
 GLIBC_MINOR_MIN=29
 
+# A release has uv. Without it, tasks with 'python' wait. A failed download is repeated at most hourly, to keep starts fast offline.
+find_uv_once() {
+  local log=$root/.build/uv/log
+  [ -z "${MOORAGE_UV:-}${MOOR_WITHOUT_UV:-}${MOOR_NO_SETUP:-}" ] && command -v python3 >/dev/null || return 0
+  [ -x "$root/.build/uv/uv" ] || [ -z "$(find "$log" -mmin -60 2>/dev/null)" ] || return 0
+  "$root/distribution/archive/fetch-uv.sh" || true
+}
+
 run_server() {
   local flags=() start_cache
   [ "$1" = master ] || require_agent_platform "$@"
@@ -13,6 +21,7 @@ run_server() {
   if [[ " $* " == *" --archive"[\ =]* && -z ${MOORAGE_RESTIC:-}${MOOR_NO_SETUP:-} ]] && ! is_archive; then
     "$root/distribution/archive/fetch-restic.sh" || true
   fi
+  [ "$1" = master ] || is_archive || find_uv_once
   find_start_cache
   add_server_flags "$1" "$start_cache"
   # With these, a server that started without the cache creates it in the background (see the class StartCache).

@@ -18,7 +18,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import IO, TYPE_CHECKING, Any, Literal, overload
 
-from . import _bundle, _format, _outputs
+from . import _bundle, _environment, _format, _outputs
 from ._errors import ApiError, JobFailedError, MoorageError, UnavailableError
 from ._models import Applied, JobFields, Result, Status, parse
 from ._transport import Response, Transport, url
@@ -66,6 +66,7 @@ class Client:
                 work["outputs"] = [Path(output).as_posix() for output in work["outputs"]]
             if work.get("workdir") is not None:
                 work["workdir"] = self.upload(work["workdir"], role=fields.get("role"), omit=work.get("outputs", ()))
+        _environment.resolve_all(self, definition)
         self._transport.request("POST", url("batch", idempotent="true"), definition)
         return self.job(definition["id"])
 
@@ -73,8 +74,10 @@ class Client:
         """Creates or updates a workload of any kind from a definition with `moorage: 1`. Does not wait for it.
 
         An omitted field has its default. Each `workdir` is uploaded, also in a dry run.
+        New requirements in `python` are resolved and installed once first, which raises JobFailedError if they fail.
         """
-        return _format.apply(self._transport, definition, self.upload, dry_run)
+        resolve = functools.partial(_environment.resolve_all, self, dry_run=dry_run)
+        return _format.apply(self._transport, definition, self.upload, resolve, dry_run)
 
     def upload(self, directory: str | os.PathLike[str], *, role: str | None = None, omit: Sequence[str] = ()) -> str:
         """Uploads a directory without its ignored files, and returns an ID for `workdir`."""

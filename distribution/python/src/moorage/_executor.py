@@ -7,19 +7,21 @@ import concurrent.futures
 import contextlib
 import functools
 import io
+import os
 import shlex
+import sys
 import threading
 import time
 import warnings
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from concurrent.futures import Future
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any, TypeVar, cast
 
-from . import _bundle, _payload, _worker
+from . import _bundle, _environment, _payload, _worker
 from ._client import POLL_SECONDS, Client, Job
 from ._errors import JobFailedError, MoorageError
-from ._models import JobFields, Result
+from ._models import ExecutorFields, JobFields, Result
 
 if TYPE_CHECKING:
     from typing_extensions import ParamSpec, Unpack
@@ -29,6 +31,7 @@ if TYPE_CHECKING:
 T = TypeVar("T")
 LEASE_SECONDS = 600
 _OWN_FIELDS = {"id", "array", "tasks", "matrix", "steps", "outputs", "outputsFrom", "forgetAfterSeconds"}
+_REQUIREMENTS = (".txt", ".in", ".toml", ".lock", ".py")
 _LOCAL_ARGUMENTS = {"initializer", "initargs", "mp_context", "max_tasks_per_child", "thread_name_prefix"}
 
 
@@ -61,6 +64,9 @@ class Executor(concurrent.futures.Executor):
 
     `max_workers` limits the running tasks of all calls together. As in the standard library, it can be the first
     argument. It is also the default of `concurrency`, which limits each `map`.
+
+    `python` is the interpreter of tasks. A file with requirements, or a mapping, is the field `python` instead. It is
+    resolved once, for the version of this Python.
     """
 
     def __init__(
@@ -68,8 +74,8 @@ class Executor(concurrent.futures.Executor):
         client: Client | int | None = None,
         *,
         max_workers: int | None = None,
-        python: str = "python3",
-        **fields: Unpack[JobFields],
+        python: str | os.PathLike[str] | Mapping[str, Any] = "python3",
+        **fields: Unpack[ExecutorFields],
     ) -> None:
         if isinstance(client, int):
             client, max_workers = None, client
@@ -82,8 +88,14 @@ class Executor(concurrent.futures.Executor):
         if reserved := sorted(_OWN_FIELDS & fields.keys()):
             raise ValueError(f"An executor cannot have the field '{reserved[0]}'. Use Client.submit for such a job.")
         self._client = client or Client()
-        self._command = f"exec {shlex.quote(python)} {_worker.DIRECTORY}/run.py"
         self._fields: JobFields = {"leaseSeconds": LEASE_SECONDS, **fields}
+        if isinstance(python, Mapping) or os.fspath(python).endswith(_REQUIREMENTS):
+            given = python if isinstance(python, Mapping) else {"requirements": python}
+            job = {**fields, "python": {"version": f"{sys.version_info.major}.{sys.version_info.minor}", **given}}
+            _environment.resolve_all(self._client, job)
+            self._fields["python"] = cast("dict[str, Any]", job["python"])
+            python = "python"
+        self._command = f"exec {shlex.quote(os.fspath(python))} {_worker.DIRECTORY}/run.py"
         self._workdir = None
         if workdir := fields.get("workdir"):
             self._workdir = Path(workdir).resolve()

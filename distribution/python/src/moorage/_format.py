@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import warnings
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
 from ._errors import ApiError, MoorageError
@@ -32,17 +32,33 @@ def single_run(fields: Mapping[str, Any], command: str | Sequence[str] | None) -
     return definition if command is None else {**definition, "command": command}
 
 
-def apply(transport: Transport, given: Mapping[str, Any], upload: Callable[..., str], dry_run: bool) -> Applied:
+def tasks(definition: dict[str, Any]) -> Iterator[dict[str, Any]]:
+    """Returns a definition in either syntax, and its steps, containers or components."""
+    yield definition
+    for name in PARTS:
+        parts = definition.get(name)
+        for part in parts.values() if isinstance(parts, dict) else parts if isinstance(parts, list) else ():
+            if isinstance(part, dict):
+                yield part
+
+
+def apply(
+    transport: Transport,
+    given: Mapping[str, Any],
+    upload: Callable[..., str],
+    resolve: Callable[[dict[str, Any]], None],
+    dry_run: bool,
+) -> Applied:
     if "moorage" not in given:
         raise MoorageError("The definition has no 'moorage: 1'. Convert it with 'moor convert FILE'.")
     kind = route(given)
-    definition = _plain(given)
-    parts = [part for name in PARTS if isinstance(definition.get(name), dict) for part in definition[name].values()]
-    for work in (definition, *parts):
-        if isinstance(work, dict) and isinstance(work.get("workdir"), str):
+    definition = plain(given)
+    for work in tasks(definition):
+        if isinstance(work.get("workdir"), str):
             outputs = work.get("outputs") or []
             omit = [outputs] if isinstance(outputs, str) else outputs
             work["workdir"] = upload(work["workdir"], role=definition.get("role"), omit=omit)
+    resolve(definition)
     try:
         # Releases that would misread the format reject PUT.
         result = transport.json("PUT", url("workloads", kind, dryRun="true" if dry_run else None), definition)
@@ -59,10 +75,10 @@ def apply(transport: Transport, given: Mapping[str, Any], upload: Callable[..., 
     return parse(Applied, result)
 
 
-def _plain(value: Any) -> Any:
+def plain(value: Any) -> Any:
     """Returns a copy that JSON can encode, with paths as text."""
     if isinstance(value, Mapping):
-        return {key: _plain(element) for key, element in value.items()}
+        return {key: plain(element) for key, element in value.items()}
     if isinstance(value, (list, tuple)):
-        return [_plain(element) for element in value]
+        return [plain(element) for element in value]
     return os.fspath(value) if isinstance(value, os.PathLike) else value

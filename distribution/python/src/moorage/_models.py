@@ -9,8 +9,8 @@ from collections.abc import Mapping
 from typing import Any, Literal, TypedDict, TypeVar
 
 
-class JobFields(TypedDict, total=False):
-    """The fields of a job definition, spelled as in a file. `workdir` is a local directory or a bundle's ID."""
+class ExecutorFields(TypedDict, total=False):
+    """`JobFields` without `python`, which is an argument of its own for an executor."""
 
     id: str
     role: str
@@ -57,6 +57,12 @@ class JobFields(TypedDict, total=False):
     networks: list[dict[str, Any]]
     container: dict[str, Any]
     notify: dict[str, Any]
+
+
+class JobFields(ExecutorFields, total=False):
+    """The fields of a job definition, spelled as in a file. `workdir` is a local directory or a bundle's ID."""
+
+    python: str | os.PathLike[str] | Mapping[str, Any]
 
 
 @dataclasses.dataclass(frozen=True)

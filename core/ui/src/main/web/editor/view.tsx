@@ -48,6 +48,23 @@ function bundleFact(definition: unknown): Fact {
   return ['Bundle', lines.length > 0 && lines];
 }
 
+type Python = { requirements?: string; extras?: string | string[]; version?: string; lock?: string };
+
+/** The Python environments of the workload, or of its parts. */
+function pythonFact(definition: unknown): Fact {
+  const whole = definition as Record<string, object | undefined>;
+  const parts = ['containers', 'steps', 'components'].flatMap((name) => Object.values(whole[name] ?? {}));
+  const texts = [whole, ...parts]
+    .map((task) => (task as { python?: Python } | null)?.python)
+    .filter((python) => typeof python === 'object' && python !== null)
+    .map(({ requirements, extras = [], version, lock }) =>
+      [requirements ?? 'no packages', ...[extras].flat().map((extra) => `extra ${extra}`), version && `Python ${version}`, lock && `lock ${shortBundleId(lock)}`]
+        .filter(Boolean)
+        .join(', '),
+    );
+  return ['Python', texts.length > 0 && [...new Set(texts)].map((text) => <p>{text}</p>)];
+}
+
 /** Reads the definition once. Give it a key that changes with the definition. */
 export function DefinitionView<D>({ kind, id, facts }: { kind: keyof typeof KINDS; id: string; facts: (definition: D) => Fact[] }) {
   const result = useStored(KINDS[kind], id, { intervalMillis: Infinity });
@@ -63,7 +80,7 @@ export function DefinitionView<D>({ kind, id, facts }: { kind: keyof typeof KIND
       {({ definition, described }) => (
         <div class="columns definition" data-testid="definition">
           <Card title="Summary" actions={clone}>
-            <Facts items={[...(described && isNative(definition) ? nativeFacts(described.complete) : facts(definition as D)), bundleFact(definition)]} />
+            <Facts items={[...(described && isNative(definition) ? nativeFacts(described.complete) : facts(definition as D)), pythonFact(definition), bundleFact(definition)]} />
           </Card>
           <CodeView label="Current definition" value={definition} />
         </div>

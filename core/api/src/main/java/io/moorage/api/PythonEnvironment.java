@@ -23,6 +23,9 @@ public record PythonEnvironment(Optional<String> version, Optional<String> sourc
     /** The variable with the environment's directory. */
     public static final String VARIABLE = "VIRTUAL_ENV";
 
+    /** With this variable, a failed installation is reported as exit code 1, so that the scheduler tries no other agent. */
+    public static final String TRIAL_VARIABLE = "MOORAGE_PYTHON_TRIAL";
+
     private static final Pattern VERSION = Pattern.compile("3\\.\\d{1,2}(\\.\\d{1,3})?");
 
     public static boolean isVersion(String text) {

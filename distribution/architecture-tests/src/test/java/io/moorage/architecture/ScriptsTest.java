@@ -35,6 +35,8 @@ class ScriptsTest {
                         "distribution/archive/client/moor",
                         "distribution/archive/describe-release.sh",
                         "distribution/archive/fetch-restic.sh",
+                        "distribution/archive/fetch-uv.sh",
+                        "agent/runtime/src/main/resources/io/moorage/agent/runtime/python/moorage-python",
                         "distribution/archive/link-runtime.sh",
                         "distribution/debian/build-package.sh",
                         "distribution/debian/maintainer-script",

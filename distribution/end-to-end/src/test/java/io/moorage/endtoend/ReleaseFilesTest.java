@@ -116,6 +116,16 @@ class ReleaseFilesTest {
     }
 
     @Test
+    void shouldShipUvWithItsCratesAndLicenses() throws Exception {
+        var uv = at("libexec/uv").getFirst();
+
+        assertThat(succeed(release + "/libexec/uv", "--version"))
+                .startsWith("uv " + uv.path("version").asText());
+        assertThat(uv.path("components").findValuesAsText("name")).contains("rustls");
+        assertThat(release.resolve(NOTICES)).content().contains("Astral Software");
+    }
+
+    @Test
     void shouldNameEveryLicenseAndHaveItsStandardText() throws IOException {
         var notices = Files.readAllLines(release.resolve(NOTICES));
         for (var component : components) {

@@ -23,6 +23,7 @@ import io.moorage.agent.runtime.isolation.PortsIsolator;
 import io.moorage.agent.runtime.process.PrivateViews;
 import io.moorage.agent.runtime.process.ProcessConfig;
 import io.moorage.agent.runtime.process.ProcessContainerizer;
+import io.moorage.agent.runtime.python.InstallContainer;
 import io.moorage.agent.runtime.reclaim.ReclaimSupport;
 import io.moorage.agent.runtime.secret.TaskSecrets;
 import io.moorage.api.ContainerId;
@@ -56,6 +57,7 @@ import java.util.stream.Stream;
 /** An agent in this process, with the runtimes that it was asked to have. */
 public final class AgentPart {
     private static final String LOOPBACK = "127.0.0.1";
+    private static final String TASK_PATH = System.getenv().getOrDefault("PATH", "/usr/local/bin:/usr/bin:/bin");
 
     private final AgentFlags flags;
     private final Path data;
@@ -107,7 +109,8 @@ public final class AgentPart {
         });
         views = processes.map(ProcessContainerizer::views);
         views.ifPresent(own -> own.enableIf(this::separatesTeams));
-        host = new HostRuntimes(cgroups, docker, extensions, plugins, names);
+        var python = PythonPart.in(data.resolve("work").toAbsolutePath().normalize(), TASK_PATH, users);
+        host = new HostRuntimes(cgroups, docker, extensions, plugins, names, python);
         runtimes = runtimes(processes, ip);
     }
 
@@ -130,7 +133,7 @@ public final class AgentPart {
             ProcessLog log)
             throws InterruptedException {
         var environment = new TreeMap<String, String>();
-        environment.put("PATH", System.getenv().getOrDefault("PATH", "/usr/local/bin:/usr/bin:/bin"));
+        environment.put("PATH", TASK_PATH);
         environment.put("LANG", System.getenv().getOrDefault("LANG", "C.UTF-8"));
         environment.put("JAVA_HOME", flags.taskJavaHome().toString());
         MasterAddress http = flags.http();
@@ -180,15 +183,17 @@ public final class AgentPart {
                             new RuntimeDisk(
                                     host.docker(),
                                     fetcher.cache(),
+                                    host.python().cache(),
                                     users,
                                     flags.retention().limits().manageDisk())));
             defaults = agent::defaults;
             names.connect(agent);
             secrets.connect(agent::resolveSecrets, agent::secretVersions);
-            fileUpdates.connect(id -> agent.image().roleOf(id), agent::filesChanged);
+            Function<ContainerId, Optional<Role>> roleOf = id -> agent.image().roleOf(InstallContainer.taskOf(id));
+            fileUpdates.connect(roleOf, agent::filesChanged);
             fetcher.cache().follow(() -> agent.defaults().releaseDefaults());
-            fetcher.connect(id -> agent.image().roleOf(id));
-            roles.complete(id -> agent.image().roleOf(id));
+            fetcher.connect(roleOf);
+            roles.complete(roleOf);
             fetcher.inputs().connect(agent::openInput);
             fetcher.bundles().connect(agent.bundles()::copy);
             fetcher.images().connect(data.resolve("image-layers"), agent.bundles()::imageStore);
@@ -196,7 +201,7 @@ public final class AgentPart {
             agent.forwardPortsWith(new TaskSockets(users, settings.ip())::connect);
             agent.findAddressUseWith(this::addressUse);
             access.follow(agent::defaults);
-            access.connect(id -> agent.image().termsOf(id));
+            access.connect(id -> agent.image().termsOf(InstallContainer.taskOf(id)));
             agent.sendProtectionTo(protection -> {
                 access.receive(protection);
                 fetcher.protectServices(access.enabled());
@@ -240,6 +245,9 @@ public final class AgentPart {
         runtimes.replaceAll(runtime -> new GangContainerizer(runtime, ip, () -> defaults.get()));
         runtimes.replaceAll(secrets::attach);
         runtimes.replaceAll(runtime -> new FetchingContainerizer(runtime, fetcher, users));
+        if (processes.isPresent()) {
+            runtimes.set(0, host.python().attach(runtimes.getFirst()));
+        }
         return runtimes;
     }
 

@@ -6,6 +6,7 @@ import io.moorage.agent.runtime.extension.AgentExtensions;
 import io.moorage.agent.runtime.extension.PluginIsolation;
 import io.moorage.agent.runtime.isolation.CgroupIsolator;
 import io.moorage.agent.runtime.isolation.ContainerUsage;
+import io.moorage.agent.runtime.python.PythonEnvironments;
 import io.moorage.api.Resources;
 import io.moorage.api.RuntimeStatus;
 import io.moorage.api.UnitLayout;
@@ -27,7 +28,8 @@ record HostRuntimes(
         Optional<DockerDiscovery> docker,
         AgentExtensions extensions,
         PluginIsolation plugins,
-        NamesPart names)
+        NamesPart names,
+        PythonEnvironments python)
         implements RuntimeReports {
     @Override
     public void subscribe(Consumer<List<RuntimeStatus>> advertised) {
@@ -40,6 +42,11 @@ record HostRuntimes(
                 discovery -> discovery.subscribe(report),
                 () -> report.accept(
                         new RuntimeStatus(RuntimeStatus.DOCKER, false, "Docker is disabled by --runtime process.")));
+    }
+
+    @Override
+    public boolean installsPython() {
+        return cgroups.isPresent() && python.available();
     }
 
     @Override

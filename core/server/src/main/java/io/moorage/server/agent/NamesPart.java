@@ -6,6 +6,7 @@ import io.moorage.agent.runtime.forwarder.ForwarderDirectory;
 import io.moorage.agent.runtime.forwarder.ForwarderProcess;
 import io.moorage.agent.runtime.names.NameService;
 import io.moorage.agent.runtime.names.TaskNames;
+import io.moorage.agent.runtime.python.InstallContainer;
 import io.moorage.api.RuntimeStatus;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.Containerizer;
@@ -69,7 +70,7 @@ final class NamesPart {
 
     void connect(Agent agent) {
         service.ifPresent(names -> names.follow(agent::defaults));
-        service.ifPresent(names -> names.connect(id -> agent.image().roleOf(id)));
+        service.ifPresent(names -> names.connect(id -> agent.image().roleOf(InstallContainer.taskOf(id))));
     }
 
     /** Returns a listener that adds the warning to the available runtimes, and passes them on. */

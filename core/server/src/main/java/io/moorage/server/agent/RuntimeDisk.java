@@ -7,6 +7,7 @@ import io.moorage.agent.runtime.docker.DockerContainerizer;
 import io.moorage.agent.runtime.docker.DockerDiscovery;
 import io.moorage.agent.runtime.fetch.EngineInstallations;
 import io.moorage.agent.runtime.fetch.FetchCache;
+import io.moorage.agent.runtime.python.EnvironmentCache;
 import io.moorage.api.ContainerId;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.nio.file.Path;
@@ -23,11 +24,17 @@ final class RuntimeDisk implements HostDisk {
     private volatile Supplier<List<ContainerConfig>> containers = List::of;
     private volatile Optional<Path> root = Optional.empty();
 
-    RuntimeDisk(Optional<DockerDiscovery> discovery, FetchCache downloads, HostUsers users, boolean managed) {
+    RuntimeDisk(
+            Optional<DockerDiscovery> discovery,
+            FetchCache downloads,
+            EnvironmentCache python,
+            HostUsers users,
+            boolean managed) {
         this.discovery = discovery;
         var engines = new EngineInstallations(users, Path.of("/etc/passwd"), Path.of("/var/tmp"));
         caches = List.of(
                 new DiskCache(downloads::usedBytes, downloads::freeSpaceOn),
+                new DiskCache(python::usedBytes, python::removeOne),
                 new DiskCache(engines::measure, disk -> managed && engines.removeOne(disk)));
     }
 

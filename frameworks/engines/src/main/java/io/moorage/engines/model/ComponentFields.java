@@ -55,6 +55,14 @@ final class ComponentFields {
                 ComponentReader.generatedSecrets(json.cursor()),
                 digest);
         ComponentReader.check(component, json.cursor());
+        // The engine's own virtual environment would hide the other one.
+        if (json.has("python")
+                && json.optionalText("install").orElse("").contains("-m venv")
+                && !(component.program().version() + component.program().home()).isEmpty()) {
+            json.invalid(
+                    "python",
+                    "Cannot be combined with 'version' or 'home'. List the engine in the requirements instead, such as ray[default] or dask[complete].");
+        }
         json.objectByName("files").keySet().stream()
                 .filter(json.json().path("config")::has)
                 .forEach(path -> json.invalid(

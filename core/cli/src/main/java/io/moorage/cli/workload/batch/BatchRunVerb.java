@@ -7,6 +7,7 @@ import io.moorage.api.TaskKey;
 import io.moorage.api.bundle.StoredImage;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
@@ -59,6 +60,9 @@ public final class BatchRunVerb extends AskingVerb {
 
     @Mixin
     private RunOptions options = new RunOptions();
+
+    @Mixin
+    private PythonOptions python = new PythonOptions();
 
     @Option(names = "--workdir", paramLabel = "DIR", description = "upload this directory and run in it")
     private Optional<Path> workdir = Optional.empty();
@@ -230,6 +234,11 @@ public final class BatchRunVerb extends AskingVerb {
             json.withObject("/container/docker")
                     .put("image", uploadImage(jobs.master(), earlier).name());
         }
+        python.addTo(
+                json,
+                earlier.map(BatchJob::json).orElseGet(Json::object).at("/definition/python"),
+                this,
+                jobs.master());
         var job = jobs.submit(post -> options.submit(json, post), id.isPresent(), line -> warn(line.strip()));
         if (id.isPresent() && !job.path("created").asBoolean(true)) {
             note("Job %s exists already; following it, with the files of its first run.".formatted(id.orElseThrow()));

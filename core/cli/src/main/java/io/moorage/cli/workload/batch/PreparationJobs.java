@@ -6,7 +6,9 @@ import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Outage;
 import io.moorage.cli.command.Verb;
 import io.moorage.cli.tasks.client.Sandbox;
+import io.moorage.cli.workload.kind.KindClient;
 import io.moorage.cli.workload.prepare.JobRunner;
+import io.moorage.workload.format.FieldTable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -60,10 +62,18 @@ public final class PreparationJobs implements JobRunner {
     }
 
     private JsonNode submit(Job job) {
-        return new Outage(jobs.master(), Outage.SUBMIT_MAX, line -> verb.warn(line.strip()))
-                .bridge(() -> jobs.createOnce(job.definition())
+        var definition = job.definition();
+        return new Outage(jobs.master(), Outage.SUBMIT_MAX, line -> verb.warn(line.strip())).bridge(() -> {
+            if (!FieldTable.selects(definition)) {
+                return jobs.createOnce(definition)
                         .orFail(job.failure(), job.remedy())
-                        .json());
+                        .json();
+            }
+            KindClient.forFormat(jobs.master(), "batch")
+                    .submit(definition, false, false, false)
+                    .orFail(job.failure(), job.remedy());
+            return jobs.get(definition.path("id").asText()).json();
+        });
     }
 
     private String await(Job job, String id) throws InterruptedException {

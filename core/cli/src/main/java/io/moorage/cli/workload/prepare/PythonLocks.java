@@ -1,0 +1,165 @@
+package io.moorage.cli.workload.prepare;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.Role;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.workdir.LocalBundle;
+import io.moorage.cli.workload.definition.Definition;
+import io.moorage.cli.workload.kind.KindClient;
+import io.moorage.workload.spec.PythonSpec;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Resolves {@code python.requirements} in the cluster, installs the result once as a trial, and adds its lock to the definition.
+ * A workload whose requirements are unchanged keeps its lock.
+ */
+final class PythonLocks implements Preparation {
+    private static final String REQUIREMENTS = "requirements";
+    private static final String SOURCE = "source";
+    private static final String LOCK = "lock";
+
+    private final Map<Inputs, String> resolved = new HashMap<>();
+
+    /** What a lock depends on. The bundle's ID covers the role and the content of the files. */
+    private record Inputs(String source, String requirements, String version, List<String> extras) {
+        static Inputs of(JsonNode python) {
+            return new Inputs(
+                    python.path(SOURCE).asText(),
+                    python.isTextual()
+                            ? python.asText()
+                            : python.path(REQUIREMENTS).asText(),
+                    python.path("version").asText(),
+                    PythonJobs.extras(python));
+        }
+    }
+
+    @Override
+    public boolean appliesTo(ObjectNode task) {
+        var python = task.path(PythonSpec.NAME);
+        return python.isTextual() || (python.path(REQUIREMENTS).isTextual() && !python.hasNonNull(LOCK));
+    }
+
+    @Override
+    public void stub(ObjectNode task) {
+        expand(task).put(LOCK, PLACEHOLDER);
+    }
+
+    @Override
+    public void prepare(ObjectNode task, Destination to) throws InterruptedException {
+        if (!to.definition().isNative() && to.definition().kind() != Definition.Kind.BATCH) {
+            return;
+        }
+        var given = Inputs.of(task.get(PythonSpec.NAME)).requirements();
+        var file = to.path(task, PythonSpec.NAME, given);
+        var python = expand(task);
+        try {
+            var source = PythonSource.read(to.path(task, PythonSpec.NAME, "."), file);
+            python.put(SOURCE, source.files().isEmpty() ? bundle(source.root(), to) : bundle(source.files(), to));
+            var inputs = Inputs.of(python);
+            var stored = stored(to);
+            stored.forEach(earlier ->
+                    resolved.putIfAbsent(Inputs.of(earlier), earlier.path(LOCK).asText()));
+            if (!resolved.containsKey(inputs) && !to.dryRun()) {
+                var earlierLock = stored.stream()
+                        .filter(earlier -> Inputs.of(earlier).requirements().equals(given))
+                        .map(earlier -> earlier.path(LOCK).asText())
+                        .findFirst();
+                resolved.put(inputs, resolve(task, source.entry(), earlierLock, to));
+            }
+            python.put(LOCK, resolved.getOrDefault(inputs, PLACEHOLDER));
+        } catch (IOException e) {
+            throw FailedException.refused(
+                    "Cannot read the Python requirements '%s'.".formatted(given),
+                    String.valueOf(e.getMessage()),
+                    "Name a requirements file, pyproject.toml, uv.lock, or script with inline metadata.");
+        }
+    }
+
+    private static String resolve(ObjectNode task, String entry, Optional<String> earlierLock, Destination to)
+            throws IOException, InterruptedException {
+        var python = expand(task).deepCopy();
+        var file = python.get(REQUIREMENTS).asText();
+        var jobs = new PythonJobs(to.definition(), task, to.role());
+        var remedy = "Fix the error above and retry. The workload was not changed.";
+        to.verb().note("Resolving the Python requirements in %s.".formatted(file));
+        var text = to.jobs()
+                .run(new JobRunner.Job(
+                        jobs.resolve(python, entry, earlierLock),
+                        PythonJobs.LOCK,
+                        false,
+                        "Cannot resolve the Python requirements in '%s'.".formatted(file),
+                        remedy));
+        var lock = bundle(Map.of(PythonJobs.LOCK, text.getBytes(StandardCharsets.UTF_8)), to);
+        var version = to.jobs()
+                .run(new JobRunner.Job(
+                        jobs.install(python.put(LOCK, lock)),
+                        PythonJobs.INSTALLED,
+                        false,
+                        "Cannot install the Python requirements in '%s'.".formatted(file),
+                        remedy));
+        to.verb().note("Installed the packages for %s.".formatted(version.strip()));
+        return lock;
+    }
+
+    /** Returns the resolved environments of the workload as it is stored, if it is in the same role. */
+    private static List<JsonNode> stored(Destination to) {
+        var definition = to.definition();
+        if (definition.id().isEmpty()) {
+            return List.of();
+        }
+        var answer = KindClient.forFormat(to.master(), definition.kindName()).view(definition.id(), "definition");
+        if (answer.notFound() || answer.invalid() || answer.conflict()) {
+            return List.of();
+        }
+        var json = answer.orFail("Cannot read '%s'.".formatted(definition.id()), "Retry.")
+                .json()
+                .path("definition");
+        var role = json.path("role");
+        return json.findValues(PythonSpec.NAME).stream()
+                .filter(python ->
+                        python.has(LOCK) && role.asText(Role.DEFAULT.value()).equals(to.role()))
+                .toList();
+    }
+
+    private static ObjectNode expand(ObjectNode task) {
+        if (task.get(PythonSpec.NAME).isTextual()) {
+            task.set(PythonSpec.NAME, Json.object().set(REQUIREMENTS, task.get(PythonSpec.NAME)));
+        }
+        return task.withObjectProperty(PythonSpec.NAME);
+    }
+
+    private static String bundle(Path directory, Destination to) {
+        var bundle = new LocalBundle(to.verb(), to.master(), directory, List.of());
+        return to.dryRun() ? bundle.id(to.role()) : bundle.upload(to.role());
+    }
+
+    private static String bundle(Map<String, byte[]> files, Destination to) throws IOException {
+        var directory = Files.createTempDirectory("moor-python");
+        try {
+            // The user's global ignore file must not apply.
+            Files.writeString(directory.resolve(".moorignore"), "!*\n");
+            for (var file : files.entrySet()) {
+                var path = directory.resolve(file.getKey());
+                Files.createDirectories(path.resolveSibling(""));
+                Files.write(path, file.getValue());
+            }
+            return bundle(directory, to);
+        } finally {
+            try (var paths = Files.walk(directory)) {
+                for (var path : paths.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.delete(path);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,158 @@
+"""Resolves the field `python` in the cluster and installs it once as a trial, as `moor run` does."""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+import shlex
+import tempfile
+import uuid
+from collections.abc import Iterator, Mapping
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from . import _format, _requirements
+from ._errors import ApiError, JobFailedError
+from ._transport import url
+
+if TYPE_CHECKING:
+    from ._client import Client
+
+LOCK = "pylock.toml"
+PLACEHOLDER = "sha256:" + "0" * 64
+RESOLVE_MIB = 512
+PARTS_MIB = 1024
+FORGET_AFTER_SECONDS = 3600
+PLACEMENT = ("role", "user", "constraints", "interruptible", "remoteRegions")
+OLDER_FIELDS = ("secrets", "container", "networks")
+
+
+def resolve_all(client: Client, definition: dict[str, Any], dry_run: bool = False) -> None:
+    """Adds the locks to a definition and its parts. A workload whose requirements are unchanged keeps its lock."""
+    known: list[dict[str, Any]] | None = None
+    for task in _format.tasks(definition):
+        given = task.get("python")
+        python = {"requirements": given} if isinstance(given, (str, os.PathLike)) else given
+        if not isinstance(python, Mapping) or not python.get("requirements") or python.get("lock"):
+            continue
+        python = task["python"] = _format.plain(python)
+        if isinstance(python.get("extras"), str):
+            python["extras"] = [python["extras"]]
+        source = _requirements.read(python["requirements"])
+        role = definition.get("role")
+        python["source"] = _upload(client, source.files, role) if source.files else client.upload(source.root, role=role)
+        known = _stored(client, definition) if known is None else known
+        earlier = [one for one in known if one.get("requirements") == python["requirements"]]
+        if same := [one for one in earlier if _inputs(one) == _inputs(python)]:
+            python["lock"] = same[0]["lock"]
+        elif dry_run:
+            python["lock"] = PLACEHOLDER
+        else:
+            _Jobs(client, definition, task).add_lock(source.entry, earlier[0]["lock"] if earlier else None)
+            known.append(python)
+
+
+def _inputs(python: Mapping[str, Any]) -> tuple[Any, ...]:
+    extras = python.get("extras") or []
+    return python.get("source"), python.get("version"), [extras] if isinstance(extras, str) else extras
+
+
+def _stored(client: Client, definition: Mapping[str, Any]) -> list[dict[str, Any]]:
+    """Returns the resolved environments of the workload as it is stored, if it is in the same role."""
+    kind = _format.route(definition) if "moorage" in definition else "batch"
+    if not (name := str(definition.get("id", "")).strip("/")):
+        return []
+    try:
+        found = client._transport.json("GET", url("workloads", kind, *name.split("/"), view="definition"))
+    except ApiError as error:
+        if error.status in (400, 404, 409, 422):
+            return []
+        raise
+    stored = found.get("definition") or {}
+    if definition.get("role", stored.get("role", "*")) != stored.get("role", "*"):
+        return []
+    given = [task.get("python") for task in _format.tasks(stored)]
+    return [python for python in given if isinstance(python, dict) and "lock" in python]
+
+
+def _upload(client: Client, files: Mapping[str, bytes], role: str | None) -> str:
+    with tempfile.TemporaryDirectory() as directory:
+        # The user's global ignore file must not apply.
+        for name, content in {".moorignore": b"!*\n", **files}.items():
+            Path(directory, name).parent.mkdir(parents=True, exist_ok=True)
+            Path(directory, name).write_bytes(content)
+        return client.upload(directory, role=role)
+
+
+class _Jobs:
+    """The two jobs for one task. They have its user, placement, variables and files, in the syntax of its definition."""
+
+    def __init__(self, client: Client, definition: dict[str, Any], task: dict[str, Any]) -> None:
+        self._client = client
+        self._definition = definition
+        self._task = task
+        self._fields = {**definition, **task}
+        self._native = "moorage" in definition
+
+    def add_lock(self, entry: str, earlier_lock: str | None) -> None:
+        python = self._task["python"]
+        version = shlex.quote(str(python.get("version", "")))
+        words = shlex.join([entry, *python.get("extras", ())])
+        uri, path = ("url", "path") if self._native else ("uri", "destPath")
+        bundles = {"source": python["source"], "lock": earlier_lock}
+        text = self._run(
+            "resolve",
+            f'MOORAGE_PYTHON_VERSION={version} exec "$MOORAGE_PYTHON_TOOL" resolve {words}',
+            python={key: value for key, value in python.items() if key == "version"},
+            fetch=[{uri: f"bundle:{id}", path: directory} for directory, id in bundles.items() if id],
+            mem=self._size(RESOLVE_MIB),
+        )
+        python["lock"] = _upload(self._client, {LOCK: text}, self._definition.get("role"))
+        has_parts = len(list(_format.tasks(self._task))) > 1 or self._task.get("kind") == "engine"
+        mem = self._fields.get("mem", self._size(PARTS_MIB) if has_parts else None)
+        self._run("install", "true", python=python, **({"mem": mem} if mem else {}))
+
+    def _run(self, step: str, command: str, **own: Any) -> bytes:
+        """Returns the lock of a job that resolves."""
+        fields: dict[str, Any] = {name: self._fields[name] for name in PLACEMENT if self._fields.get(name)}
+        fields["env"] = dict(self._entries("env"))
+        if step == "install":
+            fields["env"]["MOORAGE_PYTHON_TRIAL"] = "true"
+        if files := {path: file for path, file in self._entries("files") if _is_portable(file)}:
+            fields["files"] = files
+        if self._native:
+            hosts = {path: one for path, one in self._entries("volumes") if _is_host_directory(one)}
+            fields.update(moorage=1, forgetAfter=f"{FORGET_AFTER_SECONDS}s", volumes=hosts)
+            if isinstance(self._fields.get("network"), list):
+                fields["network"] = self._fields["network"]
+        else:
+            fields.update({name: self._fields[name] for name in OLDER_FIELDS if name in self._fields})
+            fields["forgetAfterSeconds"] = FORGET_AFTER_SECONDS
+        job = self._client.submit(command, id=f"python-{step}-{uuid.uuid4().hex[:8]}", cpus=0.1, **fields, **own)
+        try:
+            job.wait()
+            return b"".join(data for _, data in job._read(job._result(0), LOCK, 0)) if step == "resolve" else b""
+        except JobFailedError as error:
+            file = self._task["python"]["requirements"]
+            raise JobFailedError(f"Cannot {step} the Python requirements in '{file}'. {error}") from None
+        finally:
+            job.cancel()
+
+    def _entries(self, name: str) -> Iterator[tuple[str, Any]]:
+        for holder in (self._definition, self._task):
+            if isinstance(holder.get(name), Mapping):
+                yield from holder[name].items()
+
+    def _size(self, mib: int) -> str | int:
+        return f"{mib}MiB" if self._native else mib
+
+
+def _is_portable(file: Any) -> bool:
+    """Other expressions may need the ports or variables of the workload itself."""
+    follows = isinstance(file, Mapping) and "onChange" in file
+    return not follows and not re.search(r"\{\{(?!\s*secret\s)", json.dumps(file))
+
+
+def _is_host_directory(volume: Any) -> bool:
+    return isinstance(volume, Mapping) and str(volume.get("host", "")).startswith("/")
