@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.cli.client.Json;
 import io.moorage.codec.DiskFiles;
+import io.moorage.protocol.api.StoreApi;
 import io.moorage.testing.Await;
 import io.moorage.testing.Keepers;
 import io.moorage.testing.MoorProcess;
@@ -68,6 +69,7 @@ class SnapshotStoreTest {
         team.output("volume snapshot orders");
         assertThat(team.output("store")).containsPattern("snapshots +red +2");
         checkExport();
+        checkExportEndsWithItsToken();
         checkOutage();
         checkResticDiesWithTheAgent();
 
@@ -124,6 +126,35 @@ class SnapshotStoreTest {
         assertThat(home.resolve("export/TARGET/data/table")).hasBinaryContent(content);
         assertThat(Files.getPosixFilePermissions(home.resolve("export/password")))
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    }
+
+    private void checkExportEndsWithItsToken() throws IOException {
+        var token = Json.read(operator.output("token create leaver --role red -o json"));
+        var grant = Json.read(curl(token.path("token").asText(), "POST", "/moorage/v1/named-volumes/orders/export"))
+                .path("grant")
+                .asText();
+        var config = StoreApi.READ_SNAPSHOT_OBJECT.url("config");
+        assertThat(curl(grant, "GET", config)).doesNotContain("message");
+
+        operator.output("token revoke -- " + token.path("id").asText());
+
+        Await.until("the grant ends", () -> curl(grant, "GET", config), text -> text.contains("was revoked"));
+    }
+
+    private String curl(String bearer, String method, String path) throws IOException {
+        var curl = new ProcessBuilder(
+                        "curl",
+                        "-qsSk",
+                        "--noproxy",
+                        "*",
+                        "-X",
+                        method,
+                        "--oauth2-bearer",
+                        bearer,
+                        "https://" + address + path)
+                .redirectErrorStream(true)
+                .start();
+        return new String(curl.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 
     private void checkOutage() throws IOException {

@@ -87,17 +87,11 @@ final class HolderReports {
         var tasks = VolumeFacts.tasks(view.state(), volume).toList();
         return volume.edit()
                 .users(volume.users().stream()
-                        .map(user -> new NamedVolume.User(
-                                user.frameworkId(),
-                                user.placement(),
-                                user.resources(),
-                                user.runtime(),
-                                user.mounted(),
-                                tasks.stream()
-                                        .anyMatch(task -> task.info().volumes().stream()
-                                                .anyMatch(mount -> user.is(
-                                                        task.key().frameworkId(),
-                                                        mount.placement().workload())))))
+                        .map(user -> user.withRunning(tasks.stream()
+                                .anyMatch(task -> task.info().volumes().stream()
+                                        .anyMatch(mount -> user.is(
+                                                task.key().frameworkId(),
+                                                mount.placement().workload())))))
                         .toList())
                 .build();
     }

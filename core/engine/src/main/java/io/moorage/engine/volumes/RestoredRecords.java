@@ -1,10 +1,10 @@
 package io.moorage.engine.volumes;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.ClusterLineage;
 import io.moorage.api.VolumeSettings;
 import io.moorage.engine.command.View;
 import io.moorage.engine.command.VolumeChange;
-import io.moorage.engine.state.NamedVolumes;
 import io.moorage.link.volume.NamedVolume;
 import io.moorage.link.volume.NamedVolume.Event.Kind;
 import io.moorage.link.volume.VolumeCopy;
@@ -16,17 +16,27 @@ import java.util.Optional;
 
 /** Merges what the store or an agent knows of a volume into a registry that was restored from an older backup. */
 public final class RestoredRecords {
+    /** How long after a restore a launch does not create a volume without asking the store. */
+    private static final Duration DOUBT = Duration.ofDays(30);
+
     private RestoredRecords() {}
 
+    /** Returns whether the store may have volumes that are newer than the registry's backup. */
+    static boolean mayLackVolumes(View view, Instant now) {
+        return ClusterLineage.restoredAt(view.epoch().clusterId())
+                .filter(at -> now.isBefore(at.plus(DOUBT)))
+                .isPresent();
+    }
+
     /** Returns the changed records. A volume that is already confirmed may have changed since, and stays as it is. */
-    static List<NamedVolume> confirm(NamedVolumes volumes, VolumeChange.Confirm confirm, Instant now) {
-        var known = volumes.find(confirm.volumeId());
+    static List<NamedVolume> confirm(View view, VolumeChange.Confirm confirm, Instant now) {
+        var known = view.decided().volumes().find(confirm.volumeId());
         if (known.filter(volume -> !volume.unconfirmed()).isPresent()) {
             return List.of();
         }
         return confirm
                 .stored()
-                .map(found -> merge(volumes, found, now))
+                .map(found -> merge(view, found, now))
                 .orElse(known.stream().toList())
                 .stream()
                 .map(volume -> volume.id().equals(confirm.volumeId())
@@ -35,13 +45,20 @@ public final class RestoredRecords {
                 .toList();
     }
 
-    private static List<NamedVolume> merge(NamedVolumes volumes, NamedVolume found, Instant now) {
+    private static List<NamedVolume> merge(View view, NamedVolume found, Instant now) {
+        var volumes = view.decided().volumes();
         var merged = volumes.find(found.id()).map(known -> newer(known, found)).orElse(found);
         var volume = unconfirmed(merged, now);
         var other = volumes.find(volume.role(), volume.name())
                 .filter(named -> volume.destroyedAt().isEmpty() && !named.id().equals(volume.id()));
         if (other.isEmpty()) {
             return List.of(volume);
+        }
+        if (other.get().isPlaceholder(view.epoch().clusterId())) {
+            // It has no data to keep, so it expires at once.
+            var expired = Optional.of(now.minus(NamedVolume.RETENTION));
+            return List.of(
+                    other.get().edit().unconfirmed(false).destroyedAt(expired).build(), volume);
         }
         return other.get().createdAt().isBefore(volume.createdAt())
                 ? List.of(renamed(other.get(), now), volume)
@@ -111,7 +128,7 @@ public final class RestoredRecords {
                         && copy.volume().heldBy(agent)
                         && isValid(copy, now)
                 ? merge(
-                        volumes,
+                        view,
                         copy.volume()
                                 .forAgent()
                                 .edit()

@@ -114,7 +114,10 @@ public final class VolumeController {
         }
         var volumes = view.decided().volumes();
         return switch (change) {
-            case VolumeChange.ByClient request -> new VolumeRequests(view, recovery, hasStore, request, now).handle();
+            case VolumeChange.ByClient request ->
+                new VolumeRequests(
+                                view, recovery, new WaitingUsers(view, sharing.demands(), now), hasStore, request, now)
+                        .handle();
             case VolumeChange.StoreAvailable available -> {
                 hasStore = true;
                 yield Result.Outcome.NOTHING;
@@ -133,7 +136,7 @@ public final class VolumeController {
                                 .build()
                         : Result.Outcome.NOTHING;
             case VolumeChange.Confirm confirm ->
-                VolumeRequests.store(view, RestoredRecords.confirm(volumes, confirm, now));
+                VolumeRequests.store(view, RestoredRecords.confirm(view, confirm, now));
         };
     }
 

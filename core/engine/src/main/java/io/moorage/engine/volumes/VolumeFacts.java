@@ -84,10 +84,14 @@ public final class VolumeFacts {
 
     /** Returns the active tasks that mount the volume on its holder. */
     static Stream<LiveTask> tasks(ClusterState state, NamedVolume volume) {
+        return unacknowledgedTasks(state, volume).filter(task -> !task.latest().terminal());
+    }
+
+    /** Like {@link #tasks}, with those whose framework has not yet acknowledged their end, and may replace them. */
+    static Stream<LiveTask> unacknowledgedTasks(ClusterState state, NamedVolume volume) {
         return volume.holder().flatMap(state::agent).stream()
                 .flatMap(agent -> agent.tasks().values().stream())
-                .filter(task ->
-                        !task.info().volumes().isEmpty() && !task.latest().terminal())
+                .filter(task -> !task.info().volumes().isEmpty())
                 .filter(task -> task.info().volumes().stream()
                         .flatMap(mount -> mount.binding().stream())
                         .anyMatch(binding -> binding.volumeId().equals(volume.id())));

@@ -97,11 +97,17 @@ public final class VolumeLaunches {
                     own.nonRevocable().scalars(),
                     image ? RuntimeStatus.DOCKER : RuntimeStatus.PROCESS,
                     ids,
-                    true);
+                    true,
+                    mounts.stream().anyMatch(one -> one.name().equals(mount.name()) && givesSettings(one, next)));
             next.computeIfPresent(mount.name(), (name, volume) -> with(volume, user));
         }
         changed = next;
         return Optional.empty();
+    }
+
+    private static boolean givesSettings(VolumeMount mount, Map<String, NamedVolume> volumes) {
+        var settings = Objects.requireNonNull(volumes.get(mount.name())).settings();
+        return !settings.equals(VolumeSettings.DEFAULT) && mount.settings().equals(Optional.of(settings));
     }
 
     private static Resources resources(List<TaskInfo> tasks) {
@@ -144,6 +150,9 @@ public final class VolumeLaunches {
         }
         var volume = known.orElseGet(
                 () -> VolumeRequests.newVolume(view, role, mount.name(), mount.sizeMib(), VolumeSettings.DEFAULT, now));
+        if (known.isEmpty() && RestoredRecords.mayLackVolumes(view, now)) {
+            return Optional.of(reserveName(volume, mount));
+        }
         boolean placed = volume.state() != State.UNPLACED;
         if (placed && (volume.state() != State.READY || !volume.heldBy(agent.id()))) {
             return Optional.of(reject(
@@ -187,16 +196,26 @@ public final class VolumeLaunches {
         return problem.map(cause -> reject(temporary, mount, cause));
     }
 
-    /** A job that repeats only the size must not take the hooks, the lease or the retention from a running service. */
+    /** Stores a placeholder, for which schedulers wait as for any volume that is being restored. */
+    private Rejection reserveName(NamedVolume volume, VolumeMount mount) {
+        var next = new LinkedHashMap<>(changed);
+        next.put(mount.name(), volume.edit().unconfirmed(true).build());
+        var quota = VolumeLimits.quotaProblem(view.state(), role, next.values());
+        if (quota.isPresent()) {
+            return reject(false, mount, quota.get());
+        }
+        changed = next;
+        return reject(true, mount, "the masters were restored, and must first look for it in the store");
+    }
+
+    /** A job that repeats only the size must not take the hooks, the lease or the retention from a service. */
     private VolumeSettings settings(NamedVolume volume, VolumeMount mount) {
         return mount.settings()
-                .filter(given -> given.equals(volume.settings())
-                        || !given.equals(VolumeSettings.DEFAULT)
-                        || VolumeFacts.mounts(view.state(), volume)
-                                .noneMatch(other -> other.settings().equals(Optional.of(volume.settings()))
-                                        && !other.placement()
-                                                .workload()
-                                                .equals(mount.placement().workload())))
+                .filter(given -> !given.equals(VolumeSettings.DEFAULT)
+                        || volume.users().stream()
+                                .filter(NamedVolume.User::ownsSettings)
+                                .allMatch(user ->
+                                        user.is(frameworkId, mount.placement().workload())))
                 .orElse(volume.settings());
     }
 
@@ -227,8 +246,11 @@ public final class VolumeLaunches {
                 && !(old.placement().equals(user.placement()) && isOtherInstance(old, user)));
         if (users.size() >= USERS_MAX) {
             // A burst of jobs must not displace the service that has run the longest.
-            users.remove(
-                    users.stream().filter(old -> !old.running()).findFirst().orElse(users.getLast()));
+            users.remove(users.stream()
+                    .filter(old -> !old.running())
+                    .min(Comparator.comparing(NamedVolume.User::ownsSettings))
+                    .filter(old -> !old.ownsSettings() || users.getLast().ownsSettings())
+                    .orElse(users.getLast()));
         }
         users.add(user);
         return volume.edit().users(users).build();

@@ -28,7 +28,12 @@ import java.util.function.Supplier;
 
 /** Handles one client's request about a named volume. */
 record VolumeRequests(
-        View view, VolumeRecovery recovery, boolean hasStore, VolumeChange.ByClient request, Instant now) {
+        View view,
+        VolumeRecovery recovery,
+        WaitingUsers waiting,
+        boolean hasStore,
+        VolumeChange.ByClient request,
+        Instant now) {
     /** Returns the changes that store those records that differ, with a log line for each new event. */
     static Result.Outcome store(View view, Collection<NamedVolume> volumes) {
         var draft = new Result.Draft();
@@ -64,13 +69,23 @@ record VolumeRequests(
         return volume.edit()
                 .sizeMib(sizeMib)
                 .settings(settings)
+                .users(volume.users().stream()
+                        .map(user -> user.withOwnsSettings(user.ownsSettings() && settings.equals(volume.settings())))
+                        .toList())
                 .enforcedLease(volume.fencedUntil().isPresent() ? volume.enforcedLease() : longer)
                 .build();
     }
 
     Result handle() {
         return switch (request) {
-            case VolumeChange.Create create -> ifNameIsFree(() -> create(create));
+            case VolumeChange.Create create ->
+                view.decided()
+                        .volumes()
+                        .find(create.role(), create.name())
+                        .filter(volume -> volume.isPlaceholder(view.epoch().clusterId())
+                                && create.source() instanceof VolumeSource.Empty)
+                        .map(volume -> startEmpty(volume, create))
+                        .orElseGet(() -> ifNameIsFree(() -> create(create)));
             case VolumeChange.Undestroy undestroy -> ifNameIsFree(this::undestroy);
             case VolumeChange.Update update ->
                 ifFound(volume -> define(changed(volume, update.sizeMib(), update.settings())));
@@ -132,9 +147,22 @@ record VolumeRequests(
                 .orElseGet(() -> store(view, all));
     }
 
+    /** A person need not wait for the store. */
+    private Result startEmpty(NamedVolume placeholder, VolumeChange.Create create) {
+        return create(
+                changed(placeholder, create.sizeMib(), create.settings())
+                        .edit()
+                        .unconfirmed(false)
+                        .build(),
+                create);
+    }
+
     private Result create(VolumeChange.Create create) {
-        var volume = newVolume(view, create.role(), create.name(), create.sizeMib(), create.settings(), now)
-                .edit()
+        return create(newVolume(view, create.role(), create.name(), create.sizeMib(), create.settings(), now), create);
+    }
+
+    private Result create(NamedVolume empty, VolumeChange.Create create) {
+        var volume = empty.edit()
                 .source(Optional.of(create.source()))
                 .holder(create.agent())
                 .build();
@@ -332,10 +360,14 @@ record VolumeRequests(
         }
         // Agents keep the copies of a volume that is lost or has a source.
         var source = volume.source().filter(any -> volume.holder().isEmpty() && volume.generation() == 1);
-        return VolumeFacts.tasks(view.state(), volume)
+        return VolumeFacts.unacknowledgedTasks(view.state(), volume)
                 .findFirst()
                 .map(task -> conflict("task '%s' mounts it. Remove it from its workloads first"
                         .formatted(task.key().taskId().value())))
+                .or(() -> waiting.restarting(volume)
+                        .map(workload -> conflict(
+                                "workload '%s' is about to start, and would get an empty volume. Stop or remove it first"
+                                        .formatted(workload))))
                 .orElseGet(() -> store(
                         view,
                         List.of(volume.edit()

@@ -53,17 +53,31 @@ record WaitingUsers(View view, Map<FrameworkId, ? extends Map<String, Demand>> d
                         .toList());
     }
 
+    /** Returns a workload that has mounted the volume and waits to start another task with it, for example after a crash. */
+    Optional<String> restarting(NamedVolume volume) {
+        return volume.users().stream()
+                .filter(user -> demand(volume, user).isPresent())
+                .map(user -> user.placement().workload())
+                .findFirst();
+    }
+
+    private Optional<Demand> demand(NamedVolume volume, User user) {
+        return Optional.ofNullable(demands.get(user.frameworkId()))
+                .<Demand>map(own -> own.get(user.placement().workload()))
+                .filter(demand -> demand.role().equals(volume.role())
+                        && demand.shapes().stream()
+                                .anyMatch(shape -> shape.agents()
+                                        .only()
+                                        .equals(volume.holder().stream().toList())));
+    }
+
     /** Returns the workload's tasks that wait for the holder. */
     private Optional<Shape> shape(NamedVolume volume, User user) {
-        return Optional.ofNullable(demands.get(user.frameworkId()))
-                .map(own -> own.get(user.placement().workload()))
-                .filter(demand -> demand.role().equals(volume.role())
-                        && !demand.together()
+        return demand(volume, user)
+                .filter(demand -> !demand.together()
                         && !demand.revocable()
                         && !demand.since().isAfter(now.minus(PATIENCE)))
-                .map(demand -> demand.shapes().getFirst())
-                .filter(shape ->
-                        shape.agents().only().equals(volume.holder().stream().toList()));
+                .map(demand -> demand.shapes().getFirst());
     }
 
     /** A task that has not grown waits for its turn on a busy holder, which is cheaper than a move. */
@@ -92,7 +106,8 @@ record WaitingUsers(View view, Map<FrameworkId, ? extends Map<String, Demand>> d
                         shape.resources().scalars(),
                         shape.agents().runtimes().stream().findFirst().orElse(user.runtime()),
                         user.mounted(),
-                        true))
+                        true,
+                        user.ownsSettings()))
                 .orElse(user);
     }
 }

@@ -2,12 +2,18 @@ package io.moorage.engine.volumes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.api.OfferConstraints;
 import io.moorage.api.Quota;
 import io.moorage.api.Resources;
+import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
 import io.moorage.api.Value;
 import io.moorage.api.VolumeMount;
 import io.moorage.api.VolumeSettings;
+import io.moorage.api.demand.AgentChoice;
+import io.moorage.api.demand.Demand;
+import io.moorage.api.demand.Shape;
+import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.engine.command.CapabilityGate;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.command.VolumeChange;
@@ -15,12 +21,15 @@ import io.moorage.link.ToAgent;
 import io.moorage.link.volume.NamedVolume.Event.Kind;
 import io.moorage.link.volume.VolumeSource;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class VolumeLaunchesTest extends VolumeScene {
     @Test
@@ -110,6 +119,7 @@ class VolumeLaunchesTest extends VolumeScene {
         var task = run(one, mount("data", 100));
         assertThat(ask(new VolumeChange.Destroy(SHOP, "data"))).contains("mounts it");
         one.says(framework.id(), task, TaskState.TASK_FINISHED);
+        acknowledge(task);
         ask(new VolumeChange.Destroy(SHOP, "data"));
         assertThat(scene.live(one.id()).volumeDiskMib()).isZero();
         ask(new VolumeChange.Undestroy(SHOP, "data"));
@@ -136,11 +146,48 @@ class VolumeLaunchesTest extends VolumeScene {
     }
 
     @Test
-    void shouldKeepAServicesSettingsWhenAJobRepeatsOnlyTheSize() {
+    void shouldNotDestroyTheVolumeOfAServiceBetweenItsRestarts() {
+        var task = run(one, mount("data", 100));
+        one.says(framework.id(), task, TaskState.TASK_FAILED);
+        assertThat(ask(new VolumeChange.Destroy(SHOP, "data"))).contains("mounts it");
+
+        var onHolder = new AgentChoice(OfferConstraints.NONE, List.of(one.id()), List.of(), 1, List.of());
+        var backoff = Demand.of(
+                "/db",
+                SHOP,
+                new Shape(Resources.of(1, 64, 0), 1, onHolder),
+                scene.now().plusSeconds(60));
+        framework.call(new SchedulerCall.ReportDemand(List.of(backoff), List.of(), true));
+        acknowledge(task);
+        scene.advance(Duration.ofSeconds(20));
+        assertThat(ask(new VolumeChange.Destroy(SHOP, "data"))).contains("'/db' is about to start");
+
+        framework.call(new SchedulerCall.ReportDemand(List.of(), List.of("/db"), false));
+        assertThat(ask(new VolumeChange.Destroy(SHOP, "data"))).isEmpty();
+    }
+
+    private void acknowledge(TaskId task) {
+        var status = framework.statuses(task.value()).getLast();
+        framework.call(
+                new SchedulerCall.Acknowledge(task, one.id(), status.uuid().orElseThrow()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldKeepAServicesSettingsWhenJobsRepeatOnlyTheSize(boolean stopped) {
         var own = new VolumeSettings(Duration.ofHours(1), 100, Duration.ofSeconds(5), "sync", "", Duration.ZERO, false);
-        run(one, mount("data", 100).with(own));
-        assertThat(tryLaunch(one, VolumeMount.of("report", "data", "data", 100).with(VolumeSettings.DEFAULT)))
-                .isEmpty();
+        var service = run(one, mount("data", 100).with(own));
+        if (stopped) {
+            one.says(framework.id(), service, TaskState.TASK_KILLED);
+        }
+        // More jobs than the volume remembers.
+        for (int i = 0; i < 20; i++) {
+            scene.advance(Duration.ofSeconds(6));
+            var job = run(one, VolumeMount.of("report" + i, "data", "data", 100).with(VolumeSettings.DEFAULT));
+            one.says(framework.id(), job, TaskState.TASK_FINISHED);
+        }
+        scene.advance(Duration.ofSeconds(6));
+        assertThat(volume("data").users().getLast().placement().workload()).isEqualTo("report19");
         assertThat(volume("data").settings()).isEqualTo(own);
 
         assertThat(tryLaunch(one, mount("data", 100).with(VolumeSettings.DEFAULT)))

@@ -199,6 +199,47 @@ class VolumeRecoveryTest extends VolumeScene {
         assertThat(volume("data").state()).isEqualTo(State.READY);
     }
 
+    /** Returns a volume that is newer than the backup, after a launch that would have created it again. */
+    private NamedVolume launchAfterARestoreWithoutHolderAndStore() {
+        var backup =
+                BackupCommands.of(scene.state(), scene.now(), new CborChanges()).toList();
+        create(one, "data", 100);
+        var original = volume("data");
+        scene.advance(Duration.ofSeconds(1)).replaceRegistry(ClusterLineage.successor(CLUSTER, scene.now()), backup);
+        join(two);
+        confirmRestore();
+        framework.subscribe();
+
+        assertThat(tryLaunch(two, mount("data", 100))).contains("TASK_DROPPED", "look for it in the store");
+        assertThat(volume("data").state()).isEqualTo(State.RESTORING);
+        return original;
+    }
+
+    @Test
+    void shouldWaitForTheStoreInsteadOfRecreatingAVolumeAfterARestore() {
+        var original = launchAfterARestoreWithoutHolderAndStore();
+
+        ask(new VolumeChange.Confirm(original.id(), Optional.of(original)));
+
+        assertThat(scene.state().decided().volumes().of(SHOP)).containsOnlyKeys("data");
+        assertThat(volume("data").id()).isEqualTo(original.id());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldCreateAVolumeAfterARestoreOnceTheStoreOrAPersonAgrees(boolean byStore) {
+        launchAfterARestoreWithoutHolderAndStore();
+
+        ask(
+                byStore
+                        ? new VolumeChange.Confirm(volume("data").id(), Optional.empty())
+                        : new VolumeChange.Create(
+                                SHOP, "data", 100, VolumeSettings.DEFAULT, new VolumeSource.Empty(), Optional.empty()));
+        scene.advance(Duration.ofSeconds(6));
+
+        assertThat(tryLaunch(two, mount("data", 100))).isEmpty();
+    }
+
     private void restoreMasters() {
         var backup =
                 BackupCommands.of(scene.state(), scene.now(), new CborChanges()).toList();

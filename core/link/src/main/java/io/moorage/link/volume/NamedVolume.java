@@ -1,6 +1,8 @@
 package io.moorage.link.volume;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.ClusterId;
+import io.moorage.api.ClusterLineage;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
@@ -88,6 +90,7 @@ public record NamedVolume(
      *
      * @param mounted the IDs of all volumes of that task or its group
      * @param running whether it had a task when the holder was last connected
+     * @param ownsSettings whether its last launch gave the volume's settings, and those are not the defaults
      */
     public record User(
             FrameworkId frameworkId,
@@ -95,9 +98,18 @@ public record NamedVolume(
             Resources resources,
             String runtime,
             List<String> mounted,
-            boolean running) {
+            boolean running,
+            boolean ownsSettings) {
         public User {
             mounted = List.copyOf(mounted);
+        }
+
+        public User withRunning(boolean now) {
+            return new User(frameworkId, placement, resources, runtime, mounted, now, ownsSettings);
+        }
+
+        public User withOwnsSettings(boolean now) {
+            return new User(frameworkId, placement, resources, runtime, mounted, running, now);
         }
 
         public boolean is(FrameworkId framework, String workload) {
@@ -166,6 +178,17 @@ public record NamedVolume(
             return State.RESTORING;
         }
         return holder.isPresent() ? State.READY : State.UNPLACED;
+    }
+
+    /** Returns whether the record only reserves a name, until the store shows if restored masters had a volume of that name. */
+    public boolean isPlaceholder(ClusterId cluster) {
+        return unconfirmed
+                && holder.isEmpty()
+                && generation == 1
+                && destroyedAt.isEmpty()
+                && ClusterLineage.restoredAt(cluster)
+                        .filter(at -> !createdAt.isBefore(at))
+                        .isPresent();
     }
 
     public boolean heldBy(AgentId agentId) {

@@ -76,6 +76,12 @@ final class RecordSync {
         var records = repositories.of(id).records;
         if (known.isPresent() && !known.get().unconfirmed()) {
             records.update();
+        } else if (known.filter(volume -> volume.isPlaceholder(registry.clusterId()))
+                .isPresent()) {
+            // Until then, one of the unknown volumes may replace it.
+            if (unknown.isEmpty()) {
+                registry.submit(new VolumeChange.Confirm(id, Optional.empty()));
+            }
         } else if (known.isPresent()
                 || records.names().stream().map(RecordCopies.Name::cluster).anyMatch(this::inheritsFrom)) {
             registry.submit(new VolumeChange.Confirm(id, records.newest()));

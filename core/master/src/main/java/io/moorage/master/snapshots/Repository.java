@@ -58,7 +58,8 @@ final class Repository {
 
     static HttpException invalidGrant() {
         return new HttpException(
-                403, "The grant is not valid: it has expired, the volume has changed, or another master now leads.");
+                403,
+                "The grant is not valid: it has expired or was revoked, the volume has changed, or another master now leads.");
     }
 
     /** Returns a grant that replaces the user's last one, or nothing during maintenance. */

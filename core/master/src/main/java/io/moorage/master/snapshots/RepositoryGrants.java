@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -96,8 +97,12 @@ record RepositoryGrants(Repositories repositories, RepositorySchedule maintenanc
         return new ToAgent.RepositoryAccess(requestId, grant.get(), repository.records.password(), "", false);
     }
 
-    /** Opens the recorded snapshots as they are now. A volume has one export at a time, so this ends an earlier one. */
-    StoreApi.VolumeExport export(NamedVolume volume) throws IOException {
+    /**
+     * Opens the recorded snapshots as they are now. A volume has one export at a time, so this ends an earlier one.
+     *
+     * @param authorized whether the caller still has the right to the export
+     */
+    StoreApi.VolumeExport export(NamedVolume volume, BooleanSupplier authorized) throws IOException {
         var repository = repositories.of(volume.id());
         var clock = repositories.store.clock();
         var expiresAt = clock.instant().plus(EXPORT_TIME_MAX);
@@ -105,7 +110,7 @@ record RepositoryGrants(Repositories repositories, RepositorySchedule maintenanc
         var grant = repository.grantNow("export", new RepositoryView() {
             @Override
             public void check() {
-                require(clock.instant().isBefore(expiresAt));
+                require(clock.instant().isBefore(expiresAt) && authorized.getAsBoolean());
             }
 
             @Override

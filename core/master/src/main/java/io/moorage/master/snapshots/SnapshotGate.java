@@ -21,6 +21,7 @@ import java.io.InputStream;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 
 /** The routes through which agents and exports reach the repositories of volumes. */
 public record SnapshotGate(SnapshotArea area, StoreThreads threads) implements Feature {
@@ -72,8 +73,9 @@ public record SnapshotGate(SnapshotArea area, StoreThreads threads) implements F
         var volume = VolumeLookup.find(call);
         var name = volume.name();
         // A caller who may manage a volume can read its data anyway, by mounting a copy.
-        var denial = authority.refusal(
-                call.caller(), new Command.ChangeVolume(new Ticket(0), new VolumeChange.Snapshot(volume.role(), name)));
+        var caller = call.caller();
+        var needed = new Command.ChangeVolume(new Ticket(0), new VolumeChange.Snapshot(volume.role(), name));
+        var denial = authority.refusal(caller, needed);
         if (denial.isPresent()) {
             throw new HttpException(403, denial.get());
         }
@@ -91,7 +93,9 @@ public record SnapshotGate(SnapshotArea area, StoreThreads threads) implements F
                             .formatted(name, name));
         }
         call.context().response().putHeader("cache-control", "no-store");
-        threads.submit(area, () -> grants.export(volume))
+        BooleanSupplier authorized = () -> call.master().gate().stillValid(call.context())
+                && call.master().authority().refusal(caller, needed).isEmpty();
+        threads.submit(area, () -> grants.export(volume, authorized))
                 .onSuccess(call::respond)
                 .onFailure(error -> StoreThreads.fail(call.context(), error));
     }

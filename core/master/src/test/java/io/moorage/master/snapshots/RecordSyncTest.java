@@ -80,6 +80,22 @@ class RecordSyncTest {
     }
 
     @Test
+    void shouldConfirmAPlaceholderOnlyAfterTheVolumesThatOnlyTheStoreKnows() throws Exception {
+        var original = leader.volume();
+        restore();
+        leader.held = false;
+        var placeholder =
+                NamedVolume.create(OTHER_ID, original.role(), original.name(), leader.now, 1, original.settings());
+        leader.volumes.put(OTHER_ID, placeholder.edit().unconfirmed(true).build());
+
+        sync();
+        assertThat(leader.submitted).containsExactly(new VolumeChange.Confirm(ID, Optional.of(original)));
+        leader.volumes.put(ID, original);
+        sync();
+        assertThat(leader.submitted).endsWith(new VolumeChange.Confirm(OTHER_ID, Optional.empty()));
+    }
+
+    @Test
     void shouldKeepThePasswordThroughNewKeysAndAnOldBackup() throws Exception {
         var password = leader.toBackUp(ID).password();
         rotate();

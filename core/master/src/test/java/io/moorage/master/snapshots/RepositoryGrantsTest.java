@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -195,13 +196,25 @@ class RepositoryGrantsTest {
         leader.post(grant, "snapshots/" + "2".repeat(64), "x");
         leader.accept(HASH);
 
-        var export = leader.grants.export(leader.volume());
+        var export = leader.grants.export(leader.volume(), () -> true);
         leader.post(leader.toBackUp(ID).grant(), "index/" + HASH, "later");
 
         assertThat(export.files())
                 .extracting(StoreApi.RepositoryFile::path)
                 .containsExactlyInAnyOrder("config", PACK, "snapshots/" + HASH);
         assertThat(send(export.grant(), "GET", "index/" + HASH).status()).isEqualTo(404);
+    }
+
+    @Test
+    void shouldEndAnExportWithItsCallersRight() throws Exception {
+        leader.accept(HASH);
+        var authorized = new AtomicBoolean(true);
+        var export = leader.grants.export(leader.volume(), authorized::get);
+        assertThat(send(export.grant(), "GET", PACK).status()).isEqualTo(200);
+
+        authorized.set(false);
+
+        assertThatThrownBy(() -> send(export.grant(), "GET", PACK)).hasMessageContaining("not valid");
     }
 
     @Test

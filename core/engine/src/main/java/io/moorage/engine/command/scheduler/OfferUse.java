@@ -102,8 +102,8 @@ final class OfferUse {
         if (!total.equals(agent.info().resources())) {
             ConvertResourcesHandler.converted(draft, agent, total);
         }
+        volumes.store(draft);
         if (!launched.isEmpty()) {
-            volumes.store(draft);
             var held = Resources.sum(launched.stream().map(TaskInfo::resources).toList());
             executors
                     .added()

@@ -179,6 +179,12 @@ final class VolumeView {
     }
 
     private String restoring(NamedVolume volume) {
+        if (state.live()
+                .epoch()
+                .filter(epoch -> volume.isPlaceholder(epoch.clusterId()))
+                .isPresent()) {
+            return "waiting for the store, which may have it from before the restore of the masters; 'moor volume create' starts it empty";
+        }
         if (volume.unconfirmed()) {
             return "waiting to be compared with the store, because the masters were restored";
         }
