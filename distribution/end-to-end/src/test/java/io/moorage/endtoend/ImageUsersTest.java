@@ -2,14 +2,10 @@ package io.moorage.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.testing.Keepers;
 import io.moorage.testing.StockImages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -29,47 +25,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("postgres")
 class ImageUsersTest {
     private static final String AS_POSTGRES = "/usr/bin/setpriv --reuid=999 --regid=999 --clear-groups";
-    private static final Deque<AutoCloseable> STARTED = new ArrayDeque<>();
+    private static final SingleDockerHost SITE = new SingleDockerHost();
 
     private static TestHost host;
     private static TestHost team;
 
     @BeforeAll
     static void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path home) throws Exception {
-        Files.setAttribute(home, "unix:mode", 0755);
-        AuthorShell.linkBuild(home.resolve("moorage"));
-        var namespaces = new CabledHosts();
-        STARTED.push(namespaces);
-        host = new TestHost(
-                "host",
-                CabledHosts.MASTER,
-                Path.of("/run/netns", namespaces.namespacePrefix() + "master"),
-                home,
-                Map.of(
-                        "PATH",
-                        home.resolve("moorage") + ":" + System.getenv("PATH"),
-                        "MOOR_JAVA_HOME",
-                        System.getProperty("java.home"),
-                        "MOOR_JAVA_OPTS",
-                        "-Xmx512m -XX:TieredStopAtLevel=1",
-                        "MOOR_NO_CACHE",
-                        "1",
-                        "MOOR_WATCH",
-                        "0s",
-                        "DOCKER_HOST",
-                        "unix://" + home.resolve("docker.sock")));
-        var docker = new HostDocker(host);
-        STARTED.push(docker::stop);
-        docker.awaitReady();
+        host = SITE.start(home);
         host.output(StockImages.nginx("nginx:test"));
         host.output(StockImages.postgres("postgres:test"));
         host.output("moor cluster init; echo '{\"protect_services\": {}}' >policy.json");
-        STARTED.push(() -> Keepers.endBelow(home));
-        STARTED.push(host.start(
-                "moor",
-                "moor up --data data --cluster-secret .moor/cluster.secret --launch-policy policy.json --ip "
-                        + host.address())::killHard);
-        host.await("cat moor.log", "is ready");
+        SITE.up(host, "--cluster-secret .moor/cluster.secret --launch-policy policy.json");
         host.output("moor token create operator --save && moor plugin install firewall --data data");
         team = host.with(
                 "MOOR_TOKEN",
@@ -79,9 +46,7 @@ class ImageUsersTest {
 
     @AfterAll
     static void stop() throws Exception {
-        for (var started : STARTED) {
-            started.close();
-        }
+        SITE.stop();
     }
 
     @ParameterizedTest

@@ -207,6 +207,7 @@ class TeamContainersTest {
     void shouldFollowVisibleToWithoutARestart() {
         run(shop, web("\nvisibleTo: '*'"));
         awaitReach(blue, "blue-root-node2", List.of("web-address", "web-name"));
+        awaitOwnAccess("shop-far");
         Outages.AWAIT_LONG.until("a datagram arrives", () -> datagramsReceived() > 0);
 
         run(shop, web(""));

@@ -1,6 +1,5 @@
 package io.moorage.service.discovery;
 
-import io.moorage.api.Role;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.discovery.ServiceAddresses.Address;
 import io.moorage.api.tenancy.ImageUser;
@@ -25,6 +24,7 @@ import java.util.stream.IntStream;
 final class AppAddresses {
     private static final Pattern VIP_LABEL = Pattern.compile("(?i)VIP_?\\d*");
     private static final Pattern VIP = Pattern.compile(".*:(\\d{1,5})");
+    private static final Pattern LOOPBACK = Pattern.compile("127(\\.\\d+){3}");
 
     private AppAddresses() {}
 
@@ -37,12 +37,8 @@ final class AppAddresses {
                 .toList();
         var owners = stablePorts(all, tcp);
         var instances = InstanceAddress.of(state, app, Instance::works);
-        boolean otherPorts = isConfined(definition)
-                && !definition.options().visibleTo().contains(Role.DEFAULT)
-                && instances.stream()
-                        .map(InstanceAddress::launched)
-                        .allMatch(launched ->
-                                launched.spec().user().equals(definition.spec().user()) || isConfined(launched));
+        boolean otherPorts =
+                EntryPort.hasOtherPorts(definition) && instances.stream().allMatch(AppAddresses::servesOtherPorts);
         var ports = new ArrayList<ServiceAddresses.Port>();
         for (int index : tcp) {
             var port = all.get(index);
@@ -65,8 +61,9 @@ final class AppAddresses {
                     isPublished(definition, index) ? TaskEnvironment.hostPortNames(definition, index) : List.of(),
                     otherPorts && index == tcp.getFirst()));
         }
-        if (otherPorts && EntryPort.isNeeded(definition)) {
+        if (EntryPort.isNeeded(definition)) {
             var entries = instances.stream()
+                    .filter(AppAddresses::servesOtherPorts)
                     .flatMap(instance -> of(instance).stream().limit(1))
                     .sorted(Address.ORDER)
                     .distinct()
@@ -79,6 +76,15 @@ final class AppAddresses {
                 definition.roles().role(),
                 definition.options().visibleTo(),
                 ports);
+    }
+
+    private static boolean servesOtherPorts(InstanceAddress instance) {
+        return isConfined(instance.launched())
+                || (isLoopback(instance.instance().place().ip()) && EntryPort.hasOtherPorts(instance.launched()));
+    }
+
+    static boolean isLoopback(String ip) {
+        return LOOPBACK.matcher(ip).matches();
     }
 
     /** Returns whether the firewall knows the app's instances by their network. */

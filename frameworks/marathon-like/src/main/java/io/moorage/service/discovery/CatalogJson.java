@@ -10,6 +10,7 @@ import io.moorage.service.engine.ServiceState;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.model.AppId;
+import io.moorage.service.model.EntryPort;
 import io.moorage.service.model.ProxyLabels;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.spec.LoadBalancerLabels;
@@ -27,7 +28,7 @@ final class CatalogJson {
     static ObjectNode writeAlone(
             ServiceState state, App app, Requester caller, List<Proxies.Frontend> frontends, boolean addressLists) {
         var json = write(state, app, addressLists);
-        writePublished(json.putObject("published"), AppAddresses.of(state, app));
+        writePublished(json.putObject("published"), app, AppAddresses.of(state, app), caller);
         ProtectionJson.write(json, app.definition(), caller.policy());
         if (HostRoutes.ignoresPaths(app)) {
             json.put("pathLabelsIgnored", true);
@@ -93,11 +94,21 @@ final class CatalogJson {
                 .put("redirect", route.redirect()));
     }
 
-    private static void writePublished(ObjectNode json, ServiceAddresses service) {
+    private static void writePublished(ObjectNode json, App app, ServiceAddresses service, Requester caller) {
         ServiceHostName.of(service.name()).ifPresent(name -> json.put("hostName", name));
         var roles = json.putArray("visibleTo");
         service.visibleTo().forEach(role -> roles.add(role.value()));
+        boolean firewall = caller.policy().serviceProtection().isPresent();
+        if (service.ports().stream()
+                .filter(ServiceAddresses.Port::otherPorts)
+                .flatMap(port -> port.addresses().stream())
+                .anyMatch(address -> firewall || AppAddresses.isLoopback(address.host()))) {
+            json.put("otherPorts", true);
+        }
         var ports = json.putArray("ports");
+        if (EntryPort.isNeeded(app.definition())) {
+            return;
+        }
         for (var port : service.ports()) {
             var written = ports.addObject().put("name", port.name());
             port.stablePorts().forEach(written.putArray("stablePorts")::add);

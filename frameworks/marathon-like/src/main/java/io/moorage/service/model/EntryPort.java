@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The extra host port of a confined service without TCP ports. Connections to a container's undeclared ports enter through one
+ * The extra host port of a bridged container without TCP ports. The forwarder finds a container's undeclared ports through one
  * of its host ports, so it needs at least one. It follows the declared ports, and is in no variable.
  */
 public final class EntryPort {
@@ -20,9 +20,17 @@ public final class EntryPort {
 
     private EntryPort() {}
 
-    public static boolean isNeeded(AppDefinition app) {
+    /** Returns whether the app's name leads to undeclared ports, on agents that can provide that. */
+    public static boolean hasOtherPorts(AppDefinition app) {
         return app.networking().mode() == NetworkSpec.Mode.BRIDGE
-                && app.spec().user().flatMap(ImageUser::parse).isPresent()
+                && (app.spec().user().flatMap(ImageUser::parse).isPresent()
+                        || (app.isNative()
+                                && app.tasks().stream()
+                                        .allMatch(task -> task.spec().image().isPresent())));
+    }
+
+    public static boolean isNeeded(AppDefinition app) {
+        return hasOtherPorts(app)
                 && app.networking().ports().stream()
                         .noneMatch(port -> port.protocol().contains("tcp"));
     }

@@ -36,6 +36,20 @@ final class ContainerRules {
                 """.formatted(NEIGHBORS, lowestPort, ServiceRules.tag(uid));
     }
 
+    /** Returns a script that tags the connections of users that other rules do not know, such as those that root switches to. */
+    static String otherUsers(int uid, long lowestPort) {
+        return """
+                add table inet moorage_users
+                delete table inet moorage_users
+                table inet moorage_users {
+                    chain output {
+                        type filter hook output priority -5;
+                        %s tcp ackseq 0 tcp dport >= %d tcp ackseq set %d
+                    }
+                }
+                """.formatted(SYN, lowestPort, ServiceRules.tag(uid));
+    }
+
     /** Returns a continuation of {@link #outgoing} that admits only replies, the agent's tags and the open ports. */
     static String incoming(List<PortMapping> open) {
         var accepted = open.stream()

@@ -72,6 +72,7 @@ final class PrivateNetworks {
                 // The members of a task group share a namespace, and can have different users.
                 var own = new Ruleset("moorage_" + task.uid(), host.lowestPort(), host.ephemeral());
                 script = own.script(new TreeSet<>(tagged ? Set.of(task.uid()) : Set.of()), List.of(), false)
+                        + (services && failsClosed ? ContainerRules.otherUsers(task.uid(), host.lowestPort()) : "")
                         + ServiceRules.bridged(closes, failsClosed);
             }
             load(id, namespace, script, closes, services);

@@ -2,9 +2,14 @@ package io.moorage.agent.runtime.docker;
 
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.exception.NotFoundException;
+import com.github.dockerjava.api.model.ContainerNetwork;
 import com.github.dockerjava.api.model.HostConfig;
+import com.github.dockerjava.api.model.InternetProtocol;
+import com.github.dockerjava.api.model.NetworkSettings;
+import io.moorage.agent.runtime.forwarder.ForwardingTable.Endpoint;
 import io.moorage.agent.runtime.forwarder.ForwardingTable.Network;
 import io.moorage.agent.runtime.forwarder.ForwardingTable.User;
+import io.moorage.agent.runtime.forwarder.LoopbackContainers;
 import io.moorage.agent.runtime.names.TaskNames;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.io.IOException;
@@ -164,9 +169,31 @@ final class DockerNames {
             if (hosts.contains("/" + container.getId() + "/")) {
                 names.maintainHostsFile(Path.of(hosts));
             }
+            if (ownNetwork && LoopbackContainers.covers(config.ip()) && belongsTo(pid, container.getId())) {
+                recordAddress(container.getNetworkSettings(), Network.at(Path.of("/proc", pid, "ns/net")));
+            }
         } catch (IOException e) {
             if (belongsTo(pid, container.getId())) {
                 LOG.warn("Cannot give container '{}' the names of services: {}", name, e.toString());
+            }
+        }
+    }
+
+    /** Lets names lead to the container's undeclared ports. */
+    private void recordAddress(NetworkSettings settings, Network network) throws IOException {
+        var address = settings.getNetworks().values().stream()
+                .map(ContainerNetwork::getIpAddress)
+                .filter(ip -> ip != null && !ip.isEmpty())
+                .findFirst();
+        if (address.isEmpty()) {
+            return;
+        }
+        for (var port : settings.getPorts().getBindings().entrySet()) {
+            if (port.getKey().getProtocol() == InternetProtocol.TCP && port.getValue() != null) {
+                for (var binding : port.getValue()) {
+                    var published = new Endpoint(config.ip(), Integer.parseInt(binding.getHostPortSpec()));
+                    LoopbackContainers.OF_HOST.add(published, address.get(), network);
+                }
             }
         }
     }

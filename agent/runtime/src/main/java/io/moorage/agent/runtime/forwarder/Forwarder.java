@@ -99,11 +99,12 @@ final class Forwarder {
                     ? network.get()
                     : new User(owners.uid((InetSocketAddress) client.getRemoteAddress(), local)
                             .orElse(UNKNOWN_USER.uid()));
-            var rejection = rejection(caller, virtual.host());
+            var route = instances.containsKey(virtual) ? virtual : ForwardingTable.otherPortsOf(virtual.host());
+            var rejection = rejection(caller, route.equals(virtual) ? virtual.host() : route.toString());
             if (rejection.isPresent()) {
                 reject(client, virtual, rejection.get());
             } else if (limits.acquire(caller)) {
-                Thread.startVirtualThread(() -> forward(client, caller, virtual));
+                Thread.startVirtualThread(() -> forward(client, caller, virtual, route));
             } else {
                 reject(client, virtual, "too many connections are open");
             }
@@ -122,27 +123,20 @@ final class Forwarder {
         return table.allows(caller, address) ? Optional.empty() : Optional.of(caller + " may not see the service");
     }
 
-    private void forward(SocketChannel client, Caller caller, Endpoint virtual) {
+    private void forward(SocketChannel client, Caller caller, Endpoint virtual, Endpoint route) {
         var traffic = new Traffic();
         connections.add(traffic);
         try {
-            Relay.run(client, connect(virtual, traffic), traffic);
+            var instance = instances
+                    .getOrDefault(route, new Instances(List.of()))
+                    .connect(traffic, table.marked(), route.equals(virtual) ? 0 : virtual.port());
+            Relay.run(client, instance, traffic);
         } catch (IOException | InterruptedException e) {
             reject(client, virtual, String.valueOf(e.getMessage()));
         } finally {
             connections.remove(traffic);
             limits.release(caller);
         }
-    }
-
-    private SocketChannel connect(Endpoint virtual, Traffic traffic) throws IOException {
-        var declared = instances.get(virtual);
-        return declared != null
-                ? declared.connect(traffic, table.marked(), 0)
-                : instances
-                        .getOrDefault(
-                                new Endpoint(virtual.host(), ForwardingTable.OTHER_PORTS), new Instances(List.of()))
-                        .connect(traffic, true, virtual.port());
     }
 
     private void reject(SocketChannel client, Endpoint virtual, String cause) {

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param listen the loopback address of the forwarder's own sockets
  * @param agentPid the forwarder exits when this process and all tasks have exited
  * @param routes the healthy instances behind each virtual address and port
- * @param views the virtual addresses that each role may use
+ * @param views the virtual addresses that each role may use, and their {@link #otherPortsOf} if it may use those too
  * @param marked whether connections to instances are marked for the firewall
  */
 public record ForwardingTable(
@@ -37,8 +37,11 @@ public record ForwardingTable(
     /** The same for a forwarder that does not know {@link #OTHER_PORTS}. */
     private static final String OTHER_PORTS_HEADER = "moorage-forwarding-table 3";
 
-    /** The port of a route that stands for all ports without a route. It applies only to marked connections. */
-    public static final int OTHER_PORTS = 65_536;
+    /** In version 3, the entry for a table without {@link #marked}. */
+    private static final String UNMARKED = "unmarked";
+
+    /** The port of a route that stands for all ports without a route. Beyond loopback, it needs the firewall. */
+    static final int OTHER_PORTS = 65_536;
 
     /** A host without white space, and a TCP port. */
     public record Endpoint(String host, int port) {
@@ -73,7 +76,11 @@ public record ForwardingTable(
     public ForwardingTable {
         // Neighboring endpoints have neighboring hash codes, for which Map.copyOf takes quadratic time.
         var usable = new HashMap<>(routes);
-        usable.keySet().removeIf(virtual -> !marked && virtual.port() == OTHER_PORTS);
+        usable.replaceAll((virtual, instances) -> marked || virtual.port() != OTHER_PORTS
+                ? instances
+                : instances.stream()
+                        .filter(instance -> LoopbackContainers.covers(instance.host()))
+                        .toList());
         routes = Collections.unmodifiableMap(usable);
         views = Map.copyOf(views);
         grants = Set.copyOf(grants);
@@ -86,6 +93,11 @@ public record ForwardingTable(
             Map<String, Set<String>> views,
             Set<Grant> grants) {
         this(listen, agentPid, routes, views, grants, false);
+    }
+
+    /** Returns the route for the undeclared ports of a virtual address. */
+    public static Endpoint otherPortsOf(String address) {
+        return new Endpoint(address, OTHER_PORTS);
     }
 
     /** A task that starts as root may switch to any user, so a user without tasks counts as root. */
@@ -111,6 +123,9 @@ public record ForwardingTable(
 
     String format() {
         var lines = new ArrayList<>(List.of(header(), "listen " + listen, "agent " + agentPid));
+        if (!marked && lines.getFirst().equals(OTHER_PORTS_HEADER)) {
+            lines.add(UNMARKED);
+        }
         routes.forEach((virtual, instances) -> lines.add(line("route " + virtual, instances)));
         views.forEach((role, addresses) -> lines.add(line("view " + role, addresses)));
         for (var grant : grants) {
@@ -125,12 +140,10 @@ public record ForwardingTable(
     }
 
     private String header() {
-        if (!marked) {
-            return HEADER;
+        if (routes.keySet().stream().anyMatch(virtual -> virtual.port() == OTHER_PORTS)) {
+            return OTHER_PORTS_HEADER;
         }
-        return routes.keySet().stream().anyMatch(virtual -> virtual.port() == OTHER_PORTS)
-                ? OTHER_PORTS_HEADER
-                : MARKED_HEADER;
+        return marked ? MARKED_HEADER : HEADER;
     }
 
     private static String line(String start, Iterable<?> words) {
@@ -153,6 +166,7 @@ public record ForwardingTable(
             var words = List.of(line.split(" ", line.startsWith("network ") ? 4 : -1));
             try {
                 switch (words.getFirst()) {
+                    case UNMARKED -> marked = false;
                     case "listen" -> listen = words.get(1);
                     case "agent" -> agentPid = Long.parseLong(words.get(1));
                     case "route" ->

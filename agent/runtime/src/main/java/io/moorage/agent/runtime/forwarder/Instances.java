@@ -39,18 +39,21 @@ final class Instances {
         return all;
     }
 
-    /** Connects to an instance. Unless {@code otherPort} is 0, the firewall leads the connection to that port of it. */
+    /** Connects to an instance. Unless {@code otherPort} is 0, the connection leads to that undeclared port of it. */
     SocketChannel connect(Traffic traffic, boolean marked, int otherPort) throws IOException {
         var failure = new IOException("the service has no healthy instance");
         for (var instance : candidates()) {
             traffic.connecting(instance);
             var socket = SocketChannel.open();
             try {
-                if (otherPort != 0) {
+                if (otherPort == 0) {
+                    connect(socket, instance, marked);
+                } else if (LoopbackContainers.covers(instance.host())) {
+                    connect(socket, new Endpoint(LoopbackContainers.OF_HOST.address(instance), otherPort), marked);
+                } else {
+                    // The container's firewall redirects the connection.
                     setMark(socket, PortFilter.OTHER_PORT_MARK | otherPort);
-                }
-                MarkedSockets.connect(socket.socket(), resolve(instance), CONNECT_TIMEOUT_MILLIS, marked);
-                if (otherPort != 0) {
+                    connect(socket, instance, true);
                     setMark(socket, 0);
                 }
                 return socket;
@@ -61,6 +64,10 @@ final class Instances {
             }
         }
         throw failure;
+    }
+
+    private static void connect(SocketChannel socket, Endpoint to, boolean marked) throws IOException {
+        MarkedSockets.connect(socket.socket(), resolve(to), CONNECT_TIMEOUT_MILLIS, marked);
     }
 
     private static void setMark(SocketChannel socket, int mark) throws IOException {

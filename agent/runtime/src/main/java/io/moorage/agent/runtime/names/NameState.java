@@ -45,7 +45,7 @@ final class NameState {
     /** The version of the original that each shared hosts file begins with. */
     private final Map<Path, Object> copied = new HashMap<>();
 
-    private ServiceViews views = new ServiceViews(Map.of(), Map.of());
+    private ServiceViews views = new ServiceViews(Map.of(), Map.of(), Map.of());
     private Optional<Map<String, ServiceAddresses>> viewed = Optional.empty();
     private boolean withdrawn;
 
@@ -152,14 +152,12 @@ final class NameState {
         if (!book.services().equals(viewed) || !views.addresses().keySet().equals(roles())) {
             computeViews();
         }
-        var visible = new HashMap<String, Set<String>>();
-        views.addresses().forEach((role, names) -> visible.put(role.value(), Set.copyOf(names.values())));
         var grants = tasks.values().stream().flatMap(task -> task.grant().stream());
         return Optional.of(new ForwardingTable(
                 virtual.reserved(),
                 ProcessHandle.current().pid(),
                 views.routes(),
-                visible,
+                views.allowed(),
                 grants.collect(Collectors.toSet()),
                 book.protectedPorts()));
     }

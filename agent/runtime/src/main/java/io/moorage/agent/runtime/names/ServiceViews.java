@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,8 +21,12 @@ import java.util.TreeMap;
  *
  * @param addresses for each role, the virtual address of each host name
  * @param routes the instances behind the ports of those addresses
+ * @param allowed the views of the {@link ForwardingTable}
  */
-record ServiceViews(Map<Role, SortedMap<String, String>> addresses, Map<Endpoint, List<Endpoint>> routes) {
+record ServiceViews(
+        Map<Role, SortedMap<String, String>> addresses,
+        Map<Endpoint, List<Endpoint>> routes,
+        Map<String, Set<String>> allowed) {
     /** Together with the virtual addresses, these must fit the forwarder's BPF map. */
     static final int STABLE_PORTS_MAX = 65_536;
 
@@ -41,6 +46,7 @@ record ServiceViews(Map<Role, SortedMap<String, String>> addresses, Map<Endpoint
         }
         var addresses = new HashMap<Role, SortedMap<String, String>>();
         roles.forEach(role -> addresses.put(role, new TreeMap<>()));
+        var allowed = new HashMap<String, Set<String>>();
         var routes = new HashMap<Endpoint, List<Endpoint>>();
         var assigned = virtual.assign(visible.keySet());
         visible.forEach((name, service) -> {
@@ -49,12 +55,30 @@ record ServiceViews(Map<Role, SortedMap<String, String>> addresses, Map<Endpoint
                 addresses.forEach((role, view) -> {
                     if (service.isVisibleTo(role)) {
                         view.put(name, address);
+                        var own = allowed.computeIfAbsent(role.value(), first -> new HashSet<>());
+                        own.add(address);
+                        if (opensOtherPorts(service, role)) {
+                            own.add(ForwardingTable.otherPortsOf(address).toString());
+                        }
                     }
                 });
                 service.ports().forEach(port -> addRoutes(address, port, routes));
             }
         });
-        return new ServiceViews(addresses, routes);
+        return new ServiceViews(addresses, routes, allowed);
+    }
+
+    /** A service that is visible to all shows strangers only its declared ports. */
+    private static boolean opensOtherPorts(ServiceAddresses service, Role role) {
+        return service.ports().stream().anyMatch(ServiceAddresses.Port::otherPorts)
+                && new ServiceAddresses(
+                                service.name(),
+                                service.role(),
+                                service.visibleTo().stream()
+                                        .filter(listed -> !listed.equals(Role.DEFAULT))
+                                        .toList(),
+                                List.of())
+                        .isVisibleTo(role);
     }
 
     private static int stablePorts(ServiceAddresses service) {
@@ -75,7 +99,7 @@ record ServiceViews(Map<Role, SortedMap<String, String>> addresses, Map<Endpoint
                 .toList();
         port.stablePorts().forEach(stable -> routes.putIfAbsent(new Endpoint(address, stable), instances));
         if (port.otherPorts()) {
-            routes.putIfAbsent(new Endpoint(address, ForwardingTable.OTHER_PORTS), instances);
+            routes.putIfAbsent(ForwardingTable.otherPortsOf(address), instances);
         }
     }
 }

@@ -52,14 +52,17 @@ class ForwardingTableTest {
     }
 
     @Test
-    void shouldRouteOtherPortsOnlyBehindAFirewallAndReplaceAnOlderForwarderForThat() throws IOException {
-        var routes = Map.of(new Endpoint(DB, ForwardingTable.OTHER_PORTS), List.of(new Endpoint("10.0.0.1", 31000)));
+    void shouldRouteOtherPortsOnlyOnLoopbackOrBehindAFirewallAndReplaceAnOlderForwarderForThat() throws IOException {
+        var local = new Endpoint("127.0.0.1", 31000);
+        var routes = Map.of(ForwardingTable.otherPortsOf(DB), List.of(new Endpoint("10.0.0.1", 31000), local));
+        var unmarked = new ForwardingTable("127.200.0.0", 7, routes, Map.of(), Set.of());
         var marked = new ForwardingTable("127.200.0.0", 7, routes, Map.of(), Set.of(), true);
 
         assertThat(marked.format()).startsWith("moorage-forwarding-table 3");
         assertThat(ForwardingTable.parse(marked.format()).routes()).isEqualTo(routes);
-        assertThat(new ForwardingTable("127.200.0.0", 7, routes, Map.of(), Set.of()).routes())
-                .isEmpty();
+        assertThat(unmarked.routes().values()).containsExactly(List.of(local));
+        assertThat(unmarked.format()).startsWith("moorage-forwarding-table 3");
+        assertThat(ForwardingTable.parse(unmarked.format())).isEqualTo(unmarked);
     }
 
     @Test

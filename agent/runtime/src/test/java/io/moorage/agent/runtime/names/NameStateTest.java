@@ -12,6 +12,7 @@ import io.moorage.api.discovery.ServiceAddresses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -148,5 +149,20 @@ class NameStateTest {
     private static ServiceAddresses service(String name, Role role, Role... others) {
         var port = new ServiceAddresses.Port("", List.of(5432), List.of(new ServiceAddresses.Address("node", 31000)));
         return new ServiceAddresses(name, role, List.of(others), List.of(port));
+    }
+
+    @Test
+    void shouldOpenTheOtherPortsOfAPublicServiceOnlyToItsTeamAndNamedRoles() throws IOException {
+        var ports = List.of(new ServiceAddresses.Port("", List.of(80), List.of(), List.of(), true));
+        var counts = new ArrayList<Integer>();
+        for (var service : List.of(
+                new ServiceAddresses("/web", RED, List.of(Role.DEFAULT), ports),
+                new ServiceAddresses("/web", BLUE, List.of(RED), ports),
+                new ServiceAddresses("/web", BLUE, List.of(Role.DEFAULT), ports))) {
+            book.replace(List.of(service));
+            counts.add(state.table().orElseThrow().views().get("red").size());
+        }
+
+        assertThat(counts).containsExactly(2, 2, 1);
     }
 }

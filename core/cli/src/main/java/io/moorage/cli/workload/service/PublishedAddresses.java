@@ -16,7 +16,9 @@ final class PublishedAddresses {
     /** Prints labelled lines for a response of {@code /v2/discovery/apps/ID}. */
     static void print(JsonNode discovery, BiConsumer<String, String> field) {
         var published = discovery.path("published");
-        if (discovery.at("/protection/ownNetwork").asBoolean()
+        boolean confined = discovery.at("/protection/ownNetwork").asBoolean();
+        boolean otherPorts = confined || published.path("otherPorts").asBoolean();
+        if (otherPorts
                 || published
                         .path("ports")
                         .valueStream()
@@ -36,8 +38,11 @@ final class PublishedAddresses {
         if (protection.isObject()) {
             field.accept("protected", "by the launch policy; connections from other tenants and from hosts time out");
         }
-        if (protection.path("ownNetwork").asBoolean()) {
-            field.accept("other ports", "TCP is open by name to the roles that see the service; UDP is closed");
+        if (otherPorts) {
+            field.accept(
+                    "other ports",
+                    "TCP is open by name to the service's team and the roles that 'visibleTo' names"
+                            + (confined ? "; UDP is closed" : ""));
         }
         if (!protection.path("metricsPorts").isEmpty()) {
             field.accept("monitoring", monitoring(protection));
