@@ -7,6 +7,7 @@ needs_table() {
   cat <<'TABLE'
 docker     | docker_answers   | docker.io          | start_docker  | a Docker engine (for tests that run containers)
 docker     | busybox_is_there | busybox-static     | -             | a static busybox (for test images)
+buildah    | buildah_there    | buildah slirp4netns runc | -       | Buildah with slirp4netns (for builds of images)
 registry   | registry_there   | docker-registry    | -             | docker-registry (for tests of private images)
 browser    | browser_is_there | chromium           | -             | Chromium (for tests of the user interface)
 shellcheck | shellcheck_there | shellcheck         | -             | shellcheck (to lint the scripts)
@@ -68,6 +69,8 @@ engine_tools_there() {
 python_there() { python3 -c 'import ensurepip' 2>/dev/null && hash git 2>/dev/null; }
 
 wirefilter_there() { hash wirefilter vde_plug dpipe ip ping 2>/dev/null; }
+
+buildah_there() { hash buildah slirp4netns runc 2>/dev/null; }
 
 go_there() { command -v go >/dev/null; }
 

@@ -1,5 +1,6 @@
 package io.moorage.api;
 
+import java.util.List;
 import java.util.Objects;
 
 /**
@@ -18,6 +19,15 @@ public record RuntimeStatus(String name, boolean available, String warning) {
 
     /** Not a runtime, but listed as missing in the offers of an agent that cannot install Python environments; since 0.5. */
     public static final String PYTHON = "python";
+
+    /** Not a runtime, but listed as missing in the offers of an agent that is too old to build images; since 0.5. */
+    public static final String BUILDS = "image-builds";
+
+    /** Not a runtime, but listed as missing in the offers of an agent that cannot run Buildah as a role's user; since 0.5. */
+    public static final String BUILDAH = "buildah";
+
+    /** The names above that are missing unless the agent has a capability of the same name; since 0.5. */
+    public static final List<String> CAPABILITIES = List.of(PYTHON, BUILDS, BUILDAH);
 
     /** Not a runtime, but listed as missing for an agent with Docker that is too old for images in the store; since 0.5. */
     public static final String STORED_IMAGES = "stored-images";

@@ -5,6 +5,7 @@ import io.moorage.api.ContainerInfo;
 import io.moorage.api.Devices;
 import io.moorage.api.GroupMemberKind;
 import io.moorage.api.PythonEnvironment;
+import io.moorage.api.RuntimeStatus;
 import io.moorage.api.SecretReference;
 import io.moorage.api.TaskMailbox;
 import io.moorage.api.TemporaryMount;
@@ -103,7 +104,7 @@ public final class Capabilities {
             VolumeMount.CAPABILITY,
             WITHDRAWALS));
 
-    /** The capabilities of agents. Only {@link PythonEnvironment#CAPABILITY} depends on the host. */
+    /** The capabilities of agents. Only {@link PythonEnvironment#CAPABILITY} and {@link RuntimeStatus#BUILDAH} depend on the host. */
     public static final SortedSet<String> AGENT = sorted(Set.of(
             ADVERTISED,
             ARCHIVE,
@@ -121,6 +122,7 @@ public final class Capabilities {
             "health-checks",
             ContainerInfo.IMAGE_USERS_CAPABILITY,
             ImageBuild.CAPABILITY,
+            RuntimeStatus.BUILDAH,
             TemporaryMount.CAPABILITY,
             "mesos-images",
             "metrics",

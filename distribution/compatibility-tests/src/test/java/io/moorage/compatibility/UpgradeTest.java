@@ -7,6 +7,7 @@ import io.moorage.agent.keeper.KeeperClient;
 import io.moorage.agent.keeper.KeeperListener;
 import io.moorage.agent.keeper.KeeperTask;
 import io.moorage.api.PythonEnvironment;
+import io.moorage.api.RuntimeStatus;
 import io.moorage.link.Capabilities;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -235,6 +236,6 @@ class UpgradeTest {
 
     /** Returns the capabilities that do not depend on the host. */
     static List<String> ofEveryAgent() {
-        return Capabilities.missing(Capabilities.AGENT, Set.of(PythonEnvironment.CAPABILITY));
+        return Capabilities.missing(Capabilities.AGENT, Set.of(PythonEnvironment.CAPABILITY, RuntimeStatus.BUILDAH));
     }
 }

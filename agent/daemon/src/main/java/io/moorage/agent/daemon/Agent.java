@@ -35,6 +35,7 @@ import io.moorage.api.Epoch;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.HealthResult;
 import io.moorage.api.PythonEnvironment;
+import io.moorage.api.RuntimeStatus;
 import io.moorage.api.SecretReference;
 import io.moorage.api.StatusReason;
 import io.moorage.api.TaskKey;
@@ -526,6 +527,9 @@ public final class Agent implements AutoCloseable {
         var capabilities = new TreeSet<>(Capabilities.AGENT);
         if (!runtimes.installsPython()) {
             capabilities.remove(PythonEnvironment.CAPABILITY);
+        }
+        if (!runtimes.runsBuildah()) {
+            capabilities.remove(RuntimeStatus.BUILDAH);
         }
         return new AgentInfo(
                 settings.hostname(),

@@ -36,6 +36,14 @@ public record HostUser(String name, int uid, int gid, Path setpriv) {
         return new HandedOver(become(handedOver.argv()), handedOver.environment());
     }
 
+    /** Like {@link #running}, with an exec prefix that becomes this user in another way. */
+    public static HandedOver runningAfter(List<String> prefix, List<String> argv, Map<String, String> environment) {
+        var handedOver = HandedOver.of(OPEN_OUTPUT, argv, environment);
+        var all = new ArrayList<>(prefix);
+        all.addAll(handedOver.argv());
+        return new HandedOver(all, handedOver.environment());
+    }
+
     /** A command of a task as a process of the agent's own, which says nothing. */
     public HandedOver asking(List<String> argv, Map<String, String> environment) {
         var handedOver = HandedOver.of("", argv, environment);

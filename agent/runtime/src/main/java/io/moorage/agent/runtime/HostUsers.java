@@ -67,6 +67,11 @@ public final class HostUsers {
         return find(name);
     }
 
+    /** Returns whether tasks run as the users that they name. */
+    public boolean switches() {
+        return switching;
+    }
+
     /** Returns whether a task without an image runs as a role's user. */
     public boolean switchesToRoleUser(TaskInfo task) {
         return switching

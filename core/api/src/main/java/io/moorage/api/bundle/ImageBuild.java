@@ -2,6 +2,7 @@ package io.moorage.api.bundle;
 
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.Experimental;
+import io.moorage.api.RuntimeStatus;
 import io.moorage.api.TaskInfo;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,7 +24,7 @@ import java.util.regex.Pattern;
  */
 @Experimental(since = "0.5")
 public record ImageBuild(String dockerfile, Optional<String> target, SortedMap<String, String> args) {
-    public static final String CAPABILITY = "image-builds";
+    public static final String CAPABILITY = RuntimeStatus.BUILDS;
 
     public static final String CONTEXT = "context";
     /** The prefix of a secret's file, which its ID follows. */

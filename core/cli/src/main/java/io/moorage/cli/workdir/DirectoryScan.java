@@ -62,6 +62,14 @@ final class DirectoryScan {
         return scan.entries;
     }
 
+    /** Lists a directory under other rules than those of git and {@code .moorignore}. */
+    static List<LocalEntry> of(Path directory, EntryFilter filter, Instant now, Consumer<String> warnings)
+            throws IOException {
+        var scan = new DirectoryScan(directory.toRealPath(), now, warnings);
+        scan.visit(scan.root, "", filter);
+        return scan.entries;
+    }
+
     /** A program expects the directories of its outputs where they exist locally, even if their contents are not sent. */
     private void addDirectoriesOf(String output) {
         var path = new StringJoiner("/");
@@ -79,7 +87,7 @@ final class DirectoryScan {
         }
     }
 
-    private void visit(Path directory, String base, Exclusions exclusions) throws IOException {
+    private void visit(Path directory, String base, EntryFilter exclusions) throws IOException {
         List<Path> children;
         try (var listed = Files.list(directory)) {
             children = listed.sorted(Comparator.comparing(Path::toString)).toList();
@@ -93,7 +101,8 @@ final class DirectoryScan {
         }
     }
 
-    private void add(Path file, String path, BasicFileAttributes attributes, Exclusions exclusions) throws IOException {
+    private void add(Path file, String path, BasicFileAttributes attributes, EntryFilter exclusions)
+            throws IOException {
         if (entries.size() >= BundleEntry.ENTRIES_MAX) {
             throw new IOException("it has more than %d files and directories".formatted(BundleEntry.ENTRIES_MAX));
         } else if (path.contains("\uFFFD")) {
@@ -106,7 +115,7 @@ final class DirectoryScan {
                     new LocalEntry(new BundleEntry(BundleEntry.Type.DIRECTORY, path, 0), file, "", Optional.of("")));
             visit(file, path + "/", exclusions.inside(file));
         } else if (attributes.isSymbolicLink()) {
-            addLink(file, path);
+            addLink(file, path, exclusions instanceof DockerIgnore ? ".dockerignore" : ".moorignore");
         } else if (attributes.isRegularFile()) {
             addFile(file, path, attributes);
         } else {
@@ -114,13 +123,13 @@ final class DirectoryScan {
         }
     }
 
-    private void addLink(Path link, String path) throws IOException {
+    private void addLink(Path link, String path, String ignoreFile) throws IOException {
         var parent = Objects.requireNonNull(link.getParent());
         var resolved = parent.resolve(Files.readSymbolicLink(link)).normalize();
         if (!resolved.startsWith(root)) {
             warnings.accept(
-                    "Skipped the link '%s', which leads out of the directory. Copy its target, or list it in .moorignore."
-                            .formatted(path));
+                    "Skipped the link '%s', which leads out of the directory. Copy its target, or list it in %s."
+                            .formatted(path, ignoreFile));
             return;
         }
         if (++links > BundleEntry.LINKS_MAX) {

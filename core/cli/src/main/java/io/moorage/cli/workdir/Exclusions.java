@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * ignore files are applied here only where git has no answer: outside a repository, and inside an ignored directory that
  * the user wants anyway. The Python client's {@code _exclusions.py} must decide alike.
  */
-final class Exclusions {
+final class Exclusions implements EntryFilter {
     /** A name that only a wildcard matches. */
     private static final String ANY_NAME = "\0";
 
@@ -61,7 +61,8 @@ final class Exclusions {
         return exclusions;
     }
 
-    boolean excludes(String name, boolean directory) {
+    @Override
+    public boolean excludes(String name, boolean directory) {
         var path = base + name;
         if (matches(path, directory)) {
             return true;
@@ -81,8 +82,8 @@ final class Exclusions {
                 .orElseGet(() -> IgnoreRule.excludes(gitRules, path, directory));
     }
 
-    /** Returns the exclusions of a subdirectory that is not excluded itself. */
-    Exclusions inside(Path directory) throws IOException {
+    @Override
+    public Exclusions inside(Path directory) throws IOException {
         var path = base + directory.getFileName();
         var inner = new Exclusions(git);
         inner.moorRules.addAll(moorRules);

@@ -50,6 +50,7 @@ public final class LocalBundle {
     private final Verb verb;
     private final MasterClient master;
     private final String failure;
+    private final String ignoreFile;
     private final DigestCache cache;
     private final BundleApi.BundleLimits limits;
     private final List<Segment> segments;
@@ -57,15 +58,33 @@ public final class LocalBundle {
 
     /** Reads the directory, without the {@code omitted} paths. Sends none of it. */
     public LocalBundle(Verb verb, MasterClient master, Path directory, List<String> omitted) {
-        this(verb, master, directory, omitted, false);
+        this(
+                verb,
+                master,
+                directory,
+                ".moorignore",
+                () -> DirectoryScan.of(
+                        directory, omitted, verb.surroundings().environment(), Instant.now(), verb::warn));
     }
 
     /** Returns the bundle of one file, which has the name {@link #FILE} there. */
     public static LocalBundle ofFile(Verb verb, MasterClient master, Path file) {
-        return new LocalBundle(verb, master, file, List.of(), true);
+        return new LocalBundle(
+                verb, master, file, ".moorignore", () -> DirectoryScan.ofFile(file, FILE, Instant.now()), true);
     }
 
-    private LocalBundle(Verb verb, MasterClient master, Path directory, List<String> omitted, boolean oneFile) {
+    /** Lists the entries of a bundle. */
+    interface Scan {
+        List<LocalEntry> entries() throws IOException;
+    }
+
+    /** Error messages name the {@code ignoreFile} as the way to leave files out. */
+    LocalBundle(Verb verb, MasterClient master, Path directory, String ignoreFile, Scan scan) {
+        this(verb, master, directory, ignoreFile, scan, false);
+    }
+
+    private LocalBundle(Verb verb, MasterClient master, Path directory, String ignoreFile, Scan scan, boolean oneFile) {
+        this.ignoreFile = ignoreFile;
         this.verb = verb;
         this.master = master;
         failure = "Cannot upload the %s '%s'.".formatted(oneFile ? "file" : "directory", directory);
@@ -76,10 +95,7 @@ public final class LocalBundle {
         limits = readLimits(master, failure);
         cache = new DigestCache(verb.surroundings().moorHome(), directory);
         try {
-            var environment = verb.surroundings().environment();
-            var entries = oneFile
-                    ? DirectoryScan.ofFile(directory, FILE, Instant.now())
-                    : DirectoryScan.of(directory, omitted, environment, Instant.now(), verb::warn);
+            var entries = scan.entries();
             checkSize(entries);
             segments = Segment.split(entries);
         } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
@@ -186,7 +202,8 @@ public final class LocalBundle {
                 .bridge(() -> request.get()
                         .orFail(
                                 failure,
-                                "List and remove bundles with 'moor bundles', or leave files out with .moorignore."));
+                                "List and remove bundles with 'moor bundles', or leave files out with %s."
+                                        .formatted(ignoreFile)));
     }
 
     /** All threads notice the same outage. */
@@ -221,7 +238,8 @@ public final class LocalBundle {
                     failure,
                     "It has %s, and the limit is %s. Its largest files are %s."
                             .formatted(size(bytes), size(limits.bundleBytes()), largest),
-                    "List large files in .moorignore and fetch them with 'uris', or ask an operator to raise --bundle-max.");
+                    "List large files in %s and fetch them with 'uris', or ask an operator to raise --bundle-max."
+                            .formatted(ignoreFile));
         }
     }
 
@@ -258,7 +276,9 @@ public final class LocalBundle {
             case Throwable other -> String.valueOf(other.getMessage());
         };
         return FailedException.refused(
-                failure, "Cannot read it: %s.".formatted(why), "Retry, or leave files out with .moorignore.");
+                failure,
+                "Cannot read it: %s.".formatted(why),
+                "Retry, or leave files out with %s.".formatted(ignoreFile));
     }
 
     public static String size(long bytes) {

@@ -5,7 +5,6 @@ import io.moorage.api.AgentInfo;
 import io.moorage.api.Devices;
 import io.moorage.api.Offer;
 import io.moorage.api.OfferId;
-import io.moorage.api.PythonEnvironment;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.RuntimeStatus;
@@ -119,17 +118,16 @@ public record UnrenderedOffers(ClusterState state, List<Column> columns, List<Co
     private List<String> missingRuntimes(AgentInfo agent, Role role) {
         boolean firewall =
                 policy.serviceProtection().isEmpty() || !ServiceProtection.covers(role) || agent.filtersPorts();
-        boolean python = agent.capabilities().contains(PythonEnvironment.CAPABILITY);
-        if (firewall && python) {
+        if (firewall && agent.capabilities().containsAll(RuntimeStatus.CAPABILITIES)) {
             return agent.missingRuntimes();
         }
         var missing = new ArrayList<>(agent.missingRuntimes());
         if (!firewall) {
             missing.add(RuntimeStatus.FIREWALL);
         }
-        if (!python) {
-            missing.add(RuntimeStatus.PYTHON);
-        }
+        RuntimeStatus.CAPABILITIES.stream()
+                .filter(name -> !agent.capabilities().contains(name))
+                .forEach(missing::add);
         return missing;
     }
 

@@ -3,7 +3,6 @@ package io.moorage.engine.sharing;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.Devices;
 import io.moorage.api.FrameworkInfo;
-import io.moorage.api.PythonEnvironment;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.RuntimeStatus;
@@ -40,10 +39,17 @@ public record AgentSuitability(OfferRules rules, boolean protectsServices) {
 
     /** Ignores the demand's lists of agents, in which a framework leaves out the agents that are out of service. */
     public boolean suitsIfListed(FrameworkInfo framework, AgentNeeds needs, AgentInfo agent) {
-        return matches(framework, needs, agent)
-                && isProtected(needs, agent)
-                && (!needs.runtimes.contains(RuntimeStatus.PYTHON)
-                        || agent.capabilities().contains(PythonEnvironment.CAPABILITY));
+        return matches(framework, needs, agent) && isProtected(needs, agent) && hasCapabilities(needs, agent);
+    }
+
+    private static boolean hasCapabilities(AgentNeeds needs, AgentInfo agent) {
+        for (var name : needs.runtimes) {
+            if (RuntimeStatus.CAPABILITIES.contains(name)
+                    && !agent.capabilities().contains(name)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Tests a machine that a node pool could rent. Its plugins are not known yet, so it is assumed to have a port filter. */

@@ -143,6 +143,30 @@ final class BundleCatalog {
         }
     }
 
+    /** Returns the ID of a build's image, which then stays for as long as a new upload would. */
+    Optional<String> findBuilt(Role role, String key) throws IOException {
+        var digest = new BuildRecords(store, role, BuildRecords.RECORDS_MAX).find(key);
+        return locked(() -> {
+            var own = of(role);
+            var manifest = digest.filter(own.bundles()::containsKey).isPresent()
+                    ? own.read(digest.orElseThrow())
+                    : Optional.<BundleManifest>empty();
+            if (manifest.isEmpty()
+                    || !own.missing(manifest.get(), clock.instant()).isEmpty()) {
+                return Optional.<String>empty();
+            }
+            own.putManifest(manifest.get(), clock.instant());
+            return digest.map(BundleManifest::idOf);
+        });
+    }
+
+    void recordBuilt(Role role, String key, String imageId) throws IOException {
+        var stored =
+                locked(() -> Set.copyOf(owner(imageId, role::equals).bundles().keySet()));
+        new BuildRecords(store, role, BuildRecords.RECORDS_MAX)
+                .put(key, BundleManifest.digestOf(imageId), stored::contains);
+    }
+
     /** Returns the bytes that count against the quota, by role. */
     List<BundleApi.BundleRole> usage(Predicate<Role> visible) throws IOException {
         return locked(() -> shown(visible).stream()

@@ -2,6 +2,7 @@ package io.moorage.master.bundles;
 
 import io.moorage.api.Role;
 import io.moorage.api.bundle.BundleManifest;
+import io.moorage.api.bundle.StoredImage;
 import io.moorage.endpoints.BoundedBody;
 import io.moorage.master.identity.Caller;
 import io.moorage.master.server.Answers;
@@ -61,6 +62,8 @@ public final class BundleRoutes implements Feature {
             respond(call.context(), catalog -> catalog.list(role -> bundles.sees(call.caller(), role)));
         });
         routes.handle(BundleApi.COMPARE_BUNDLES, this::compare);
+        routes.handle(BundleApi.GET_BUILT_IMAGE, this::findBuilt);
+        routes.handle(BundleApi.PUT_BUILT_IMAGE, this::recordBuilt);
         routes.handle(BundleApi.CREATE_BUNDLE, this::create);
         routes.add(BundleApi.PUT_BUNDLE_PART, this::putPart);
         routes.handle(BundleApi.REMOVE_BUNDLE, call -> {
@@ -103,6 +106,36 @@ public final class BundleRoutes implements Feature {
                         bundles.create(catalog, account, manifest).stream()
                                 .map(BundleManifest.Part::sha256)
                                 .toList()));
+    }
+
+    private void findBuilt(Call<Empty, BundleApi.BuiltImage> call) {
+        var key = call.query("key").filter(BundleManifest::isDigest);
+        var role =
+                call.query("role").map(Role::new).orElseGet(master.authority().requester(call.caller())::defaultRole);
+        if (key.isEmpty() || bundles.hasNone() || !bundles.sees(call.caller(), role)) {
+            call.respond(new BundleApi.BuiltImage(Optional.empty()));
+            return;
+        }
+        count(call.context());
+        respond(
+                call.context(),
+                catalog -> new BundleApi.BuiltImage(
+                        catalog.findBuilt(role, key.get()).map(id -> new StoredImage(id).name())));
+    }
+
+    private void recordBuilt(Call<BundleApi.BuiltImage, Empty> call) {
+        var role = authorize(call.context()).role();
+        var key = call.query("key").filter(BundleManifest::isDigest);
+        var image = call.body().image().flatMap(StoredImage::parse);
+        if (key.isEmpty() || image.isEmpty()) {
+            throw new HttpException(
+                    400, "A build needs a SHA-256 in 'key', and the name of a stored image in 'image'.");
+        }
+        count(call.context());
+        respond(call.context(), catalog -> {
+            catalog.recordBuilt(role, key.get(), image.get().bundleId());
+            return new Empty();
+        });
     }
 
     private void putPart(RoutingContext context) {

@@ -58,6 +58,43 @@ class BundleCatalogTest {
     }
 
     @Test
+    void shouldFindTheImageOfABuildOnlyInItsRoleAndWhileItExists() throws IOException {
+        var key = "1".repeat(64);
+        var other = new Role("other");
+        var image = upload(TEAM, 1).id();
+        catalog.recordBuilt(TEAM, key, image);
+        catalog = newLeader();
+
+        assertThat(catalog.findBuilt(TEAM, key)).contains(image);
+        assertThat(catalog.findBuilt(other, key)).isEmpty();
+        assertRejected(404, "does not exist", () -> catalog.recordBuilt(other, key, image));
+
+        now = now.plus(BundleCatalog.KEPT).minusSeconds(1);
+        catalog.findBuilt(TEAM, key);
+        now = now.plusSeconds(2);
+        catalog.sweep();
+        assertThat(listed()).containsExactly(image);
+
+        catalog.remove(image, false, role -> true);
+        assertThat(catalog.findBuilt(TEAM, key)).isEmpty();
+    }
+
+    @Test
+    void shouldLimitTheRecordsOfBuildsAndDropThoseOfDeletedImagesFirst() throws IOException {
+        var built = new BuildRecords(new FakeStore(), TEAM, 2);
+        var kept = "a".repeat(64);
+        built.put("first", kept, kept::equals);
+        built.put("deleted", "b".repeat(64), kept::equals);
+
+        built.put("third", kept, kept::equals);
+        assertThat(built.find("first")).contains(kept);
+        assertThat(built.find("deleted")).isEmpty();
+
+        built.put("fourth", kept, kept::equals);
+        assertThat(objects).hasSize(2);
+    }
+
+    @Test
     void shouldRejectALargeBundleAndAFalseDigest() {
         assertRejected(413, "has 3.0 MiB, and the limit is 2.0 MiB", () -> upload(TEAM, 1, 2, 3));
         assertThatThrownBy(() -> catalog.putPart(

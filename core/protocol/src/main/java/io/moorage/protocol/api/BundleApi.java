@@ -19,6 +19,8 @@ public final class BundleApi {
     private static final int MANIFEST_BYTES_MAX = 8 << 20;
 
     private static final Parameter ROLE = Parameter.text("role", "By default the token's only role, or else `*`.");
+    private static final Parameter BUILD_KEY = Parameter.text(
+            "key", "A SHA-256 of the build's inputs, in lower-case hexadecimal, which the client chooses.");
 
     public static final Operation<Empty, BundleList> LIST_BUNDLES = Operation.get(
                     "/bundles", READ, "List the bundles of the caller's roles")
@@ -62,6 +64,24 @@ public final class BundleApi {
             .with(Parameter.flag("force", "Also if it is in use. New tasks that need it then fail."))
             .or(409, "A definition or task refers to it.")
             .returns(Empty.class);
+
+    public static final Operation<Empty, BuiltImage> GET_BUILT_IMAGE = Operation.get(
+                    "/built-image", READ, "Find the image of an earlier build")
+            .needs(LEADER)
+            .with(ROLE, BUILD_KEY)
+            .returns(BuiltImage.class);
+
+    public static final Operation<BuiltImage, Empty> PUT_BUILT_IMAGE = Operation.put(
+                    "/built-image", WRITE, "Record the image of a build")
+            .needs(LEADER)
+            .with(ROLE, BUILD_KEY)
+            .accepts(BuiltImage.class)
+            .or(404, "The role has no such image.")
+            .returns(Empty.class);
+
+    public record BuiltImage(
+            @Field("The image's name; absent if no build is recorded, or its image was deleted.")
+            Optional<String> image) {}
 
     public record BundleList(List<Bundle> bundles, List<BundleRole> roles, long quotaBytes) {}
 

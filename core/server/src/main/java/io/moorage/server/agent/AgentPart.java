@@ -10,6 +10,8 @@ import io.moorage.agent.daemon.reclaim.ReclaimHost;
 import io.moorage.agent.runtime.CappedContainerizer;
 import io.moorage.agent.runtime.GangContainerizer;
 import io.moorage.agent.runtime.HostUsers;
+import io.moorage.agent.runtime.build.ImageBuilds;
+import io.moorage.agent.runtime.build.LayerCaches;
 import io.moorage.agent.runtime.discovery.AddressBook;
 import io.moorage.agent.runtime.extension.AgentExtensions;
 import io.moorage.agent.runtime.extension.PluginIsolation;
@@ -69,6 +71,8 @@ public final class AgentPart {
     private final TaskSecrets secrets;
     private final HostRuntimes host;
     private final Optional<PrivateViews> views;
+    private final LayerCaches layers;
+    private final ImageBuilds builds;
     private final List<Containerizer> runtimes;
     private volatile Supplier<ClusterDefaults> defaults;
     private final CompletableFuture<Function<ContainerId, Optional<Role>>> roles = new CompletableFuture<>();
@@ -110,7 +114,14 @@ public final class AgentPart {
         views = processes.map(ProcessContainerizer::views);
         views.ifPresent(own -> own.enableIf(this::separatesTeams));
         var python = PythonPart.in(data.resolve("work").toAbsolutePath().normalize(), TASK_PATH, users);
-        host = new HostRuntimes(cgroups, docker, extensions, plugins, names, python);
+        host = new HostRuntimes(cgroups, docker, extensions, plugins, names, python, ImageBuilds.canRunBuildah(users));
+        layers = new LayerCaches(data.resolve("builds"));
+        builds = new ImageBuilds(
+                new BuildsPart(
+                        fetcher, docker, access::enabled, id -> roles.join().apply(id)),
+                users,
+                layers);
+        processes.ifPresent(runtime -> runtime.switchUsersWith(builds::userSwitch));
         runtimes = runtimes(processes, ip);
     }
 
@@ -184,6 +195,7 @@ public final class AgentPart {
                                     host.docker(),
                                     fetcher.cache(),
                                     host.python().cache(),
+                                    layers,
                                     users,
                                     flags.retention().limits().manageDisk())));
             defaults = agent::defaults;
@@ -244,10 +256,12 @@ public final class AgentPart {
         }
         runtimes.replaceAll(runtime -> new GangContainerizer(runtime, ip, () -> defaults.get()));
         runtimes.replaceAll(secrets::attach);
+        runtimes.replaceAll(builds::attach);
         runtimes.replaceAll(runtime -> new FetchingContainerizer(runtime, fetcher, users));
         if (processes.isPresent()) {
             runtimes.set(0, host.python().attach(runtimes.getFirst()));
         }
+        runtimes.replaceAll(builds::assignUsers);
         return runtimes;
     }
 

@@ -29,7 +29,8 @@ record HostRuntimes(
         AgentExtensions extensions,
         PluginIsolation plugins,
         NamesPart names,
-        PythonEnvironments python)
+        PythonEnvironments python,
+        boolean runsBuildah)
         implements RuntimeReports {
     @Override
     public void subscribe(Consumer<List<RuntimeStatus>> advertised) {

@@ -3,6 +3,7 @@ package io.moorage.server.agent;
 import io.moorage.agent.daemon.disk.DiskCache;
 import io.moorage.agent.daemon.disk.HostDisk;
 import io.moorage.agent.runtime.HostUsers;
+import io.moorage.agent.runtime.build.LayerCaches;
 import io.moorage.agent.runtime.docker.DockerContainerizer;
 import io.moorage.agent.runtime.docker.DockerDiscovery;
 import io.moorage.agent.runtime.fetch.EngineInstallations;
@@ -28,6 +29,7 @@ final class RuntimeDisk implements HostDisk {
             Optional<DockerDiscovery> discovery,
             FetchCache downloads,
             EnvironmentCache python,
+            LayerCaches layers,
             HostUsers users,
             boolean managed) {
         this.discovery = discovery;
@@ -35,6 +37,7 @@ final class RuntimeDisk implements HostDisk {
         caches = List.of(
                 new DiskCache(downloads::usedBytes, downloads::freeSpaceOn),
                 new DiskCache(python::usedBytes, python::removeOne),
+                new DiskCache(layers::usedBytes, layers::removeOne),
                 new DiskCache(engines::measure, disk -> managed && engines.removeOne(disk)));
     }
 

@@ -100,4 +100,8 @@ record HostPlan(List<ServiceSetup> services, Optional<MasterSetup> master, Insta
             throw FailedException.usage("Invalid value for --join.", "The tokens are from different clusters.", remedy);
         }
     }
+
+    boolean hasAgent() {
+        return services.stream().anyMatch(AgentSetup.class::isInstance);
+    }
 }

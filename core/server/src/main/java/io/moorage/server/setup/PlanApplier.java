@@ -5,6 +5,7 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.SavedConnection;
 import io.moorage.cli.command.Verb;
 import io.moorage.codec.Sha256;
+import io.moorage.server.setup.host.BuilderPackages;
 import io.moorage.server.setup.host.HostFile;
 import io.moorage.server.setup.host.HostLayout;
 import io.moorage.server.setup.host.ServiceUsers;
@@ -32,6 +33,7 @@ record PlanApplier(HostPlan plan, HostLayout layout, Verb console) {
             write(setup);
         }
         plan.master().ifPresent(this::saveConnection);
+        installBuilder();
         for (var setup : plan.services()) {
             if (!waitsForMaster(setup)) {
                 setup.join();
@@ -43,6 +45,15 @@ record PlanApplier(HostPlan plan, HostLayout layout, Verb console) {
         }
         if (plan.systemd()) {
             plan.installation().deleteUnusedCopies();
+        }
+    }
+
+    /** An agent looks for Buildah at its start. */
+    private void installBuilder() throws InterruptedException {
+        var packages = BuilderPackages.of(console.surroundings().environment());
+        if (layout.isSystem() && plan.hasAgent() && !packages.missing().isEmpty()) {
+            console.say("Installing %s, to build images.".formatted(String.join(", ", packages.missing())));
+            packages.install().ifPresent(console::warn);
         }
     }
 
@@ -130,6 +141,10 @@ record PlanApplier(HostPlan plan, HostLayout layout, Verb console) {
         var version = new StringBuilder(plan.installation().target() + "\n");
         for (var file : files) {
             version.append(Files.exists(file) ? Sha256.of(file) : "-").append('\n');
+        }
+        if (setup instanceof AgentSetup) {
+            version.append(
+                    BuilderPackages.of(console.surroundings().environment()).missing());
         }
         return version.toString();
     }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.command.Verb;
 import io.moorage.server.options.ConfigText;
+import io.moorage.server.setup.host.BuilderPackages;
 import io.moorage.server.setup.host.HostCommands;
 import io.moorage.server.setup.host.HostFile;
 import io.moorage.server.setup.host.HostLayout;
@@ -58,6 +59,10 @@ record SetupReport(HostPlan plan, HostLayout layout, Verb console) {
                 console.say("Would enable and start %s, or restart it if its files changed."
                         .formatted(setup.service.unit()));
             }
+        }
+        var packages = BuilderPackages.of(console.surroundings().environment()).missing();
+        if (layout.isSystem() && plan.hasAgent() && !packages.isEmpty()) {
+            console.say("Would install %s, to build images.".formatted(String.join(", ", packages)));
         }
         console.say("Nothing was changed.");
         finish(json);

@@ -52,6 +52,13 @@ public final class RuntimeDecider<W> implements Decider<W> {
                     "agent %s is too old for an image in the cluster's store (see moor agents)"
                             .formatted(offer.label()));
         }
+        if (!(offer.hasRuntime(RuntimeStatus.BUILDS) && offer.hasRuntime(RuntimeStatus.BUILDAH))
+                && !canBuild(runtimes.apply(work), offer)) {
+            return new Verdict.No(
+                    Verdict.Reason.CONSTRAINT,
+                    "agent %s cannot build this image: it needs release 0.5 and, for a team or without Docker, root and the packages buildah, slirp4netns and runc at its start"
+                            .formatted(offer.label()));
+        }
         boolean image = hasImage.test(work);
         if (offer.hasRuntime(image ? RuntimeStatus.DOCKER : RuntimeStatus.PROCESS)) {
             return Verdict.YES;
@@ -64,5 +71,13 @@ public final class RuntimeDecider<W> implements Decider<W> {
                                 image
                                         ? "Docker runtime, which an image needs"
                                         : "process runtime, which a task without an image needs"));
+    }
+
+    /** For an agent that is old or lacks Buildah. */
+    private static boolean canBuild(List<String> needed, AgentOffer offer) {
+        return !needed.contains(RuntimeStatus.BUILDS)
+                || (offer.hasRuntime(RuntimeStatus.BUILDS)
+                        && offer.hasRuntime(RuntimeStatus.DOCKER)
+                        && !needed.contains(RuntimeStatus.BUILDAH));
     }
 }

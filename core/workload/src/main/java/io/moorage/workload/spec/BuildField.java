@@ -180,7 +180,9 @@ public final class BuildField {
     }
 
     private static Optional<ImageBuild> command(TaskSpec spec) {
-        return spec.command().usesShell() || spec.image().isPresent()
+        return spec.fetch().isEmpty()
+                        || spec.command().usesShell()
+                        || spec.image().isPresent()
                 ? Optional.empty()
                 : ImageBuild.parse(spec.command().argv());
     }

@@ -272,6 +272,12 @@ public record TaskSpec(
         if (image().flatMap(StoredImage::parse).isPresent()) {
             return List.of(RuntimeStatus.DOCKER, RuntimeStatus.STORED_IMAGES);
         }
+        if (BuildField.isBuild(this)) {
+            // Only a task with the agent's own rights may build with Docker.
+            return user.filter(name -> !name.equals("root")).isPresent()
+                    ? List.of(RuntimeStatus.PROCESS, RuntimeStatus.BUILDS, RuntimeStatus.BUILDAH)
+                    : List.of(RuntimeStatus.PROCESS, RuntimeStatus.BUILDS);
+        }
         var runtime = image().isPresent() ? RuntimeStatus.DOCKER : RuntimeStatus.PROCESS;
         return options().python().isPresent() ? List.of(runtime, RuntimeStatus.PYTHON) : List.of(runtime);
     }

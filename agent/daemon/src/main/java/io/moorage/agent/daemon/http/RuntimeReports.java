@@ -20,6 +20,11 @@ public interface RuntimeReports {
         return false;
     }
 
+    /** Returns whether the runtimes can run Buildah as a role's user. */
+    default boolean runsBuildah() {
+        return false;
+    }
+
     /** Likewise reports the agent's total resources, if plugins can add to the configured ones. */
     default void subscribeResources(Resources configured, Consumer<Resources> listener) {}
 

@@ -4,6 +4,7 @@ import io.moorage.agent.keeper.Answer;
 import io.moorage.agent.keeper.ExitStatus;
 import io.moorage.agent.keeper.KeeperTask;
 import io.moorage.agent.keeper.KeeperUnavailableException;
+import io.moorage.agent.runtime.HostUser;
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.IsolatorChain;
 import io.moorage.agent.runtime.RevocableContainers;
@@ -46,6 +47,12 @@ public final class ProcessContainerizer implements Containerizer {
         Map<String, String> variables(ContainerConfig container) throws IOException;
     }
 
+    /** Replaces the way in which some tasks become their user. */
+    public interface UserSwitch {
+        /** Returns an exec prefix that runs as root, or empty for the usual switch. */
+        Optional<List<String>> prefix(ContainerConfig container, HostUser user);
+    }
+
     public static final String NAME = "process";
 
     /** Of which the keeper remembers as many: running, and ended but not yet removed. */
@@ -60,6 +67,7 @@ public final class ProcessContainerizer implements Containerizer {
     private final HostUsers users;
     private final Secrets secrets;
     private final IsolatorChain isolators;
+    private final StartRequests requests;
     private final ContainerStart containerStart;
     private final ContainerEnding ending;
     private final Turns turns = new Turns("process-containers");
@@ -99,15 +107,9 @@ public final class ProcessContainerizer implements Containerizer {
         this.wrapperErrors = new WrapperErrors(config.keeperDirectory().resolve("wrapper-errors"));
         this.mountNamespace = new MountNamespace(config.keeperDirectory().resolve("mounts"));
         this.views = new PrivateViews(config, mountNamespace);
-        this.containerStart = new ContainerStart(
-                link,
-                new StartRequests(
-                        new IsolatorChain(List.of(plugins)),
-                        this.isolators,
-                        config,
-                        wrapperErrors,
-                        mountNamespace,
-                        views));
+        this.requests = new StartRequests(
+                new IsolatorChain(List.of(plugins)), this.isolators, config, wrapperErrors, mountNamespace, views);
+        this.containerStart = new ContainerStart(link, requests);
         this.ending = new ContainerEnding(link, this.isolators);
         this.starters = Executors.newFixedThreadPool(
                 config.startsMax(),
@@ -119,6 +121,10 @@ public final class ProcessContainerizer implements Containerizer {
      */
     public void startKeeperAhead() {
         link.startAhead();
+    }
+
+    public void switchUsersWith(UserSwitch other) {
+        requests.switchUsersWith(other);
     }
 
     public PrivateViews views() {

@@ -46,6 +46,7 @@ final class StartRequests {
     private final WrapperErrors wrapperErrors;
     private final MountNamespace mountNamespace;
     private final PrivateViews views;
+    private volatile ProcessContainerizer.UserSwitch userSwitch = (container, user) -> Optional.empty();
 
     StartRequests(
             IsolatorChain plugins,
@@ -60,6 +61,10 @@ final class StartRequests {
         this.builtIn = builtIn;
         this.config = config;
         this.wrapperErrors = wrapperErrors;
+    }
+
+    void switchUsersWith(ProcessContainerizer.UserSwitch other) {
+        userSwitch = other;
     }
 
     StartRequest prepare(ContainerConfig container) throws IOException, RejectedException {
@@ -197,7 +202,10 @@ final class StartRequests {
         if (!opening.isEmpty()) {
             last.clear();
         }
-        var start = user.map(one -> one.running(command, environment))
+        var start = user.map(one -> userSwitch
+                        .prefix(container, one)
+                        .map(prefix -> HostUser.runningAfter(prefix, command, environment))
+                        .orElseGet(() -> one.running(command, environment)))
                 .orElseGet(() ->
                         wrapped ? HandedOver.of(opening, command, environment) : new HandedOver(command, environment));
         argv.addAll(start.argv());

@@ -16,6 +16,7 @@ import io.moorage.cli.tasks.client.PortForward;
 import io.moorage.cli.workdir.LocalBundle;
 import io.moorage.cli.workdir.LocalImage;
 import io.moorage.cli.workdir.OutputCopy;
+import io.moorage.cli.workload.prepare.Builds;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -116,6 +117,7 @@ public final class BatchRunVerb extends AskingVerb {
         if (earlier.isEmpty()) {
             copy.checkFree();
         }
+        options.buildWith(directory -> build(jobs.master(), directory, earlier));
         var forward = port.map(PortForward::new);
         try {
             attend(submit(jobs, earlier), copy, forward);
@@ -259,6 +261,21 @@ public final class BatchRunVerb extends AskingVerb {
                 ? sent.get()
                 : new LocalImage(this, master, options.localImage().orElseThrow())
                         .upload(options.role().orElseGet(() -> LocalBundle.defaultRole(master)), false);
+    }
+
+    /** A retry takes the first run's image, as it does its bundle. */
+    private String build(MasterClient master, Path directory, Optional<BatchJob> earlier) throws InterruptedException {
+        var used = earlier.map(job ->
+                        job.json().at("/definition/container/docker/image").asText())
+                .flatMap(StoredImage::parse);
+        return used.isPresent()
+                ? used.get().name()
+                : Builds.imageOf(
+                        directory,
+                        this,
+                        master,
+                        new PreparationJobs(this, master),
+                        options.role().orElseGet(() -> LocalBundle.defaultRole(master)));
     }
 
     private String shellLine() {

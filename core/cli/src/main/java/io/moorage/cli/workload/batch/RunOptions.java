@@ -5,6 +5,7 @@ import io.moorage.api.tenancy.ImageUser;
 import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -36,6 +37,12 @@ final class RunOptions {
             paramLabel = "IMAGE",
             description = "upload this image of the local Docker, and run in it")
     private Optional<String> localImage = Optional.empty();
+
+    @Option(
+            names = "--build",
+            paramLabel = "DIR",
+            description = "build this directory's Dockerfile on the cluster, and run in that image")
+    private Optional<Path> build = Optional.empty();
 
     @Option(
             names = "--image-user",
@@ -137,7 +144,24 @@ final class RunOptions {
     /** PyTorch's ranks connect to ports of their own choice, which needs the host's network. */
     Optional<String> imageUserProblem() {
         return Optional.of("--image-user needs --image, and cannot be combined with --nodes.")
-                .filter(any -> imageUser && (!hasImage() || nodes.isPresent()));
+                .filter(any -> imageUser && ((!hasImage() && build.isEmpty()) || nodes.isPresent()));
+    }
+
+    /** Sets the image to that of {@code --build}, if the flag is given. */
+    void buildWith(ImageBuilder builder) throws InterruptedException {
+        if (build.isPresent()) {
+            if (hasImage() || build.get().toString().isBlank()) {
+                throw FailedException.usage(
+                        "Invalid arguments for 'moor batch run'.",
+                        "--build needs a directory, and cannot be combined with --image or --local-image.",
+                        "Run 'moor batch run --help' for usage.");
+            }
+            image = Optional.of(builder.imageOf(build.get()));
+        }
+    }
+
+    interface ImageBuilder {
+        String imageOf(Path directory) throws InterruptedException;
     }
 
     /** Returns a job without its ID and command. */

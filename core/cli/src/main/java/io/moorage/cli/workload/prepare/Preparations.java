@@ -15,7 +15,8 @@ import java.util.List;
 /** Prepares all local inputs of the definitions of one command, before any of them is submitted. */
 public final class Preparations {
     /** In the order in which they run. */
-    private final List<Preparation> all = List.of(new LocalImages(), new PythonLocks(), new Workdirs(), new Uploads());
+    private final List<Preparation> all =
+            List.of(new Builds(), new LocalImages(), new PythonLocks(), new Workdirs(), new Uploads());
 
     private final Verb verb;
     private final MasterClient master;

@@ -1,0 +1,53 @@
+package io.moorage.agent.runtime.build;
+
+import io.moorage.agent.runtime.HostUser;
+import io.moorage.agent.runtime.HostUsers;
+import io.moorage.api.bundle.ImageBuild;
+import io.moorage.api.containerizer.ContainerConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Stores the image of a build that has succeeded, and writes its name into the sandbox. Blocks. */
+record BuildResults(ImageBuilds.Host host, HostUsers users) {
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    /** The rename comes first, so that an agent which stops meanwhile finds either the result or the image. */
+    private static final String FINISH = "echo \"$1\" >result.new && mv result.new \"$2\" && rm -rf \"$3\" \"$4\"";
+
+    void publish(ContainerConfig config) throws IOException, InterruptedException {
+        var sandbox = Path.of(config.sandbox());
+        if (Files.exists(sandbox.resolve(ImageBuild.RESULT), LinkOption.NOFOLLOW_LINKS)) {
+            return;
+        }
+        var role = host.roleOf(config.containerId()).orElseThrow(() -> new IOException("the task has no role"));
+        var user = users.of(config.task());
+        var name = user.isPresent()
+                ? host.publishLayout(role, sandbox, BuildCommands.LAYOUT)
+                : host.publishFromDocker(
+                        role,
+                        Files.readString(sandbox.resolve(BuildCommands.IMAGE_ID))
+                                .strip());
+        var finish = List.of(
+                "/bin/sh", "-c", FINISH, "finish", name, ImageBuild.RESULT, BuildCommands.LAYOUT, ImageBuild.CONTEXT);
+        if (!run(user, sandbox, finish)) {
+            throw new IOException("cannot write its name into the sandbox");
+        }
+    }
+
+    private static boolean run(Optional<HostUser> user, Path sandbox, List<String> command)
+            throws IOException, InterruptedException {
+        return user.isPresent()
+                ? user.get().perform(sandbox, command, TIMEOUT)
+                : new ProcessBuilder(command)
+                                .directory(sandbox.toFile())
+                                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                                .start()
+                                .waitFor()
+                        == 0;
+    }
+}

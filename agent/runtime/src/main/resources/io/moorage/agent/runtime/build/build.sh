@@ -1,0 +1,116 @@
+#!/bin/bash
+# Usage: build.sh buildah CACHE UID DOCKERFILE OPTION...
+#        build.sh docker MEMORY_BYTES CPU_SHARES DOCKERFILE OPTION...
+#
+# Builds the directory 'context' of the sandbox. Buildah leaves the image in the directory 'layout', and Docker its ID in the
+# file 'image-id'. The names of the other files are those of the class ImageBuild.
+set -euo pipefail
+shopt -s nullglob
+export PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin
+builder=$1 first=$2 second=$3 dockerfile=$4
+shift 4
+options=("$@")
+secrets=(build-secrets/*)
+umask 022
+
+# Replaces each line of a secret in the output, except lines that are too short to tell anything.
+mask_secrets() {
+  local line value values=() file
+  for file in "${secrets[@]}"; do
+    while IFS=$' \t\r' read -r value || [[ -n $value ]]; do
+      if ((${#value} >= 4)); then values+=("$value"); fi
+    done <"$file"
+  done
+  if ((${#values[@]} == 0)); then exec cat; fi
+  while IFS= read -r line || [[ -n $line ]]; do
+    for value in "${values[@]}"; do line=${line//"$value"/***}; done
+    printf '%s\n' "$line"
+  done
+}
+
+# Covers /run, with the host's sockets, and gives the builder paths that are the same in every build.
+mount_directories() {
+  local resolver search
+  resolver=$(realpath -m /etc/resolv.conf)
+  search=$(grep -sE '^(search|domain|options)\s' /etc/resolv.conf || true)
+  exec 8<"$1"
+  mount -n -t tmpfs -o mode=755 tmpfs /run
+  mkdir -p /run/build/{cache,sandbox,state,home/.config/containers/registries.conf.d}
+  mount -n --no-canonicalize --bind /proc/self/fd/8 /run/build/cache
+  mount -n --no-canonicalize --rbind . /run/build/sandbox
+  exec 8<&-
+  cd /run/build/sandbox
+  # slirp4netns forwards this address to the host's resolver, which may be on loopback.
+  printf 'nameserver 10.0.2.3\n%s\n' "$search" >/run/build/resolv.conf
+  if [[ $resolver == /run/* ]]; then
+    install -D /run/build/resolv.conf "$resolver"
+  elif [[ -e $resolver ]]; then
+    mount -n --bind /run/build/resolv.conf "$resolver"
+  fi
+}
+
+with_buildah() {
+  mount_directories "$1"
+  local cache=/run/build/cache option
+  export HOME=/run/build/home XDG_RUNTIME_DIR=/run/build/state TMPDIR=$cache/tmp
+  export _CONTAINERS_USERNS_CONFIGURED=done _CONTAINERS_ROOTLESS_UID=$2
+  # As in Docker, a name without a registry is one of Docker Hub.
+  echo 'unqualified-search-registries = ["docker.io"]' >"$HOME/.config/containers/registries.conf.d/docker.conf"
+  if [[ -e build-login.json ]]; then export REGISTRY_AUTH_FILE=$PWD/build-login.json; fi
+  # Docker's engine has its own proxy for FROM.
+  for option in "${options[@]}"; do
+    if [[ ${option^^} =~ ^--BUILD-ARG=(HTTPS?|NO)_PROXY= ]]; then export "${option#--build-arg=}"; fi
+  done
+  local buildah=(buildah --root "$cache/storage" --runroot /run/build/state/storage --storage-driver overlay)
+
+  # A killed build leaves its containers. They can be removed only while the role has no other build here.
+  mkdir -p "$TMPDIR" "$cache/unfinished"
+  exec 9>"$cache/lock"
+  local unfinished=("$cache"/unfinished/*)
+  if ((${#unfinished[@]} > 0)) && flock --exclusive --nonblock 9; then
+    "${buildah[@]}" rm --all >/dev/null
+    find "$TMPDIR" -mindepth 1 -maxdepth 1 ! -name 'buildah-cache*' -exec rm -rf {} +
+    rm -f "${unfinished[@]}"
+  fi
+  flock --shared 9
+  local marker status=0
+  marker=$(mktemp -p "$cache/unfinished")
+
+  # The client has applied .dockerignore, whose rules Buildah reads differently. 'host' is the build's private network.
+  : >/run/build/ignore
+  "${buildah[@]}" build --isolation rootless --network host --layers --force-rm --format docker --identity-label=false \
+    --ignorefile /run/build/ignore --iidfile /run/build/id --file "$PWD/Dockerfile" "${options[@]}" context &&
+    "${buildah[@]}" push --quiet --disable-compression "$(</run/build/id)" dir:layout || status=$?
+  rm -f "$marker"
+  return "$status"
+}
+
+with_docker() {
+  if [[ -e build-login.json ]]; then
+    mkdir -p docker-config
+    ln -sf ../build-login.json docker-config/config.json
+    export DOCKER_CONFIG=$PWD/docker-config
+  fi
+  if ((${#secrets[@]} > 0)) ||
+    grep -qiE '^\s*(#\s*syntax\s*=|(RUN|COPY|ADD)\s.*<<-?["'\'']?[a-z]|RUN\s+--|(COPY|ADD)\s.*--(chmod|link|parents|exclude|checksum))|^\s*--mount=|\$\{?(BUILD|TARGET)(PLATFORM|OS|ARCH)' Dockerfile; then
+    echo "This Dockerfile needs Docker's BuildKit, which ignores the build's limits on memory and CPUs."
+    DOCKER_BUILDKIT=1 docker build --progress plain --iidfile image-id --file Dockerfile "${options[@]}" context
+  else
+    DOCKER_BUILDKIT=0 docker build --force-rm --memory "$1" --memory-swap "$1" --cpu-shares "$2" \
+      --iidfile image-id --file Dockerfile "${options[@]}" context 2>&1 |
+      sed -u '1,4{/^DEPRECATED: The legacy builder/,/^$/d}'
+  fi
+}
+
+if [[ ! -f context/$dockerfile ]]; then
+  echo "Cannot build: the context has no file '$dockerfile'. Correct 'build.dockerfile'." >&2
+  exit 1
+fi
+chmod -R u=rwX,go=rX context
+cp -- "context/$dockerfile" Dockerfile
+rm -f context/.moorage.Dockerfile
+for file in "${secrets[@]}"; do options+=("--secret=id=${file##*/},src=$file"); done
+
+# One stream keeps the steps and their errors in order.
+if [[ $builder == buildah ]]; then with_buildah "$first" "$second"; else with_docker "$first" "$second"; fi 2>&1 |
+  mask_secrets >&2

@@ -1,0 +1,96 @@
+package io.moorage.cli.workdir;
+
+import io.moorage.api.bundle.BundleEntry;
+import io.moorage.api.bundle.ImageBuild;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.command.Verb;
+import io.moorage.codec.text.UserText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The files of a directory that a build can copy, with its Dockerfile.
+ *
+ * @param dockerfile its path in the bundle
+ */
+public record BuildContext(LocalBundle bundle, String dockerfile) {
+    private static final String IGNORE_FILE = ".dockerignore";
+    private static final int IGNORE_BYTES_MAX = 1 << 20;
+
+    /** Reads the directory. Sends none of it. */
+    public static BuildContext of(Verb verb, MasterClient master, Path directory, Path dockerfile) {
+        var path = new ArrayList<String>();
+        var bundle = new LocalBundle(verb, master, directory, IGNORE_FILE, () -> {
+            var entries = scan(directory, dockerfile, verb::warn);
+            path.add(pathOf(dockerfile.toRealPath(), entries).orElseThrow());
+            return entries;
+        });
+        return new BuildContext(bundle, path.getFirst());
+    }
+
+    static List<LocalEntry> scan(Path directory, Path dockerfile, Consumer<String> warnings) throws IOException {
+        if (!Files.isRegularFile(dockerfile)) {
+            throw FailedException.refused(
+                    "Cannot build the directory '%s'.".formatted(directory),
+                    "The Dockerfile '%s' does not exist.".formatted(dockerfile),
+                    "Create it, or name another one in 'build.dockerfile', relative to the directory.");
+        }
+        var specific = dockerfile.resolveSibling(dockerfile.getFileName() + IGNORE_FILE);
+        boolean hasSpecific = Files.exists(specific);
+        var rules = rules(hasSpecific ? specific : directory.resolve(IGNORE_FILE));
+        var entries = new ArrayList<LocalEntry>();
+        for (var entry :
+                DirectoryScan.of(directory, rules, Instant.now(), warnings).reversed()) {
+            var path = entry.header().path();
+            boolean holdsIncluded =
+                    !entries.isEmpty() && entries.getLast().header().path().startsWith(path + "/");
+            // Docker would apply the general file to the bundle again.
+            if ((holdsIncluded || !rules.ignores(path)) && !(hasSpecific && path.equals(IGNORE_FILE))) {
+                entries.add(entry);
+            }
+        }
+        if (entries.stream().anyMatch(entry -> entry.header().path().equals(".git/index"))) {
+            warnings.accept(
+                    "The context includes .git, so git commands cause builds. List it in .dockerignore unless the build reads it.");
+        }
+        var real = dockerfile.toRealPath();
+        if (pathOf(real, entries).isEmpty()) {
+            var header = new BundleEntry(BundleEntry.Type.FILE, ImageBuild.DETACHED_DOCKERFILE, Files.size(real));
+            entries.add(new LocalEntry(header, real, "", Optional.empty()));
+        }
+        return entries.reversed();
+    }
+
+    private static Optional<String> pathOf(Path file, List<LocalEntry> entries) {
+        return entries.stream()
+                .filter(entry -> Objects.equals(entry.file(), file))
+                .map(entry -> entry.header().path())
+                .findFirst();
+    }
+
+    private static DockerIgnore rules(Path file) throws IOException {
+        if (!Files.exists(file)) {
+            return DockerIgnore.parse("");
+        }
+        try {
+            if (Files.size(file) > IGNORE_BYTES_MAX) {
+                throw new IllegalArgumentException("It exceeds the limit of %d MiB".formatted(IGNORE_BYTES_MAX >> 20));
+            }
+            var bytes = Files.readAllBytes(file);
+            return DockerIgnore.parse(new String(bytes, UserText.charset(bytes)));
+        } catch (IllegalArgumentException invalid) {
+            throw FailedException.usage(
+                    "Cannot use the ignore file '%s'.".formatted(file),
+                    invalid.getMessage() + ".",
+                    "Correct the file and retry.");
+        }
+    }
+}

@@ -1,0 +1,12 @@
+package io.moorage.cli.workdir;
+
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** Decides which entries of one directory a {@link DirectoryScan} leaves out. */
+interface EntryFilter {
+    boolean excludes(String name, boolean directory);
+
+    /** Returns the filter of a subdirectory that is not excluded itself. */
+    EntryFilter inside(Path directory) throws IOException;
+}

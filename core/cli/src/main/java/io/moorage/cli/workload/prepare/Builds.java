@@ -1,0 +1,138 @@
+package io.moorage.cli.workload.prepare;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.bundle.BundleManifest;
+import io.moorage.api.bundle.ImageBuild;
+import io.moorage.api.bundle.StoredImage;
+import io.moorage.cli.client.ApiRequest;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.command.Verb;
+import io.moorage.cli.workdir.BuildContext;
+import io.moorage.cli.workload.definition.Definition;
+import io.moorage.codec.text.SourceMap;
+import io.moorage.protocol.api.BundleApi;
+import io.moorage.workload.spec.BuildField;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Replaces {@code build} with the image that the cluster builds, or has built from the same files before. */
+public final class Builds implements Preparation {
+    private static final String FIELD = BuildField.FIELD.name();
+    private static final String IMAGE = "image";
+
+    private final Map<List<Path>, BuildContext> contexts = new HashMap<>();
+
+    /** Returns the image of a directory that no definition names. */
+    public static String imageOf(Path directory, Verb verb, MasterClient master, JobRunner jobs, String role)
+            throws InterruptedException {
+        var path = directory.toAbsolutePath().normalize();
+        var task = Json.object().put("id", String.valueOf(path.getFileName())).put(FIELD, path.toString());
+        var definition = new Definition(Definition.Kind.BATCH, task, path.toString(), new SourceMap(), List.of());
+        new Builds().prepare(task, new Destination(verb, master, jobs, definition, role, false));
+        return task.get(IMAGE).asText();
+    }
+
+    @Override
+    public boolean appliesTo(ObjectNode task) {
+        return task.hasNonNull(FIELD) && !task.path(BuildField.ONLY.name()).asBoolean();
+    }
+
+    @Override
+    public void stub(ObjectNode task) {
+        setImage(task, new StoredImage(PLACEHOLDER).name());
+    }
+
+    @Override
+    public void prepare(ObjectNode task, Destination to) throws InterruptedException {
+        var build = BuildRequest.read(task, to.definition());
+        var directory = to.path(task, FIELD, build.context());
+        var context = contexts.computeIfAbsent(
+                List.of(directory, dockerfile(directory, build, to)),
+                paths -> BuildContext.of(to.verb(), to.master(), directory, paths.getLast()));
+        var fields = build.fields(context.bundle().id(to.role()), context.dockerfile());
+        var key = BundleManifest.digest(Json.compact(fields).getBytes(StandardCharsets.UTF_8));
+        var known = find(key, to);
+        if (known.isPresent()) {
+            setImage(task, known.get());
+        } else if (to.dryRun()) {
+            to.verb()
+                    .surroundings()
+                    .err()
+                    .println("Would build the image of '%s'."
+                            .formatted(to.definition().id()));
+            setImage(task, new StoredImage(BundleManifest.idOf(key)).name());
+        } else {
+            context.bundle().upload(to.role());
+            var image = run(build.job(fields, to.definition().id(), to.role()), to);
+            remember(key, image, to);
+            setImage(task, image);
+        }
+    }
+
+    private static Path dockerfile(Path directory, BuildRequest build, Destination to) {
+        try {
+            return directory.resolve(build.dockerfile()).normalize();
+        } catch (InvalidPathException e) {
+            throw FailedException.refused(
+                    failure(to), "Invalid 'build.dockerfile': %s.".formatted(e.getReason()), "Name a file.");
+        }
+    }
+
+    private static Optional<String> find(String key, Destination to) {
+        var request = ApiRequest.of(BundleApi.GET_BUILT_IMAGE).query("key", key).query("role", to.role());
+        var answer = to.master().send(request);
+        if (answer.notFound()) {
+            throw FailedException.refused(
+                    failure(to), "The master is older than release 0.5.", "Upgrade it, or use 'image'.");
+        }
+        return request.read(answer.orFail(failure(to), "Fix the error above and retry."))
+                .image();
+    }
+
+    private static String run(ObjectNode job, Destination to) throws InterruptedException {
+        to.verb()
+                .surroundings()
+                .err()
+                .println("Building the image of '%s' in job %s."
+                        .formatted(to.definition().id(), job.get("id").asText()));
+        var remedy =
+                "Fix the error and repeat the command. No workload was changed. 'build.mem' and 'build.timeout' set the limits.";
+        var result = to.jobs().run(new JobRunner.Job(job, ImageBuild.RESULT, false, failure(to), remedy));
+        return StoredImage.parse(result.strip())
+                .orElseThrow(
+                        () -> FailedException.refused(failure(to), "Its job returned no image.", "Repeat the command."))
+                .name();
+    }
+
+    /** Without the record, the next command only builds again. */
+    private static void remember(String key, String image, Destination to) {
+        var answer = to.master()
+                .send(ApiRequest.of(BundleApi.PUT_BUILT_IMAGE)
+                        .query("key", key)
+                        .query("role", to.role())
+                        .with(new BundleApi.BuiltImage(Optional.of(image))));
+        if (!answer.ok()) {
+            to.verb().warn("Cannot record the build, so the next command repeats it: " + answer.reason());
+        }
+    }
+
+    private static String failure(Destination to) {
+        return "Cannot build the image of '%s'.".formatted(to.definition().id());
+    }
+
+    private static void setImage(ObjectNode task, String name) {
+        task.remove(FIELD);
+        if (task.path(IMAGE) instanceof ObjectNode options) {
+            options.put("name", name);
+        } else {
+            task.put(IMAGE, name);
+        }
+    }
+}

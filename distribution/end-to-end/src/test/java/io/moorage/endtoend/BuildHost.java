@@ -1,0 +1,100 @@
+package io.moorage.endtoend;
+
+import io.moorage.testing.Keepers;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
+
+/** One host with its own network and Docker engine, a cluster, and a project in {@code app}. */
+final class BuildHost {
+    /** Gives a project a shell. */
+    static final String BASE = """
+            FROM scratch
+            COPY busybox /bin/busybox
+            RUN ["/bin/busybox", "--install", "-s", "/bin"]
+            """;
+
+    final TestHost host;
+
+    private final Deque<AutoCloseable> started = new ArrayDeque<>();
+    private AutoCloseable cluster = () -> {};
+
+    BuildHost(Path home) throws Exception {
+        Files.setAttribute(home, "unix:mode", 0755);
+        AuthorShell.linkBuild(home.resolve("moorage"));
+        var namespaces = new CabledHosts();
+        started.push(namespaces);
+        host = new TestHost(
+                "host",
+                CabledHosts.MASTER,
+                Path.of("/run/netns", namespaces.namespacePrefix() + "master"),
+                home,
+                Map.of(
+                        "PATH",
+                        home.resolve("moorage") + ":" + System.getenv("PATH"),
+                        "MOOR_JAVA_HOME",
+                        System.getProperty("java.home"),
+                        "MOOR_JAVA_OPTS",
+                        "-Xmx512m -XX:TieredStopAtLevel=1",
+                        "MOOR_NO_CACHE",
+                        "1",
+                        "MOOR_WATCH",
+                        "0s",
+                        "DOCKER_HOST",
+                        "unix://" + home.resolve("docker.sock")));
+        started.push(new HostDocker(host)::stop);
+        started.push(() -> Keepers.endBelow(home));
+        host.output("mkdir app registries; cp $(command -v busybox) app/");
+    }
+
+    /** Starts {@code moor up}, whose Buildah reads the settings in {@code registries}. */
+    void up(String flags) throws IOException {
+        host.await("docker version --format 'engine {{.Server.Os}}' || cat dockerd.log", "engine linux");
+        host.output("rm -f moor.log");
+        cluster = start(
+                "moor",
+                "unshare --mount --propagation slave sh -ec 'mount --bind registries /etc/containers/registries.conf.d; exec moor up --data data %s'"
+                        .formatted(flags));
+        host.await("cat moor.log", "is ready");
+    }
+
+    /** Starts a cluster with TLS and a firewall, and returns the shell of the team {@code shop}. */
+    TestHost upWithTeam() throws IOException {
+        host.output("moor cluster init; echo '{\"protect_services\": {}}' >policy.json");
+        upAgain();
+        host.output("moor token create operator --save && moor plugin install firewall --data data");
+        return host.with(
+                        "MOOR_TOKEN",
+                        host.output("moor team add shop 2>&1 | sed -n 's/.*--token //p'")
+                                .strip())
+                .with("DOCKER_HOST", "unix://" + host.home().resolve("no-docker.sock"));
+    }
+
+    private void upAgain() throws IOException {
+        up("--cluster-secret .moor/cluster.secret --launch-policy policy.json --ip " + host.address());
+    }
+
+    /** Kills the team's cluster, and starts it again. Its tasks continue. */
+    void restart() throws Exception {
+        cluster.close();
+        upAgain();
+    }
+
+    AutoCloseable start(String name, String commandLine) throws IOException {
+        started.push(host.start(name, commandLine)::killHard);
+        return started.getFirst();
+    }
+
+    void write(String path, String content) throws IOException {
+        Files.writeString(host.home().resolve(path), content);
+    }
+
+    void stop() throws Exception {
+        for (var one : started) {
+            one.close();
+        }
+    }
+}
