@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Outage;
 import io.moorage.cli.command.AskingVerb;
-import io.moorage.cli.command.Verb;
 import io.moorage.cli.workload.definition.Definition;
 import io.moorage.cli.workload.kind.BundledKind;
 import io.moorage.cli.workload.kind.ChangeOptions;
@@ -37,14 +36,14 @@ final class RunSequence {
     /** The flags that apply to every definition. */
     record Flags(ChangeOptions options, boolean replace, boolean takeOver, Optional<Duration> watch) {}
 
-    private final Verb verb;
+    private final AskingVerb verb;
     private final Outage outage;
     private final Duration timeout;
     private final List<Step> steps;
     private final IdentityHashMap<Definition, Submission> submitted = new IdentityHashMap<>();
     private final IdentityHashMap<Definition, JsonNode> results = new IdentityHashMap<>();
 
-    private RunSequence(Verb verb, Outage outage, Duration timeout, List<Step> steps) {
+    private RunSequence(AskingVerb verb, Outage outage, Duration timeout, List<Step> steps) {
         this.verb = verb;
         this.outage = outage;
         this.timeout = timeout;
@@ -117,7 +116,11 @@ final class RunSequence {
         steps.forEach(step -> repeat(step.submission()::validate));
         for (var step : steps) {
             for (var sibling : step.waits().siblings()) {
-                await(sibling);
+                if (step.definition().needsOnlyStartOf(sibling)) {
+                    awaitStart(sibling);
+                } else {
+                    await(sibling);
+                }
             }
             for (var other : step.waits().existing()) {
                 ReportFollower.awaitReady(verb, other.client(), other.id(), timeout, () -> false);
@@ -131,6 +134,18 @@ final class RunSequence {
         return steps.stream()
                 .map(step -> Objects.requireNonNull(results.get(step.definition())))
                 .toList();
+    }
+
+    private void awaitStart(Definition service) throws InterruptedException {
+        var kind = KindClient.forFormat(verb.master(), service.json().has("containers") ? "pod" : "service");
+        ReportFollower.awaitReady(
+                verb,
+                kind,
+                service.id(),
+                timeout,
+                () -> kind.find(service.id())
+                        .filter(report -> report.running().isEmpty())
+                        .isEmpty());
     }
 
     private void await(Definition definition) throws InterruptedException {

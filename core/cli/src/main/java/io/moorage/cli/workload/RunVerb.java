@@ -12,6 +12,7 @@ import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Words;
 import io.moorage.cli.workload.batch.PreparationJobs;
 import io.moorage.cli.workload.compose.ComposeRun;
+import io.moorage.cli.workload.compose.OlderRun;
 import io.moorage.cli.workload.definition.Definition;
 import io.moorage.cli.workload.definition.DefinitionDirectory;
 import io.moorage.cli.workload.definition.DefinitionFile;
@@ -48,7 +49,7 @@ import picocli.CommandLine.Parameters;
             "Without it, a definition with 'schedule' or 'parents' is a cron job, with 'tasks', 'array', 'matrix' "
                     + "or 'steps' a batch job, otherwise a service.",
             "With 'kind', the fields 'command', 'image', 'env' and 'workdir' mean the same in all three.",
-            "A Compose file runs as a group of services; --dry-run prints their definitions.",
+            "A Compose file runs as a group of services; 'moor convert' prints their definitions.",
             "An existing service is updated; fields omitted from the file keep their values unless --replace is set.",
             "In an existing workflow, steps that have failed or not started are corrected, and earlier results are kept.",
             "A batch definition with 'parameters' is only stored; run it with 'moor batch dispatch'."
@@ -114,8 +115,8 @@ public final class RunVerb extends AskingVerb {
         }
         var compose = new ComposeRun(this, file, values.orElse(Map.of()), takeOver);
         var definitions = UserFile.read(file, text -> DefinitionFile.parse(file, text, values, this::warn, compose));
-        if (compose.translated()) {
-            return runCompose(compose, definitions);
+        if (compose.older().isPresent()) {
+            return runOlderCompose(compose.older().orElseThrow(), definitions);
         }
         if (options.force()
                 && definitions.stream().allMatch(definition -> definition.kind() == Definition.Kind.BATCH)) {
@@ -215,10 +216,12 @@ public final class RunVerb extends AskingVerb {
     }
 
     /** A Compose file describes its services completely, so it replaces them. */
-    private ExitCode runCompose(ComposeRun compose, List<Definition> definitions) throws InterruptedException {
+    private ExitCode runOlderCompose(OlderRun compose, List<Definition> definitions) throws InterruptedException {
         if (check) {
             throw FailedException.usage(
-                    "Cannot use '--check' with '%s'.".formatted(file), "It is a Compose file.", "Use --dry-run.");
+                    "Cannot use '--check' with '%s'.".formatted(file),
+                    "It is a Compose file with the behavior of release 0.4.",
+                    "Use --dry-run.");
         }
         replace = true;
         if (dryRun) {

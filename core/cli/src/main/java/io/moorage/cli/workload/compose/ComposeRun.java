@@ -1,50 +1,57 @@
 package io.moorage.cli.workload.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.FetchUri;
-import io.moorage.api.tenancy.RoleUser;
-import io.moorage.cli.client.Answer;
-import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Json;
+import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.workdir.Git;
-import io.moorage.cli.workdir.LocalBundle;
-import io.moorage.cli.workload.definition.Definition;
 import io.moorage.cli.workload.definition.DefinitionFile;
-import io.moorage.cli.workload.definition.Rejections;
+import io.moorage.cli.workload.definition.FileTemplate;
 import io.moorage.codec.text.SourceMap;
 import java.io.IOException;
-import java.net.HttpURLConnection;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 
-/** The part of {@code moor run} for a Compose file: it uploads directories, checks the launch policy and orders the submissions. */
+/** The translation of a Compose file for {@code moor run} and {@code moor convert}, against what the cluster has. */
 public final class ComposeRun implements DefinitionFile.Translator {
     private final AskingVerb verb;
     private final String file;
     private final Map<String, String> environment;
     private final boolean takeOver;
-    private final Updates updates = new Updates(definition -> dryRun(definition, false), this::warn);
+    private final Optional<Instant> now;
     private final Set<String> warned = new HashSet<>();
     private Optional<Project> project = Optional.empty();
 
     /** The {@code variables} override the environment. With {@code takeOver}, the file may replace services from another source. */
     public ComposeRun(AskingVerb verb, String file, Map<String, String> variables, boolean takeOver) {
-        this.takeOver = takeOver;
+        this(verb, file, variables, takeOver, Optional.of(verb.now()));
+    }
+
+    private ComposeRun(
+            AskingVerb verb, String file, Map<String, String> variables, boolean takeOver, Optional<Instant> now) {
         this.verb = verb;
         this.file = file;
+        this.takeOver = takeOver;
+        this.now = now;
         environment = new HashMap<>(verb.surroundings().environment());
         environment.putAll(variables);
+    }
+
+    /** Returns the definitions of a Compose file in the format {@code moorage: 1}, or empty if the text is something else. */
+    public static Optional<List<JsonNode>> convert(
+            AskingVerb verb, String file, String text, Map<String, String> variables) {
+        if (!Project.isCompose(DefinitionFile.documents(file, text, new SourceMap()), new SourceMap())) {
+            return Optional.empty();
+        }
+        var translator = new ComposeRun(verb, file, variables, false, Optional.empty());
+        return Optional.of(DefinitionFile.parse(file, text, Optional.empty(), verb::warn, translator).stream()
+                .map(definition -> FileTemplate.escape(definition.json()))
+                .toList());
     }
 
     @Override
@@ -53,29 +60,21 @@ public final class ComposeRun implements DefinitionFile.Translator {
             return Optional.empty();
         }
         var directory = Path.of(file).toAbsolutePath().resolveSibling(".").normalize();
-        Stream.of("yml", "yaml")
-                .map(extension -> file.replaceFirst("\\.ya?ml$", ".override." + extension))
-                .filter(override -> !override.equals(file) && Files.exists(Path.of(override)))
-                .forEach(override -> warn("'%s' is not read. To apply it, run the output of 'docker compose config'."
-                        .formatted(override)));
         var local = new LocalFiles(directory, verb.surroundings().home());
-        var inputs = new Project.Inputs(
-                file, local, environment, verb.now(), group -> StoredProject.read(verb.master(), group), this::warn);
-        project = Optional.of(new Project(documents.getFirst(), source, inputs));
-        claimServices(sourceDirectory(file));
-        if (documents.getFirst().at("/x-moorage/defaults").isMissingNode()
-                && project().services().stream()
-                        .anyMatch(service -> !service.composeDefaults()
-                                && !service.get("restart").present())) {
-            warn(
-                    "This project has the defaults of Moorage 0.4, so its services restart even after exit code 0. For Compose's defaults, add '%s' to the top of the file%s."
-                            .formatted(
-                                    StoredProject.OPT_IN,
-                                    project().stored().supportsComposeDefaults()
-                                            ? ""
-                                            : " once the masters are upgraded"));
+        var inputs = new Project.Inputs(file, local, environment, now, new Master(verb.master()), this::warn);
+        var translated = new Project(documents.getFirst(), source, inputs);
+        project = Optional.of(translated);
+        if (translated.older()) {
+            older().orElseThrow().claim(origin());
+        } else if (now.isPresent()) {
+            claim(translated);
         }
-        return Optional.of(json());
+        return Optional.of(translated.json());
+    }
+
+    /** Returns the rest of the command if the file was translated into the older syntax. */
+    public Optional<OlderRun> older() {
+        return project.filter(Project::older).map(found -> new OlderRun(verb, file, found, takeOver, this::warn));
     }
 
     /** A pipe, as in {@code <(docker compose config)}, has another path in each process, so it counts as a file of the working directory. */
@@ -84,196 +83,52 @@ public final class ComposeRun implements DefinitionFile.Translator {
         return Path.of(path).toAbsolutePath().resolveSibling(".").normalize();
     }
 
-    private void claimServices(Path directory) {
-        String origin;
-        try {
-            origin = new Git(verb.surroundings().environment(), this::warn).origin(directory);
-        } catch (IOException e) {
-            origin = directory.toString();
-        }
-        if (!takeOver) {
-            new UnrecordedProject(project().stored(), project().services())
-                    .check(origin, project().namedByDirectory());
-        }
-        for (var service : project().services()) {
+    private void claim(Project translated) {
+        var source = StoredProject.source(origin());
+        for (var service : translated.services()) {
             if (!service.job()) {
-                StoredProject.checkVolumes(service);
-                if (!takeOver) {
-                    StoredProject.checkSource(service, origin, project().namedByDirectory(), this::warn);
-                }
-                service.correct("/labels/" + StoredProject.SOURCE_LABEL, origin);
+                translated.stored().checkReplacement(service, source, takeOver);
+                service.json().put("source", source);
             }
-        }
-    }
-
-    /** Returns whether the file was a Compose file. Only then can the methods below be called. */
-    public boolean translated() {
-        return project.isPresent();
-    }
-
-    /** Prints nothing but the definitions on standard output, and then has the master validate them. */
-    public void preview(List<Definition> definitions) {
-        complete(false);
-        verb.say(Json.pretty(json()));
-        if (!project().uploads().isEmpty()) {
-            warn("A dry run uploads nothing, so the printed bundles exist only after the Compose file itself has run.");
-        }
-        if (stages(definitions).size() > 1) {
-            warn("The printed definitions start together. Only the Compose file itself waits for its batch jobs.");
-        }
-        validate(definitions);
-        verb.answer(json());
-    }
-
-    /** Returns the definitions in groups, each of which must be ready before the next is submitted. */
-    public List<List<Definition>> prepare(List<Definition> definitions, boolean detach) {
-        var stages = stages(definitions);
-        if (detach && stages.size() > 1) {
-            throw FailedException.usage(
-                    "Cannot use '--detach' with '%s'.".formatted(file),
-                    "This command has to wait for the services with 'service_completed_successfully'.",
-                    "Retry without --detach.");
-        }
-        complete(true);
-        validate(definitions);
-        return stages;
-    }
-
-    /** Prints where the published ports are. */
-    public void printAddresses() {
-        for (var service : project().services()) {
-            Ports.mappings(service).stream()
-                    .filter(port -> port.path("servicePort").asInt() > 0)
-                    .forEach(port -> verb.say("Port %d of %s is port %d of 'moor proxy'."
-                            .formatted(
-                                    port.path("containerPort").asInt(),
-                                    service.id(),
-                                    port.path("servicePort").asInt())));
-        }
-    }
-
-    private List<List<Definition>> stages(List<Definition> definitions) {
-        var stages = new TreeMap<Integer, List<Definition>>();
-        var services = project().services();
-        for (int i = 0; i < services.size(); i++) {
-            stages.computeIfAbsent(project().stage(services.get(i)), stage -> new ArrayList<>())
-                    .add(definitions.get(i));
-        }
-        return List.copyOf(stages.values());
-    }
-
-    private void complete(boolean upload) {
-        attachBundles(upload);
-        if (!takeOver) {
-            project().services().forEach(updates::keepUnchanged);
-        }
-    }
-
-    private void attachBundles(boolean upload) {
-        for (var mount : project().uploads()) {
-            var service = mount.service();
-            var bundle = new LocalBundle(verb, verb.master(), mount.directory(), List.of());
-            var unmounted = service.json().deepCopy();
-            unmounted.withArray("/container/volumes").removeIf(volume -> volume.has("hostPath"));
-            var accepted = dryRun(unmounted, service.job());
-            if (accepted.ok() && dryRun(service.json(), service.job()).status() == HttpURLConnection.HTTP_FORBIDDEN) {
-                startInSandbox(mount);
-            }
-            var role = stored(accepted)
-                    .path("role")
-                    .asText(service.json().path("role").asText(bundle.defaultRole()));
-            var id = upload && accepted.ok() ? bundle.upload(role) : bundle.id(role);
-            service.json()
-                    .withArrayProperty("fetch")
-                    .addObject()
-                    .put("uri", FetchUri.ofBundle(id).value())
-                    .put("destPath", mount.destPath());
-        }
-    }
-
-    /** The launch policy counts a directory of the sandbox as a host path. A working directory can do without the mount. */
-    private void startInSandbox(Mounts.Upload mount) {
-        var service = mount.service();
-        var target = mount.target().replaceFirst("/*$", "");
-        var workdir = service.all("/container/docker/parameters").stream()
-                .filter(parameter -> parameter.path("key").asText().equals("workdir")
-                        && (parameter.path("value").asText() + "/").startsWith(target + "/"))
-                .map(ObjectNode.class::cast)
-                .findFirst()
-                .orElseThrow(() -> FailedException.refused(
-                        "Cannot mount '%s' from '%s', line %d."
-                                .formatted(mount.directory(), file, mount.from().line()),
-                        "The directory is too large for a definition or has binary files, and the launch policy forbids mounting an uploaded one ('host_paths').",
-                        "Set 'working_dir: %s' and use relative paths, mount fewer text files, or put the directory in the image."
-                                .formatted(target)));
-        var moved = "/mnt/mesos/sandbox/" + mount.destPath();
-        workdir.put("value", moved + workdir.path("value").asText().substring(target.length()));
-        service.json()
-                .withArray("/container/volumes")
-                .removeIf(volume -> volume.path("hostPath").asText().equals(mount.destPath()));
-        mount.from()
-                .warn(
-                        "is at %s instead of %s, because the launch policy forbids the mount; the container starts there, so use relative paths"
-                                .formatted(moved, target));
-    }
-
-    private void validate(List<Definition> definitions) {
-        for (int i = 0; i < definitions.size(); i++) {
-            var definition = definitions.get(i);
-            var answer = dryRun(definition.json(), definition.kind() == Definition.Kind.BATCH);
-            var what = "Cannot run '%s' from '%s'.".formatted(definition.id(), file);
-            if (answer.status() == HttpURLConnection.HTTP_FORBIDDEN) {
-                answer.orFail(
-                        what,
-                        definition.json().has("user") && answer.reason().contains("'users'")
-                                ? "Remove 'user' to run as the role's own user, or ask an operator to add it to 'users' in the launch policy."
-                                : "Remove the setting from the service, or ask an operator to allow it (docs/operate/teams.md).");
-            }
-            Rejections.check(answer, definition, what, "Fix the file and retry. --dry-run prints the definitions.");
-            var service = project().services().get(i);
-            project().unsavedData(service).ifPresent(directory -> Updates.checkUnsavedData(service, directory, answer));
-            updates.warnOfSameTag(service, answer);
-            if (!definition.json().has("user")
-                    && RoleUser.id(stored(answer).path("user").asText()).isPresent()) {
+            var image = service.json().path("image");
+            if (image.has("pull") && image.path("name").equals(service.stored().at("/image/name"))) {
                 warn(
-                        "The launch policy runs the containers as the role's user, not as their images' users. If an image must start as root, "
-                                + "use an unprivileged variant, or set 'user: root' and ask an operator to add root to 'users' in the policy.");
+                        "'%1$s' pulls its image only when it restarts. To deploy a new build under the same tag, run 'moor restart %1$s'."
+                                .formatted(service.id()));
             }
         }
-        var ids = definitions.stream().map(Definition::id).toList();
-        project().stored().apps().keySet().stream()
-                .filter(id -> !ids.contains(id))
-                .forEach(id ->
-                        warn("'%s' is not among the file's services and keeps running. Remove it with 'moor rm %s'."
-                                .formatted(id, id)));
+        translated.stored().warnOfOthers(translated.services(), this::warn);
     }
 
-    /** It is forced, because the submission reports a conflict with a deployment. */
-    private Answer dryRun(JsonNode definition, boolean job) {
-        return verb.master()
-                .post(
-                        job ? "/moorage/v1/batch?dryRun=true" : "/v2/dry-run?partialUpdate=false&force=true",
-                        Optional.of(definition));
-    }
-
-    /** Returns the definition as the master would store it, with its role and user. */
-    private static JsonNode stored(Answer dryRun) {
-        return dryRun.json().path(dryRun.json().has("after") ? "after" : "definition");
-    }
-
-    private JsonNode json() {
-        return Json.object()
-                .arrayNode()
-                .addAll(project().services().stream().map(Service::json).toList());
-    }
-
-    private Project project() {
-        return project.orElseThrow();
+    private String origin() {
+        var directory = sourceDirectory(file);
+        try {
+            return new Git(verb.surroundings().environment(), this::warn).origin(directory);
+        } catch (IOException e) {
+            return directory.toString();
+        }
     }
 
     private void warn(String message) {
         if (warned.add(message)) {
             verb.warn(message);
+        }
+    }
+
+    private record Master(MasterClient client) implements Project.Cluster {
+        @Override
+        public StoredProject project(String group) {
+            return StoredProject.read(client, group);
+        }
+
+        @Override
+        public Agents agents() {
+            return Agents.read(client);
+        }
+
+        @Override
+        public List<JsonNode> apps() {
+            return StoredProject.apps(client, "");
         }
     }
 }

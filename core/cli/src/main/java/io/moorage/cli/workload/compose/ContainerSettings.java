@@ -1,5 +1,9 @@
 package io.moorage.cli.workload.compose;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.LongNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.moorage.workload.format.Units;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +50,9 @@ final class ContainerSettings {
     private ContainerSettings() {}
 
     static void translate(Service service) {
-        image(service);
+        if (service.older()) {
+            image(service);
+        }
         command(service);
         resources(service);
         parameters(service);
@@ -79,11 +85,12 @@ final class ContainerSettings {
     private static void image(Service service) {
         var build = service.get("build");
         build.skip();
-        var image = service.get("image").optional().filter(name -> !name.isBlank());
+        var image = imageName(service);
         if (image.isEmpty()) {
             throw build.present()
                     ? build.invalid(
-                            "needs an 'image', because Moorage builds nothing; add 'image: REGISTRY/NAME:TAG' and run 'docker compose build --push'")
+                            "needs an 'image', because the project has the behavior of release 0.4; to build it on the cluster, add '%s' to the top of the file"
+                                    .formatted(StoredProject.OPT_IN))
                     : service.setting().invalid("needs an 'image'");
         } else if (build.present()) {
             build.warn(
@@ -92,13 +99,22 @@ final class ContainerSettings {
         }
         service.json().putObject("container").put("type", "DOCKER");
         service.docker().put("image", image.get());
-        var pull = service.get("pull_policy");
-        switch (pull.optional().orElse("missing")) {
-            case "always" -> service.docker().put("forcePullImage", true);
-            case "missing", "if_not_present" -> {}
-            default ->
-                pull.warn("is ignored; an agent pulls the image if it lacks it, or at every start with 'always'");
+        if (alwaysPulls(service)) {
+            service.docker().put("forcePullImage", true);
         }
+    }
+
+    static Optional<String> imageName(Service service) {
+        return service.get("image").optional().filter(name -> !name.isBlank());
+    }
+
+    static boolean alwaysPulls(Service service) {
+        var pull = service.get("pull_policy");
+        var policy = pull.optional().orElse("missing");
+        if (!policy.matches("always|missing|if_not_present")) {
+            pull.warn("is ignored; an agent pulls the image if it lacks it, or at every start with 'always'");
+        }
+        return policy.equals("always");
     }
 
     private static void command(Service service) {
@@ -107,7 +123,7 @@ final class ContainerSettings {
         var words = new ArrayList<>(ShellWords.of(entrypoint));
         words.removeIf(word -> word.isEmpty() && entrypoint.list().size() == 1);
         words.addAll(ShellWords.of(command));
-        boolean shell = service.job() && !service.composeDefaults();
+        boolean shell = service.job() && service.older();
         if (words.isEmpty() && (entrypoint.present() || shell)) {
             throw service.setting().invalid("needs a 'command', because it runs without the image's entrypoint");
         } else if (shell) {
@@ -122,10 +138,9 @@ final class ContainerSettings {
         } else if (command.present() && words.isEmpty()) {
             command.warn("is empty, so the image's command runs; to run only the entrypoint, name it in 'entrypoint'");
         }
-        if (service.job() || !words.isEmpty()) {
-            words.forEach(service.json().putArray("args")::add);
-        }
-        service.trace("args", command);
+        var field = service.older() ? "args" : "command";
+        words.forEach(word -> service.json().withArrayProperty(field).add(word));
+        service.trace(field, command);
     }
 
     /** As in Compose, a container has no limit unless the file sets one. */
@@ -145,7 +160,7 @@ final class ContainerSettings {
                 .put("cpus", either(reserved.get("cpus").number(), cpusMax).orElse(CPUS));
         if (service.job()) {
             long mib = memMax.orElse(Math.max(JOB_MEM_MIB, mem.orElse(0L)));
-            json.put("mem", mib);
+            json.set("mem", size(service, mib));
             if (memMax.isEmpty()) {
                 service.setting()
                         .warn(
@@ -153,10 +168,12 @@ final class ContainerSettings {
                                         .formatted(mib));
             }
         } else {
-            json.put("mem", either(mem, memMax).orElse(MEM_MIB));
-            var max = json.putObject("resourceLimits").put("cpus", "unlimited").put("mem", "unlimited");
+            json.set("mem", size(service, either(mem, memMax).orElse(MEM_MIB)));
+            var max = json.putObject(service.older() ? "resourceLimits" : "limits")
+                    .put("cpus", "unlimited")
+                    .put("mem", "unlimited");
             cpusMax.ifPresent(cpus -> max.put("cpus", cpus));
-            memMax.ifPresent(mib -> max.put("mem", mib));
+            memMax.ifPresent(mib -> max.set("mem", size(service, mib)));
         }
         limits.get("pids").optional().ifPresent(pids -> service.parameter("pids-limit", pids));
         for (var device : reserved.get("devices").list()) {
@@ -166,6 +183,10 @@ final class ContainerSettings {
             addGpus(service, device);
         }
         service.get("gpus").list().forEach(device -> addGpus(service, device));
+    }
+
+    private static JsonNode size(Service service, long mib) {
+        return service.older() ? LongNode.valueOf(mib) : TextNode.valueOf(Units.size((double) mib));
     }
 
     private static void addGpus(Service service, Setting device) {
@@ -195,7 +216,10 @@ final class ContainerSettings {
                 throw setting.invalid(
                         "cannot refer to another service, which can run on another agent; use a pod (docs/workloads/services.md)");
             }
-            setting.texts().forEach(value -> service.parameter(names.getLast().replace('_', '-'), value));
+            if (service.older() || !entry.equals("tmpfs")) {
+                setting.texts()
+                        .forEach(value -> service.parameter(names.getLast().replace('_', '-'), value));
+            }
         }
         Stream.of("init", "oom_kill_disable", "read_only")
                 .filter(key -> service.get(key).flag(false))
@@ -255,12 +279,14 @@ final class ContainerSettings {
             json.put("instances", replicas.orElse(1));
         }
         Lifecycle.translate(service);
+        if (!service.older()) {
+            // Many images take PORT as the port to listen on, and have their own default.
+            service.label("MOORAGE_ADDRESS_VARIABLES", "false");
+        }
         if (service.get("tty").flag(false)) {
             service.get("tty").warn("is ignored; use 'moor exec -it'");
         }
         Stream.of(deploy.get("labels"), service.get("labels"))
-                .forEach(labels -> labels.pairs()
-                        .forEach((key, value) ->
-                                json.withObjectProperty("labels").put(key, value.orElse(""))));
+                .forEach(labels -> labels.pairs().forEach((key, value) -> service.label(key, value.orElse(""))));
     }
 }

@@ -5,9 +5,6 @@ import java.util.List;
 
 /** Translates a service's {@code healthcheck}. */
 final class HealthChecks {
-    /** The most that a definition allows. A command check has no value for "never". */
-    private static final int NEVER_KILL = 1_000_000;
-
     private static final long INTERVAL_SECONDS = 30;
 
     /** The image's own interval is not known here, and other services may be waiting. */
@@ -21,6 +18,9 @@ final class HealthChecks {
     static void translate(Service service) {
         var check = service.get("healthcheck");
         var test = check.get("test");
+        if (!service.older()) {
+            service.json().put("health", "none");
+        }
         var words = test.json().isArray()
                 ? test.texts()
                 : test.optional().map(line -> List.of("CMD-SHELL", line)).orElse(List.of());
@@ -32,7 +32,7 @@ final class HealthChecks {
             add(service, words.getFirst().equals("CMD") ? ShellWords.join(rest) : String.join(" ", rest));
         } else if (!words.isEmpty()) {
             throw test.invalid("must be NONE, or CMD or CMD-SHELL followed by a command");
-        } else if (check.present() && service.composeDefaults()) {
+        } else if (check.present() && !service.older()) {
             add(service, DockerVariables.IMAGE_HEALTHCHECK);
         } else if (check.present()) {
             check.warn("is ignored, because it has no 'test' and the image's HEALTHCHECK is not used; add the test");
@@ -42,15 +42,15 @@ final class HealthChecks {
 
     /** Returns whether a service has a check to wait for. In Compose, only such a wait depends on the image's HEALTHCHECK. */
     static boolean require(Service service) {
-        boolean own = service.get(Project.EXTENSION).json().has("healthChecks");
-        if (service.composeDefaults()
+        var field = service.older() ? "healthChecks" : "health";
+        boolean own = service.get(Project.EXTENSION).json().has(field);
+        if (!service.older()
                 && !service.job()
                 && !own
-                && !service.json().has("healthChecks")
                 && !service.get("healthcheck").present()) {
             add(service, DockerVariables.IMAGE_HEALTHCHECK);
         }
-        return own || service.json().has("healthChecks");
+        return own || service.json().path(field).isContainerNode();
     }
 
     private static void add(Service service, String command) {
@@ -59,17 +59,33 @@ final class HealthChecks {
                 check.get("interval"),
                 command.equals(DockerVariables.IMAGE_HEALTHCHECK) ? IMAGE_INTERVAL_SECONDS : INTERVAL_SECONDS);
         int retries = check.get("retries").count().filter(count -> count > 0).orElse(3);
-        long start = check.get("start_period").seconds().orElse(0L);
-        var json = service.json().putArray("healthChecks").addObject().put("protocol", "COMMAND");
-        json.putObject("command").put("value", command);
-        json.put(
-                        "delaySeconds",
-                        Math.min(interval, check.get("start_interval").seconds().orElse(5L)))
-                .put("intervalSeconds", interval)
-                .put("timeoutSeconds", positive(check.get("timeout"), 30))
-                .put("gracePeriodSeconds", Math.max(GRACE_SECONDS_MIN, start))
-                .put("maxConsecutiveFailures", service.composeDefaults() ? NEVER_KILL : retries);
-        service.trace("healthChecks", check);
+        long grace =
+                Math.max(GRACE_SECONDS_MIN, check.get("start_period").seconds().orElse(0L));
+        long delay = Math.min(interval, check.get("start_interval").seconds().orElse(5L));
+        long timeout = positive(check.get("timeout"), 30);
+        if (service.older()) {
+            var json = service.json().putArray("healthChecks").addObject().put("protocol", "COMMAND");
+            json.putObject("command").put("value", command);
+            json.put("delaySeconds", delay)
+                    .put("intervalSeconds", interval)
+                    .put("timeoutSeconds", timeout)
+                    .put("gracePeriodSeconds", grace)
+                    .put("maxConsecutiveFailures", retries);
+            service.trace("healthChecks", check);
+            return;
+        }
+        // As in Compose, an unhealthy container keeps running.
+        service.json()
+                .putObject("health")
+                .put("command", command)
+                .put("every", interval + "s")
+                .put("timeout", timeout + "s")
+                .put("startTimeout", grace + "s")
+                .put("failures", 0);
+        if (grace > GRACE_SECONDS_MIN) {
+            service.json().withObjectProperty("update").put("timeout", grace + GRACE_SECONDS_MIN + "s");
+        }
+        service.trace("health", check);
     }
 
     private static long positive(Setting duration, long defaultSeconds) {

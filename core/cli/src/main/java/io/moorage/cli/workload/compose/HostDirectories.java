@@ -1,83 +1,132 @@
 package io.moorage.cli.workload.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.File;
-import java.nio.file.Path;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.DockerVariables;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Translates mounts of an agent's paths. Compose has one host, so it never separates a service from such a directory. */
 final class HostDirectories {
-    /** An unused persistent volume, which keeps each instance on its first agent. */
-    private static final String ANCHOR = "moorage-anchor";
-
     private static final String DEVICE = "/(dev|proc|sys)(/.*)?|.*\\.sock";
     private static final String NO_DATA = DEVICE + "|(/var)?/run(/.*)?|/etc/(localtime|timezone)";
     private static final String PIN = "'x-moorage: {constraints: [[hostname, IS, HOST]]}'";
 
-    private record Use(Service service, Setting from, Path source, boolean writesData) {}
+    private record Use(Service service, Setting from, String path, boolean writesData) {
+        boolean overlaps(Use other) {
+            return (path + "/").startsWith(other.path + "/") || (other.path + "/").startsWith(path + "/");
+        }
+    }
 
     private final List<Use> uses = new ArrayList<>();
 
-    void mount(Service service, Setting from, Path source, String target, boolean readOnly) {
-        var path = source.toString().replace(File.separatorChar, '/').replaceFirst("^\\w:", "");
-        boolean create = from.option("bind").get("create_host_path").flag(true);
-        if (create && service.composeDefaults() && !path.matches(DEVICE)) {
-            service.createDirectory(target);
+    /** Completes the entry of a definition in the format {@code moorage: 1}. */
+    void mount(Service service, Mount mount, String path, ObjectNode json) {
+        json.put("host", path);
+        if (mount.createsSource() && !path.matches(NO_DATA)) {
+            service.addPath(DockerVariables.CREATE_DIRECTORIES, Mount.clean(mount.target()));
         }
-        uses.add(new Use(service, from, source, !readOnly && !path.matches(NO_DATA)));
+        add(service, mount, path);
     }
 
-    /** Keeps a service that writes to its agent from running twice or moving. Call it after all mounts of the service. */
-    void protect(Service service) {
-        var written = uses.stream()
-                .filter(use -> use.service().name().equals(service.name()) && use.writesData())
+    void add(Service service, Mount mount, String path) {
+        mount.from().warn("mounts '%s' of the agent; to send a local file, use a relative path".formatted(path));
+        var clean = Mount.clean(path);
+        uses.add(new Use(service, mount.from(), clean, !mount.readOnly() && !clean.matches(NO_DATA)));
+    }
+
+    /** Keeps a service that writes to its agent from running twice. */
+    void stopWritersFirst() {
+        uses.stream()
+                .filter(use -> use.writesData() && !use.service().job() && !isGlobal(use.service()))
+                .forEach(use -> Lifecycle.stopFirst(use.service(), 0));
+    }
+
+    /** Puts the services that use written directories on one agent. A service that already runs stays where it is. */
+    void pin(StoredProject stored, Supplier<Agents> agents) {
+        var unplaced = usesOfData().stream()
+                .filter(use -> constraints(use.service()).isMissingNode())
+                .toList();
+        var known = usesOfData().stream()
+                .flatMap(use ->
+                        Stream.concat(hostIn(constraints(use.service())).stream(), stored.host(use.service()).stream()))
                 .findFirst();
-        boolean global = service.json().has("everyAgent");
-        boolean resident = service.all("/container/volumes").stream().anyMatch(volume -> volume.has("persistent"));
-        boolean moves = written.isPresent() && !global && !resident && !placed(service);
-        if (!Service.persistent(service.stored(), ANCHOR).isMissingNode()
-                || (moves
-                        && service.composeDefaults()
-                        && constraints(service).isMissingNode()
-                        && !service.job()
-                        && service.stored().isMissingNode())) {
-            service.addVolume(ANCHOR).put("mode", "RW").putObject("persistent").put("size", 1);
-            written.ifPresent(
-                    use -> use.from()
-                            .warn(
-                                    "keeps the service on its first agent; if all agents share the directory, give a new service 'x-moorage: {constraints: []}' to let it move"));
-        } else if (moves) {
-            written.get()
-                    .from()
-                    .warn(
-                            "leaves its data behind if the service starts on another agent; unless all agents share the directory, add "
-                                    + PIN);
-        }
-        if (written.isPresent() && !global && !service.job()) {
-            Lifecycle.stopFirst(service, 0);
+        for (var use : unplaced) {
+            var host = stored.host(use.service())
+                    .or(() -> known)
+                    .or(() -> agents.get().emptiest())
+                    .orElseThrow(() -> use.from()
+                            .invalid(
+                                    "needs an agent for its data, but none with Docker is available; start one, or add "
+                                            + PIN));
+            if (!use.service().json().has("constraints")) {
+                use.service()
+                        .json()
+                        .putArray("constraints")
+                        .addArray()
+                        .add("hostname")
+                        .add("IS")
+                        .add(host);
+                use.from()
+                        .warn(
+                                "keeps the service on agent '%s'; to choose another, add %s, or an empty list if all agents share the directory"
+                                        .formatted(host, PIN));
+            }
         }
     }
 
-    void warnOfSharing() {
-        for (var use : uses) {
-            uses.stream()
-                    .filter(writer -> writer.writesData()
-                            && !writer.service().name().equals(use.service().name())
-                            && use.source().startsWith(writer.source())
-                            && !(placed(use.service()) && placed(writer.service())))
-                    .findFirst()
-                    .ifPresent(writer -> use.from()
-                            .warn(
-                                    "is written by '%s', which can run on another agent; unless all agents share the directory, give both %s"
-                                            .formatted(writer.service().name(), PIN)));
+    /** Warns of the services that can still start without their data. */
+    void warnOfMoves() {
+        for (var use : usesOfData()) {
+            var service = use.service();
+            boolean resident = service.all("/container/volumes").stream().anyMatch(volume -> volume.has("persistent"));
+            if (!isPlaced(service) && !(resident && isOnlyUser(use))) {
+                use.from()
+                        .warn(
+                                "leaves its data behind if the service starts on another agent; unless all agents share the directory, add "
+                                        + PIN);
+            }
         }
     }
 
-    /** Returns whether the file names the service's agents, or has the empty list that lets it move. */
-    private static boolean placed(Service service) {
+    /** Returns the host name that a list of constraints requires. */
+    static Optional<String> hostIn(JsonNode constraints) {
+        return constraints
+                .valueStream()
+                .filter(rule -> rule.path(0).asText().matches("@?hostname")
+                        && rule.path(1).asText().matches("(?i)IS|EQUALS|CLUSTER")
+                        && rule.has(2))
+                .map(rule -> rule.path(2).asText())
+                .filter(host -> !host.contains("$"))
+                .findFirst();
+    }
+
+    /** Returns the mounts of directories that a service of the project writes to. */
+    private List<Use> usesOfData() {
+        return uses.stream()
+                .filter(use -> !isGlobal(use.service())
+                        && uses.stream().anyMatch(writer -> writer.writesData() && writer.overlaps(use)))
+                .toList();
+    }
+
+    private boolean isOnlyUser(Use use) {
+        return uses.stream()
+                .filter(use::overlaps)
+                .allMatch(other -> other.service().name().equals(use.service().name()));
+    }
+
+    private static boolean isGlobal(Service service) {
+        return service.json().has("everyAgent");
+    }
+
+    /** Returns whether the service's agents are named, or the file has the empty list that lets it move. */
+    private static boolean isPlaced(Service service) {
         var rules = constraints(service);
-        return (rules.isArray() && rules.isEmpty())
+        return service.json().has("constraints")
+                || (rules.isArray() && rules.isEmpty())
                 || rules.valueStream()
                         .anyMatch(rule -> rule.path(0).asText().matches("@?hostname")
                                 && rule.path(1).asText().matches("(?i)IS|EQUALS|LIKE|CLUSTER")

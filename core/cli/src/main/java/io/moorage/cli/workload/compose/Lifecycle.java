@@ -1,36 +1,43 @@
 package io.moorage.cli.workload.compose;
 
 import io.moorage.api.DockerVariables;
-import java.util.Optional;
 
 /** Translates how the containers of a service restart, stop and are replaced. */
 final class Lifecycle {
+    static final String RESTART_LABEL = "MOORAGE_RESTART";
     private static final long STOP_GRACE_SECONDS = 10;
-    private static final int RESTART_DELAY_SECONDS_MAX = 60;
 
     private Lifecycle() {}
 
     static void translate(Service service) {
         var grace = service.get("stop_grace_period").seconds();
-        grace.or(() -> Optional.of(STOP_GRACE_SECONDS).filter(any -> service.composeDefaults()))
-                .ifPresent(seconds -> service.json().put("taskKillGracePeriodSeconds", seconds));
-        if (service.composeDefaults() || service.get("stop_signal").present()) {
+        if (!service.older() || service.get("stop_signal").present()) {
             service.correct("/env/" + DockerVariables.USE_STOP_SIGNAL, "true");
         }
-        if (service.composeDefaults()) {
-            service.json().put("maxLaunchDelaySeconds", RESTART_DELAY_SECONDS_MAX);
+        if (!service.older()) {
+            service.json().put("stopTimeout", grace.orElse(STOP_GRACE_SECONDS) + "s");
             restart(service);
             update(service);
-        } else if (!service.get("restart").optional().orElse("always").matches("always|unless-stopped")) {
+            return;
+        }
+        grace.ifPresent(seconds -> service.json().put("taskKillGracePeriodSeconds", seconds));
+        if (!service.get("restart").optional().orElse("always").matches("always|unless-stopped")) {
             service.get("restart")
                     .warn("is ignored, because a service always restarts; run one-time work with 'moor batch run'");
         }
     }
 
-    /** Stops old containers before new ones start. The capacity is the share of them that keeps running meanwhile. */
-    static void stopFirst(Service service, double capacity) {
-        service.correct("/upgradeStrategy/minimumHealthCapacity", capacity);
-        service.correct("/upgradeStrategy/maximumOverCapacity", 0);
+    /** Stops old containers before new ones start, while a percentage of them keeps running. */
+    static void stopFirst(Service service, int keepPercent) {
+        if (service.older()) {
+            service.correct("/upgradeStrategy/minimumHealthCapacity", keepPercent / 100.0);
+            service.correct("/upgradeStrategy/maximumOverCapacity", 0);
+        } else {
+            service.json()
+                    .withObjectProperty("update")
+                    .put("keep", keepPercent + "%")
+                    .put("surge", "0%");
+        }
     }
 
     private static void restart(Service service) {
@@ -53,7 +60,7 @@ final class Lifecycle {
         } else if (!restart.matches("|on-failure")) {
             given.warn("applies only to exit code 0; a container that fails always restarts");
         }
-        service.json().withObjectProperty("labels").put("MOORAGE_RESTART", "on-failure");
+        service.label(RESTART_LABEL, "on-failure");
     }
 
     private static void update(Service service) {
@@ -62,10 +69,10 @@ final class Lifecycle {
         if (order.matching("stop-first|start-first", "stop-first or start-first")
                         .orElse("stop-first")
                         .equals("stop-first")
-                && !own.has("upgradeStrategy")
-                && !own.has("autoscale")
+                && !own.has("update")
+                && !own.has("scale")
                 && !service.json().has("everyAgent")) {
-            stopFirst(service, service.instances() > 1 ? 0.5 : 0);
+            stopFirst(service, service.instances() > 1 ? 50 : 0);
         }
     }
 }

@@ -2,7 +2,6 @@ package io.moorage.cli.workload.compose;
 
 import io.moorage.api.ConfigFile;
 import io.moorage.cli.workdir.LocalBundle;
-import io.moorage.codec.text.InvalidTextException;
 import io.moorage.codec.text.UserText;
 import java.io.File;
 import java.io.IOException;
@@ -14,6 +13,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -34,6 +34,53 @@ record LocalFiles(Path directory, Path home) {
                     .normalize();
         } catch (InvalidPathException e) {
             throw from.invalid("is not a valid path");
+        }
+    }
+
+    LocalFiles in(Path other) {
+        return new LocalFiles(other, home);
+    }
+
+    /** Returns a path as a definition in this directory names it. */
+    String relative(Path path) {
+        var name = (Objects.equals(path.getRoot(), directory.getRoot()) ? directory.relativize(path) : path)
+                .toString()
+                .replace(File.separatorChar, '/');
+        return name.isEmpty() ? "." : name.matches("(?s)\\.\\.(/.*)?|\\w:.*") ? name : "./" + name;
+    }
+
+    /** Warns of the files that an upload leaves out, except below the {@code covered} paths. Returns its text if it is small. */
+    static List<String> inspectUpload(Setting from, Path path, List<String> covered) {
+        if (!Files.isDirectory(path)) {
+            return text(from, path).stream().toList();
+        }
+        try {
+            var root = path.toRealPath();
+            var names = LocalBundle.files(root);
+            warnOfOmitted(from, root, names, covered);
+            return names.size() > ConfigFile.FILES_MAX
+                    ? List.of()
+                    : names.stream()
+                            .filter(name -> !Files.isSymbolicLink(root.resolve(name)))
+                            .flatMap(name -> text(from, root.resolve(name)).stream())
+                            .toList();
+        } catch (IOException | UncheckedIOException e) {
+            throw unreadable(from, path);
+        }
+    }
+
+    private static void warnOfOmitted(Setting from, Path root, List<String> sent, List<String> covered)
+            throws IOException {
+        var names = Set.copyOf(sent);
+        try (var walk = Files.walk(root)) {
+            walk.filter(path -> !Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS))
+                    .map(path -> root.relativize(path).toString().replace(File.separatorChar, '/'))
+                    .filter(name -> !names.contains(name) && !PLACEHOLDERS.contains(name) && !name.startsWith(".git/"))
+                    .filter(name -> covered.stream().noneMatch(path -> (name + "/").startsWith(path + "/")))
+                    .findFirst()
+                    .ifPresent(name -> from.warn(
+                            "leaves out ignored files and links to the outside, such as '%s'; list '!NAME' in .moorignore to send a file"
+                                    .formatted(name)));
         }
     }
 
@@ -69,7 +116,7 @@ record LocalFiles(Path directory, Path home) {
      * the ignore files. A file that only keeps the directory in git does not count.
      */
     static Optional<Map<String, String>> texts(Setting from, Path directory) {
-        try (var walk = Files.walk(directory.toRealPath())) {
+        try {
             var root = directory.toRealPath();
             var names = LocalBundle.files(root).stream()
                     .filter(name -> !PLACEHOLDERS.contains(name))
@@ -81,13 +128,7 @@ record LocalFiles(Path directory, Path home) {
             names.stream()
                     .filter(name -> !Files.isSymbolicLink(root.resolve(name)))
                     .forEach(name -> text(from, root.resolve(name)).ifPresent(text -> texts.put(name, text)));
-            walk.filter(path -> !Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS))
-                    .map(path -> root.relativize(path).toString().replace(File.separatorChar, '/'))
-                    .filter(name -> !names.contains(name) && !PLACEHOLDERS.contains(name) && !name.startsWith(".git/"))
-                    .findFirst()
-                    .ifPresent(name -> from.warn(
-                            "leaves out ignored files and links to the outside, such as '%s'; list '!NAME' in .moorignore to send a file"
-                                    .formatted(name)));
+            warnOfOmitted(from, root, names, List.of());
             return texts.size() == names.size() ? Optional.of(texts) : Optional.empty();
         } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
             throw unreadable(from, directory);
@@ -111,7 +152,7 @@ record LocalFiles(Path directory, Path home) {
         }
     }
 
-    private static InvalidTextException unreadable(Setting from, Path file) {
+    static RuntimeException unreadable(Setting from, Path file) {
         return from.invalid((Files.exists(file)
                         ? "cannot read '%s'; check its type and permissions"
                         : "needs '%s', which does not exist; create it or correct the path")

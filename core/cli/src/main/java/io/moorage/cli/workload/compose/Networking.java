@@ -1,139 +1,149 @@
 package io.moorage.cli.workload.compose;
 
-import io.moorage.api.discovery.ServiceHostName;
-import java.util.LinkedHashMap;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Connects the services of a project: their networks, ports and short names. */
+/** Connects the services of a project in the format {@code moorage: 1}: their networks, ports, routes and short names. */
 final class Networking {
-    private Networking() {}
+    /** Lists NETWORK/NAME for the networks that other projects can join by name. */
+    static final String NAMES_LABEL = "MOORAGE_COMPOSE_NAMES";
 
-    static void translate(Setting networks, List<Service> services) {
-        networks.entries().values().forEach(network -> network.get("name").skip());
+    private final Setting root;
+    private final Setting networks;
+    private final List<Service> services;
+    private final Pods pods;
+    private final Project.Cluster cluster;
+    private final Supplier<Agents> agents;
+
+    Networking(Setting root, List<Service> services, Pods pods, Project.Cluster cluster, Supplier<Agents> agents) {
+        this.root = root;
+        networks = root.get("networks");
+        this.services = services;
+        this.pods = pods;
+        this.cluster = cluster;
+        this.agents = agents;
+    }
+
+    void translate() {
+        services.stream().filter(service -> !pods.isMember(service)).forEach(this::setNetwork);
+        for (var service : services) {
+            var owner = pods.owner(service);
+            if (hasName(owner)) {
+                Port.listed(service).forEach(port -> Ports.add(owner, port, agents));
+                new TraefikLabels(service, services).addRoutes(owner);
+                UnlistedPorts.of(service, HostNames.of(service, services, any -> true), services)
+                        .forEach(number -> Ports.declare(owner, number, "tcp"));
+                owner.trace("ports", owner.get("ports"));
+            } else {
+                ignorePorts(service);
+            }
+        }
+        var external = externalNames();
+        services.forEach(service -> giveNames(service, external));
         if (services.stream()
-                        .map(service -> service.get("networks").entries().keySet())
-                        .map(joined -> joined.isEmpty() ? Set.of("default") : joined)
+                        .filter(service -> hasName(service) && !pods.isMember(service))
+                        .map(HostNames::networks)
                         .distinct()
                         .count()
                 > 1) {
             networks.warn(
-                    "do not separate services, because all tasks of a role can reach each other; use roles for that");
+                    "decide only which names a service gets; all tasks of a role can reach each other's addresses");
         }
-        var names = new LinkedHashMap<String, Set<String>>();
-        services.forEach(service -> names.put(service.name(), names(service, services)));
-        var reachable = services.stream().filter(Networking::joinsBridge).toList();
-        var aliases = new TreeMap<String, String>();
-        for (var service : reachable) {
-            var own = names.getOrDefault(service.name(), Set.of());
-            Ports.translate(service);
-            Ports.infer(service, own, services);
-            if (!Ports.mappings(service).isEmpty()) {
-                own.forEach(name -> addAlias(aliases, name, service));
-            } else if (service.composeDefaults()) {
-                service.json().withObjectProperty("container").putArray("portMappings");
-            }
-            if (Ports.mappings(service).isEmpty() && services.size() > 1) {
-                service.setting()
-                        .warn(
-                                "has no known port, so other services cannot reach it; if it listens, list its ports in 'expose'");
-            }
-        }
-        services.stream().filter(service -> !service.job()).forEach(Networking::replaceMarathonVariables);
-        services.forEach(service -> giveNames(service, new TreeMap<>(aliases)));
     }
 
-    private static Set<String> names(Service service, List<Service> all) {
-        var names = new TreeSet<>(Set.of(service.name()));
-        Stream.of("container_name", "hostname")
-                .forEach(key -> service.get(key).optional().ifPresent(names::add));
-        service.get("networks")
-                .entries()
-                .values()
-                .forEach(network -> names.addAll(network.get("aliases").texts()));
-        all.stream()
-                .flatMap(other -> other.get("links").texts().stream())
-                .filter(link -> link.startsWith(service.name() + ":"))
-                .forEach(link -> names.add(link.split(":", 2)[1]));
-        names.stream()
-                .filter(name -> !name.matches("\\w[\\w.-]{0,252}"))
-                .findFirst()
-                .ifPresent(name -> {
-                    throw service.setting()
-                            .invalid(
-                                    "has the name or alias '%s', which is not a host name; use letters, digits, '.', '_' and '-'"
-                                            .formatted(name));
-                });
-        return names;
+    private void setNetwork(Service service) {
+        var mode = service.get("network_mode")
+                .matching("host|bridge|default|none", "'bridge', 'host', 'none' or 'service:NAME'")
+                .orElse("");
+        service.json().put("network", mode.equals("host") ? "host" : "own");
+        if (mode.equals("none")) {
+            service.parameter("network", "none");
+        }
     }
 
-    /** Sets the network, and returns whether the service can have mapped ports. */
-    private static boolean joinsBridge(Service service) {
-        var mode = service.get("network_mode");
-        boolean host = mode.matching(
-                        "host|bridge|default", "'bridge' or 'host' (containers share a network only in a pod)")
-                .orElse("")
-                .equals("host");
-        service.json().putArray("networks").addObject().put("mode", host ? "host" : "container/bridge");
-        var ports = Stream.of("ports", "expose")
+    private static boolean hasName(Service service) {
+        return !service.job()
+                && !service.get("network_mode").optional().orElse("").matches("host|none");
+    }
+
+    /** Compose, too, ignores ports on the host's network. */
+    private static void ignorePorts(Service service) {
+        Stream.of("ports", "expose")
                 .map(service::get)
                 .filter(Setting::present)
-                .toList();
-        if (service.job()) {
-            ports.forEach(ContainerSettings::ignoreInJob);
-        } else if (host) {
-            ports.forEach(Setting::skip);
-            service.json().putArray("portDefinitions");
-            mode.warn(
-                    "gives the service no name and reserves no port, and 'ports' and 'expose' are ignored; remove it to get them");
-        }
-        return !host && !service.job();
+                .forEach(service.job() ? ContainerSettings::ignoreInJob : Setting::skip);
+        TraefikLabels.warnIfPresent(service);
     }
 
-    private static void addAlias(Map<String, String> aliases, String name, Service service) {
-        var other = aliases.putIfAbsent(name, service.id());
-        if (other != null) {
-            service.setting()
-                    .warn("does not get the name '%s', which leads to '%s'; give each service its own"
-                            .formatted(name, other));
+    private void giveNames(Service service, Map<String, Map<String, String>> external) {
+        var owner = pods.owner(service);
+        var joined = HostNames.networks(owner);
+        joined.stream()
+                .filter(network -> !network.equals("default"))
+                .forEach(network -> Mount.declared(root, owner.get("networks"), "networks", network));
+        var aliases = new TreeMap<String, String>();
+        for (var other : services) {
+            var target = pods.owner(other);
+            if (hasName(target) && !Collections.disjoint(joined, HostNames.networks(target))) {
+                HostNames.of(other, services, joined::contains).forEach(name -> HostNames.add(aliases, name, target));
+            }
+        }
+        joined.forEach(network -> external.getOrDefault(network, Map.of()).forEach(aliases::putIfAbsent));
+        if (!owner.get("network_mode").optional().orElse("").matches("host|none")) {
+            HostNames.give(service, aliases, !pods.contains(service));
+        }
+        var shared = joined.stream()
+                .filter(any -> hasName(service) && !pods.isMember(service))
+                .flatMap(network -> sharedName(network).stream()
+                        .flatMap(outer -> HostNames.of(service, services, network::equals).stream()
+                                .map(name -> outer + "/" + name)))
+                .collect(Collectors.joining(","));
+        if (!shared.isEmpty()) {
+            service.label(NAMES_LABEL, shared);
         }
     }
 
-    /** Marathon's HOST and PORT describe the agent, but many images take them as the address to listen on. */
-    private static void replaceMarathonVariables(Service service) {
-        if (service.composeDefaults() || Ports.mappings(service).isEmpty()) {
-            service.correct("/labels/MOORAGE_ADDRESS_VARIABLES", "false");
+    private Optional<String> sharedName(String key) {
+        var network = networks.get(key);
+        boolean external = Mount.isExternal(network);
+        return Mount.givenName(network).or(() -> Optional.of(key).filter(any -> external));
+    }
+
+    /** Returns, by network, the names of the services that other projects have there now. */
+    private Map<String, Map<String, String>> externalNames() {
+        var all = new HashMap<String, Map<String, String>>();
+        for (var key : networks.entries().keySet()) {
+            sharedName(key).ifPresent(network -> {
+                var names = new TreeMap<String, String>();
+                cluster.apps().forEach(app -> addNames(app, network, names));
+                all.put(key, names);
+            });
+        }
+        return all;
+    }
+
+    /** The network PROJECT_default has that project's services. */
+    private void addNames(JsonNode app, String network, Map<String, String> names) {
+        var id = app.path("id").asText();
+        var group = id.substring(0, id.lastIndexOf('/') + 1);
+        if (services.stream()
+                .anyMatch(service -> !service.job() && service.id().startsWith(group) && group.length() > 1)) {
             return;
         }
-        var env = service.json().withObjectProperty("env");
-        env.putIfAbsent("HOST", env.textNode("0.0.0.0"));
-        env.putIfAbsent(
-                "PORT",
-                env.textNode(
-                        Ports.mappings(service).getFirst().path("containerPort").asText()));
-    }
-
-    /** A name leads only to healthy instances. A single container therefore gets its own as its host name, which works at once. */
-    private static void giveNames(Service service, Map<String, String> aliases) {
-        var hostname = service.get("hostname").optional();
-        if (hostname.isEmpty() && service.instances() == 1 && aliases.containsKey(service.name())) {
-            service.parameter("hostname", service.name());
-            aliases.remove(service.name());
+        if (network.endsWith("_default")
+                && group.equals("/" + Service.label(network.replaceFirst("_default$", "")) + "/")) {
+            names.putIfAbsent(id.substring(group.length()), id);
         }
-        hostname.ifPresent(aliases::remove);
-        if (!aliases.isEmpty()) {
-            service.json()
-                    .withObjectProperty("env")
-                    .put(
-                            ServiceHostName.ALIASES_VARIABLE,
-                            aliases.entrySet().stream()
-                                    .map(alias -> alias.getKey() + "=" + alias.getValue())
-                                    .collect(Collectors.joining(",")));
-        }
+        Stream.of(app.path("labels").path(NAMES_LABEL).asText().split(",", -1))
+                .filter(entry -> entry.startsWith(network + "/"))
+                .forEach(entry -> names.putIfAbsent(entry.substring(network.length() + 1), id));
     }
 }

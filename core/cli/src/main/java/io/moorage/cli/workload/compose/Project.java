@@ -1,24 +1,28 @@
 package io.moorage.cli.workload.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.Json;
 import io.moorage.codec.text.InvalidTextException;
 import io.moorage.codec.text.SourceMap;
+import io.moorage.workload.format.FieldTable;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Translates a Compose file into definitions. It reads the local files that the file names. */
@@ -28,9 +32,6 @@ final class Project {
 
     private static final String NAME_VARIABLE = "COMPOSE_PROJECT_NAME";
     private static final int SERVICES_MAX = 500;
-    private static final String COMPLETED = "service_completed_successfully";
-    private static final String HEALTHY = "service_healthy";
-    private static final String STARTED_LABEL = "MOORAGE_STARTED_DEPENDENCIES";
 
     /** Every other file that 'moor run' accepts has one of these keys, and no Compose file does. */
     private static final List<String> NATIVE_KEYS = List.of(
@@ -50,81 +51,90 @@ final class Project {
             "jobs",
             "*");
 
+    /** What a translation reads from the cluster. */
+    interface Cluster {
+        /** Returns what the cluster has of the project with this group ID. */
+        StoredProject project(String group);
+
+        Agents agents();
+
+        /** Returns the services of all projects, in Marathon's syntax. */
+        List<JsonNode> apps();
+    }
+
     /**
      * What a translation depends on besides the file.
      *
-     * @param now makes the IDs of batch jobs unique, because Compose runs such a service every time
-     * @param stored returns what the cluster has of the project with this group ID
+     * @param now makes the IDs of batch jobs unique, because Compose runs such a service every time. It is absent for a conversion,
+     *     which is always in the format {@code moorage: 1}.
      */
     record Inputs(
             String file,
             LocalFiles local,
             Map<String, String> environment,
-            Instant now,
-            Function<String, StoredProject> stored,
+            Optional<Instant> now,
+            Cluster cluster,
             Consumer<String> warnings) {}
 
     private final Map<String, String> variables = new HashMap<>();
     private final Map<String, Service> services = new LinkedHashMap<>();
-    private final Map<String, Integer> stages = new HashMap<>();
-    private final Interpolation interpolation;
+    private final HostDirectories hosts = new HostDirectories();
     private final Inputs inputs;
+    private final Setting.Origin origin;
     private final Setting root;
-    private final Mounts mounts;
     private final String name;
     private final StoredProject stored;
-    private boolean namedByDirectory;
+    private final boolean older;
+    private final boolean namedByDirectory;
+    private final OlderMounts olderMounts;
+    private final Dependencies dependencies;
+    private final List<Service> definitions;
+    private Optional<Agents> agents = Optional.empty();
 
     /** Throws {@link InvalidTextException} for what cannot be translated. */
     Project(JsonNode document, SourceMap source, Inputs inputs) {
         this.inputs = inputs;
-        interpolation = new Interpolation(
-                variable -> Optional.ofNullable(inputs.environment().getOrDefault(variable, variables.get(variable))),
-                variable -> inputs.warnings()
-                        .accept(
-                                "The variable '%s' is not set, and counts as empty. Set it in the environment or in .env, or write '$$' for a dollar sign."
-                                        .formatted(variable)));
-        root = new Setting(
-                new Setting.Origin(
-                        source,
-                        interpolation,
-                        (line, message) ->
-                                inputs.warnings().accept("%s, line %d: %s".formatted(inputs.file(), line, message))),
-                document,
-                "",
-                1);
-        mounts = new Mounts(root, inputs.local(), interpolation);
+        origin = origin(source);
+        var main = new Setting(origin, document, "", 1);
         var dotEnv = inputs.local().directory().resolve(".env");
         if (Files.isRegularFile(dotEnv)) {
-            variables.putAll(LocalFiles.variables(root.get("services"), dotEnv, false, interpolation));
+            variables.putAll(LocalFiles.variables(main.get("services"), dotEnv, false, origin.interpolation()));
         }
-        name = readName();
-        root.get("version").skip();
-        rejectMerge(root.get("include"));
-        stored = inputs.stored().apply(group());
-        selectServices(source);
+        boolean named =
+                main.variable(NAME_VARIABLE).filter(text -> !text.isEmpty()).isPresent();
+        var overrides = ComposeFiles.overrides(
+                inputs.local().directory().resolve(Path.of(inputs.file()).getFileName()),
+                main.variable("COMPOSE_FILE"));
+        var first = readName(main, named);
+        var found = inputs.cluster().project("/" + Service.label(first));
+        older = inputs.now().isPresent()
+                && found.needsOlderSyntax(
+                        main.get(EXTENSION).option("defaults"),
+                        main.get("services").entries().keySet());
+        overrides.forEach(file -> inputs.warnings()
+                .accept((older
+                                ? "'%s' is not read, because the project has the behavior of release 0.4."
+                                : "'%s' overrides the file. To leave it out, set COMPOSE_FILE to the file's name.")
+                        .formatted(file)));
+        root = new Setting(origin, new ComposeFiles(origin).read(document, older ? List.of() : overrides), "", 1);
+        name = readName(root, named);
+        namedByDirectory = !named && !root.get("name").present();
+        stored = name.equals(first) ? found : inputs.cluster().project(group());
+        selectServices();
+        olderMounts = new OlderMounts(root, hosts);
         for (var service : services.values()) {
+            if (!older) {
+                Builds.translate(root, service, services.values());
+            }
             ContainerSettings.translate(service);
             environment(service);
-            mounts.translate(service);
+            if (older) {
+                olderMounts.translate(service);
+            }
         }
-        mounts.finish();
-        Networking.translate(root.get("networks"), services());
-        for (var service : services.values()) {
-            order(service, new ArrayList<>());
-            service.get(EXTENSION)
-                    .get("id")
-                    .matching("(?!)", "absent, because the ID follows from the names of the project and the service");
-            merge(service.json(), service.get(EXTENSION).tree(), source);
-        }
-        if (root.get(EXTENSION)
-                .json()
-                .propertyStream()
-                .anyMatch(key -> !key.getKey().equals("defaults"))) {
-            root.get(EXTENSION).skip();
-            root.get(EXTENSION).warn("takes only 'defaults' at the top level, and its other keys are ignored");
-        }
-        UnusedKeys.report(root);
+        dependencies = new Dependencies(services);
+        definitions = older ? translateOlderSyntax() : translateFormat();
+        reportUnused();
     }
 
     /** Throws {@link InvalidTextException} for a Compose file with several documents or a key in the wrong case. */
@@ -156,6 +166,11 @@ final class Project {
         return stored;
     }
 
+    /** Returns whether the definitions are in the older syntax, and behave as in release 0.4. */
+    boolean older() {
+        return older;
+    }
+
     /** Returns whether the name is only that of the file's directory. */
     boolean namedByDirectory() {
         return namedByDirectory;
@@ -163,61 +178,89 @@ final class Project {
 
     /** Returns the ID of the group that has the services. */
     String group() {
-        return "/" + name;
+        return "/" + Service.label(name);
     }
 
+    /** Returns the services that have a definition. In the format {@code moorage: 1}, each follows those that it waits for. */
     List<Service> services() {
-        return List.copyOf(services.values());
+        return definitions;
     }
 
-    List<Mounts.Upload> uploads() {
-        return mounts.uploads();
+    JsonNode json() {
+        return Json.object()
+                .arrayNode()
+                .addAll(definitions.stream().map(Service::json).toList());
     }
 
-    Optional<String> unsavedData(Service service) {
-        return mounts.unsavedData(service);
+    OlderMounts olderMounts() {
+        return olderMounts;
     }
 
-    /** Returns the step in which a service is submitted. The master orders services, but not services and jobs. */
     int stage(Service service) {
-        return stages.getOrDefault(service.name(), 0);
+        return dependencies.stage(service);
     }
 
-    private String readName() {
-        var given = root.get("name").optional();
-        var explicit = interpolation
-                .variables()
-                .apply(NAME_VARIABLE)
-                .filter(text -> !text.isEmpty())
-                .or(() -> given);
-        namedByDirectory = explicit.isEmpty();
-        var chosen =
-                explicit.orElse(Optional.ofNullable(inputs.local().directory().getFileName())
-                        .map(Object::toString)
-                        .orElse(""));
+    private List<Service> translateOlderSyntax() {
+        var all = List.copyOf(services.values());
+        hosts.stopWritersFirst();
+        hosts.warnOfMoves();
+        OlderNetworking.translate(root.get("networks"), all);
+        dependencies.writeOlderSyntax();
+        all.forEach(Project::addExtension);
+        return all;
+    }
+
+    private List<Service> translateFormat() {
+        var all = List.copyOf(services.values());
+        new Volumes(root, name.toLowerCase(Locale.ROOT).replaceAll("^[_-]+|[^\\w-]", ""), services, hosts).translate();
+        all.forEach(service -> FileMount.all(root, service).forEach(file -> file.addTo(service, inputs.local())));
+        hosts.stopWritersFirst();
+        hosts.pin(stored, this::agents);
+        hosts.warnOfMoves();
+        var pods = new Pods(all);
+        new Networking(root, all, pods, inputs.cluster(), this::agents).translate();
+        var ordered = dependencies.write(pods);
+        all.forEach(Project::addExtension);
+        pods.join();
+        return ordered;
+    }
+
+    private Agents agents() {
+        agents = agents.or(() -> Optional.of(inputs.cluster().agents()));
+        return agents.orElseThrow();
+    }
+
+    private Setting.Origin origin(SourceMap source) {
+        var interpolation = new Interpolation(
+                variable -> Optional.ofNullable(inputs.environment().getOrDefault(variable, variables.get(variable))),
+                variable -> inputs.warnings()
+                        .accept(
+                                "The variable '%s' is not set, and counts as empty. Set it in the environment or in .env, or write '$$' for a dollar sign."
+                                        .formatted(variable)));
+        return new Setting.Origin(
+                inputs.file(), true, inputs.local(), interpolation, source, new IdentityHashMap<>(), inputs.warnings());
+    }
+
+    private String readName(Setting document, boolean byVariable) {
+        var given = document.get("name").optional();
+        var chosen = document.variable(NAME_VARIABLE)
+                .filter(any -> byVariable)
+                .or(() -> given)
+                .orElse(Objects.toString(inputs.local().directory().getFileName(), ""));
         if (Service.label(chosen).isEmpty()) {
-            throw root.get("name")
+            throw document.get("name")
                     .invalid("must have an ASCII letter or digit; the default is the name of the file's directory");
         }
         variables.put(NAME_VARIABLE, chosen);
-        return Service.label(chosen);
+        return chosen;
     }
 
-    private static void rejectMerge(Setting setting) {
-        if (setting.present()) {
-            throw setting.invalid(
-                    "is not supported; merge the files with 'docker compose config > merged.yaml' and run that");
-        }
-    }
-
-    private void selectServices(SourceMap source) {
-        var active = List.of(
-                interpolation.variables().apply("COMPOSE_PROFILES").orElse("").split("\\s*,\\s*", -1));
+    private void selectServices() {
+        var active = List.of(root.variable("COMPOSE_PROFILES").orElse("").split("\\s*,\\s*", -1));
         var selected = new LinkedHashMap<String, Setting>();
         root.get("services").entries().forEach((key, service) -> {
             var profiles = service.get("profiles").texts();
             if (profiles.isEmpty() || active.contains("*") || profiles.stream().anyMatch(active::contains)) {
-                rejectMerge(service.get("extends"));
                 selected.put(key, service);
             } else {
                 service.skip();
@@ -229,11 +272,6 @@ final class Project {
         } else if (selected.size() > SERVICES_MAX) {
             throw root.get("services").invalid("has more than %d services; split the project".formatted(SERVICES_MAX));
         }
-        boolean composeDefaults = stored.hasComposeDefaults(
-                root.get(EXTENSION).option("defaults"),
-                selected.keySet().stream()
-                        .map(key -> group() + "/" + Service.label(key))
-                        .toList());
         selected.forEach((key, setting) -> {
             var label = Service.label(key);
             if (label.isEmpty()
@@ -244,127 +282,78 @@ final class Project {
                     .flatMap(other ->
                             Stream.ofNullable(other.get("depends_on").entries().get(key)))
                     .anyMatch(dependency ->
-                            dependency.get("condition").optional().orElse("").equals(COMPLETED));
-            var json = Json.object()
-                    .put(
-                            "id",
-                            job
-                                    ? "%s-%s-%d"
-                                            .formatted(name, label, inputs.now().getEpochSecond())
-                                    : group() + "/" + label);
-            if (job) {
-                json.put("array", 1)
-                        .put("forgetAfterSeconds", Duration.ofDays(1).toSeconds());
-            }
-            var service = new Service(
-                    key,
-                    setting,
-                    job,
-                    composeDefaults,
-                    stored.app(json.path("id").asText()),
-                    json,
-                    new ArrayList<>(),
-                    source);
-            if (composeDefaults && !job) {
-                json.withObjectProperty("labels").put(StoredProject.DEFAULTS_LABEL, "0.5");
-            }
-            service.trace("id", setting);
-            services.put(key, service);
+                            dependency.get("condition").optional().orElse("").equals(Dependencies.COMPLETED));
+            services.put(key, newService(key, setting, job));
         });
     }
 
-    private void environment(Service service) {
+    private Service newService(String key, Setting setting, boolean job) {
+        var id = job
+                ? Service.label(name) + "-" + Service.label(key)
+                        + inputs.now().map(now -> "-" + now.getEpochSecond()).orElse("")
+                : group() + "/" + Service.label(key);
+        var json =
+                older ? Json.object() : Json.object().put(FieldTable.MARKER, 1).put("kind", job ? "job" : "service");
+        json.put("id", id);
+        if (job && older) {
+            json.put("array", 1).put("forgetAfterSeconds", Duration.ofDays(1).toSeconds());
+        } else if (job && inputs.now().isPresent()) {
+            json.put("forgetAfter", "1d");
+        }
+        var old = job ? MissingNode.getInstance() : older ? stored.app(id) : stored.definition(id);
+        var service = new Service(key, setting, job, older, old, json, json.arrayNode(), new ArrayList<>());
+        service.trace("id", setting);
+        return service;
+    }
+
+    private static void environment(Service service) {
         var env = new TreeMap<String, String>();
         var given = service.get("environment").pairs();
         var own = new HashMap<String, String>();
         given.forEach((key, value) -> value.ifPresent(text -> own.put(key, text)));
-        var earlier = interpolation.orElse(own).orElse(env);
         for (var entry : service.get("env_file").list()) {
-            var file = inputs.local().resolve(entry, entry.orKey("path").text());
+            var file = entry.localPath(entry.orKey("path").text());
             boolean raw = entry.option("format").matching("raw", "'raw'").isPresent();
             if (entry.option("required").flag(true) || Files.exists(file)) {
-                env.putAll(LocalFiles.variables(entry, file, raw, earlier));
+                env.putAll(LocalFiles.variables(
+                        entry,
+                        file,
+                        raw,
+                        entry.origin().interpolation().orElse(own).orElse(env)));
             }
         }
         given.forEach((key, value) -> env.compute(
                 key,
                 (same, overridden) ->
-                        value.or(() -> interpolation.variables().apply(key)).orElse(null)));
+                        value.or(() -> service.get("environment").variable(key)).orElse(null)));
         env.forEach((key, value) -> service.json().withObjectProperty("env").put(key, value));
         service.trace("env", service.get("environment"));
     }
 
-    /** Sets the service's stage and dependencies, after those of the services that it needs. */
-    private void order(Service service, List<String> path) {
-        if (path.contains(service.name())) {
-            throw service.get("depends_on")
-                    .invalid("forms the cycle %s -> %s; remove one dependency"
-                            .formatted(String.join(" -> ", path), service.name()));
-        } else if (stages.containsKey(service.name())) {
-            return;
+    private static void addExtension(Service service) {
+        var extension = service.get(EXTENSION);
+        extension
+                .get("id")
+                .matching("(?!)", "absent, because the ID follows from the names of the project and the service");
+        if (!service.older() && extension.json().has("scale")) {
+            service.json().remove("instances");
         }
-        path.add(service.name());
-        var needs = new LinkedHashMap<>(service.get("depends_on").entries());
-        service.get("links")
-                .list()
-                .forEach(link -> needs.putIfAbsent(link.text().split(":", 2)[0], link.option("")));
-        int stage = 0;
-        for (var need : needs.entrySet()) {
-            var other = dependency(need.getKey(), need.getValue());
-            if (other.isPresent()) {
-                order(other.get(), path);
-                boolean separate = service.job() || other.get().job();
-                stage = Math.max(stage, stage(other.get()) + (separate ? 1 : 0));
-                if (!separate) {
-                    service.json()
-                            .withArrayProperty("dependencies")
-                            .add(other.get().id());
-                }
-                if (!need.getValue().get("condition").optional().orElse("").equals(HEALTHY)) {
-                    awaitOnlyStart(service, other.get(), need.getValue());
-                }
-            }
-        }
-        path.removeLast();
-        stages.put(service.name(), stage);
+        merge(service.json(), extension.tree(), service.setting().origin().source());
     }
 
-    private static void awaitOnlyStart(Service service, Service other, Setting need) {
-        if (service.composeDefaults()
-                && !service.job()
-                && !other.job()
-                && !service.json().has("everyAgent")) {
-            var labels = service.json().withObjectProperty("labels");
-            var earlier = labels.optional(STARTED_LABEL).map(ids -> ids.asText() + ",");
-            labels.put(STARTED_LABEL, earlier.orElse("") + other.id());
-        } else if (other.json().has("healthChecks")) {
-            need.warn("waits until '%s' is healthy, and not only started".formatted(other.name()));
+    /** As in Compose, a declaration that no service uses has no effect. */
+    private void reportUnused() {
+        root.get("version").skip();
+        Stream.of("volumes", "configs", "secrets")
+                .forEach(section -> root.get(section).entries().values().stream()
+                        .filter(Setting::untouched)
+                        .forEach(Setting::skip));
+        var extension = root.get(EXTENSION);
+        extension.skip();
+        if (extension.json().propertyStream().anyMatch(key -> !key.getKey().equals("defaults"))) {
+            extension.warn("takes only 'defaults' at the top level, and its other keys are ignored");
         }
-    }
-
-    private Optional<Service> dependency(String key, Setting need) {
-        var other = Optional.ofNullable(services.get(key));
-        var condition = need.get("condition")
-                .matching(
-                        "service_started|service_healthy|" + COMPLETED,
-                        "service_started, service_healthy or " + COMPLETED);
-        if (need.get("required").flag(true) && other.isEmpty()) {
-            throw need.invalid(
-                    "names '%s', which is not a service or is in an inactive profile; correct the name or set COMPOSE_PROFILES"
-                            .formatted(key));
-        } else if (other.isEmpty()) {
-            need.warn("is ignored, because that service does not run");
-        } else if (condition.orElse("").equals(HEALTHY) && !HealthChecks.require(other.get())) {
-            need.warn("waits only until '%s' runs, because an image's HEALTHCHECK is not used; give it a 'healthcheck'"
-                    .formatted(key));
-        }
-        if (need.get("restart").flag(false)) {
-            need.get("restart")
-                    .warn(
-                            "is ignored; the name of '%s' keeps working after an update, and 'moor restart' restarts a service"
-                                    .formatted(key));
-        }
-        return other;
+        UnusedKeys.report(root);
     }
 
     /** Merges objects key by key, and appends to lists. */

@@ -2,11 +2,11 @@ package io.moorage.cli.workload.compose;
 
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.DockerVariables;
 import io.moorage.cli.client.Json;
-import io.moorage.codec.text.SourceMap;
 import java.util.List;
 import java.util.Locale;
 
@@ -14,19 +14,20 @@ import java.util.Locale;
  * One service of a Compose file, and the definition that is being built for it.
  *
  * @param job whether another service waits for it to complete, so that it runs as a batch job
- * @param composeDefaults whether omitted keys get Compose's values, and not those of release 0.4
+ * @param older whether the definition is in the older syntax, and behaves as in release 0.4
  * @param stored the definition on the master, or a missing node
+ * @param mountedTexts the small text files that it uploads, which often name the addresses of other services
  * @param corrections the fields that release 0.4 did not write, and that alone are no reason to restart a stored service
  */
 record Service(
         String name,
         Setting setting,
         boolean job,
-        boolean composeDefaults,
+        boolean older,
         JsonNode stored,
         ObjectNode json,
-        List<JsonPointer> corrections,
-        SourceMap source) {
+        ArrayNode mountedTexts,
+        List<JsonPointer> corrections) {
     /** Returns a name in the form that IDs and host names allow. */
     static String label(String name) {
         return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-|-$", "");
@@ -41,11 +42,19 @@ record Service(
     }
 
     ObjectNode docker() {
-        return json.withObject("/container/docker");
+        return json.withObject(older ? "/container/docker" : "/image");
     }
 
     void parameter(String key, String value) {
-        docker().withArrayProperty("parameters").addObject().put("key", key).put("value", value);
+        if (older) {
+            docker().withArrayProperty("parameters").addObject().put("key", key).put("value", value);
+        } else {
+            docker().withArrayProperty("options").add(key + "=" + value);
+        }
+    }
+
+    void label(String key, String value) {
+        json.withObjectProperty("labels").put(key, value);
     }
 
     ObjectNode addVolume(String target) {
@@ -66,11 +75,12 @@ record Service(
         }
     }
 
-    /** Asks the agent to create the directory behind a path of the container. */
-    void createDirectory(String target) {
+    /** Adds a path of the container to one of the {@link DockerVariables}. */
+    void addPath(String variable, String path) {
         var env = json.withObjectProperty("env");
-        var earlier = env.optional(DockerVariables.CREATE_DIRECTORIES).map(paths -> paths.asText() + ":");
-        env.put(DockerVariables.CREATE_DIRECTORIES, earlier.orElse("") + target);
+        env.put(
+                variable,
+                env.optional(variable).map(paths -> paths.asText() + ":").orElse("") + path);
     }
 
     /** Returns the persistent volume at a path of a definition, or a missing node. */
@@ -95,8 +105,8 @@ record Service(
 
     /** Makes the master's errors about a field point to the line of the setting that it comes from. */
     void trace(String field, Setting from) {
-        if (json.has(field)) {
-            source.put(json, field, json.get(field), from.line());
+        if (json.has(field) && from.origin().main()) {
+            from.origin().source().put(json, field, json.get(field), from.line());
         }
     }
 }

@@ -2,9 +2,11 @@ package io.moorage.cli.workload.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.codec.text.InvalidTextException;
 import io.moorage.codec.text.SourceMap;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -27,8 +30,26 @@ final class Setting {
     private static final Map<String, Double> SECONDS =
             Map.of("ns", 1e-9, "us", 1e-6, "ms", 1e-3, "s", 1.0, "m", 60.0, "h", 3600.0);
 
-    /** What all values of a file share. */
-    record Origin(SourceMap source, Interpolation interpolation, BiConsumer<Integer, String> warnings) {}
+    /**
+     * The file that a value comes from.
+     *
+     * @param main whether the command names this file
+     * @param local resolves its relative paths
+     * @param origins those of the nodes of all files
+     */
+    record Origin(
+            String file,
+            boolean main,
+            LocalFiles local,
+            Interpolation interpolation,
+            SourceMap source,
+            Map<JsonNode, Origin> origins,
+            Consumer<String> warnings) {
+        /** Returns the origin of another file of the project. */
+        Origin of(String other, LocalFiles paths, Interpolation variables) {
+            return new Origin(other, false, paths, variables, source, origins, warnings);
+        }
+    }
 
     private final Origin origin;
     private final JsonNode json;
@@ -37,7 +58,7 @@ final class Setting {
     private final Map<String, Setting> read = new LinkedHashMap<>();
 
     Setting(Origin origin, JsonNode json, String path, int line) {
-        this.origin = origin;
+        this.origin = origin.origins().getOrDefault(json, origin);
         this.json = json;
         this.path = path;
         this.line = line;
@@ -45,6 +66,24 @@ final class Setting {
 
     JsonNode json() {
         return json;
+    }
+
+    Origin origin() {
+        return origin;
+    }
+
+    /** Returns another value at the same place. */
+    Setting with(JsonNode other) {
+        return new Setting(origin, other, path, line);
+    }
+
+    /** Resolves a path that this value gives. */
+    Path localPath(String given) {
+        return origin.local().resolve(this, given);
+    }
+
+    Optional<String> variable(String name) {
+        return origin.interpolation().variables().apply(name);
     }
 
     int line() {
@@ -140,8 +179,9 @@ final class Setting {
     /** Returns the whole value with its variables replaced. */
     JsonNode tree() {
         if (json.isObject()) {
-            json.properties()
-                    .forEach(field -> field.setValue(get(field.getKey()).tree()));
+            var copy = Json.object();
+            entries().forEach((key, value) -> origin.source().put(copy, key, value.tree(), value.line()));
+            return copy;
         } else if (json.isArray()) {
             return Json.object()
                     .arrayNode()
@@ -213,10 +253,17 @@ final class Setting {
     }
 
     void warn(String message) {
-        origin.warnings().accept(line, "'%s' %s.".formatted(path, message));
+        origin.warnings().accept("%s, line %d: '%s' %s.".formatted(origin.file(), line, path, message));
     }
 
-    InvalidTextException invalid(String message) {
-        return new InvalidTextException(line, "'%s' %s".formatted(path, message));
+    /** The command adds the name of its own file to an {@link InvalidTextException}. */
+    RuntimeException invalid(String message) {
+        var invalid = new InvalidTextException(line, "'%s' %s".formatted(path, message));
+        return origin.main()
+                ? invalid
+                : FailedException.usage(
+                        "Cannot read '%s'.".formatted(origin.file()),
+                        String.valueOf(invalid.getMessage()),
+                        "Fix the file and retry.");
     }
 }

@@ -17,9 +17,7 @@ record Updates(Function<JsonNode, Answer> dryRun, Consumer<String> warnings) {
     /** Leaves a service of release 0.4 as it is until its file changes, because the corrections would restart it. */
     void keepUnchanged(Service service) {
         var stored = service.stored();
-        if (stored.isMissingNode()
-                || service.composeDefaults()
-                || stored.path("labels").has(StoredProject.SOURCE_LABEL)) {
+        if (stored.isMissingNode() || stored.path("labels").has(StoredProject.SOURCE_LABEL)) {
             return;
         }
         var uncorrected = service.json().deepCopy();

@@ -10,6 +10,7 @@ import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.command.Failures;
 import io.moorage.cli.workload.WorkloadResolver;
 import io.moorage.cli.workload.batch.StoredDefinitions;
+import io.moorage.cli.workload.compose.ComposeRun;
 import io.moorage.cli.workload.definition.FileTemplate;
 import io.moorage.cli.workload.definition.VariableOptions;
 import io.moorage.cli.workload.definition.YamlWriter;
@@ -35,6 +36,7 @@ import picocli.CommandLine.Parameters;
             "",
             "The exit code is 1 if a setting cannot be expressed, or is ignored in the older syntax. Each is named, and the output lacks it.",
             "Directories and variables are kept where possible; comments are not. Save the output beside the original, because 'workdir' is relative.",
+            "A Compose file is printed as 'moor run' translates it for a new project, with the values of its variables.",
             "Example: moor convert web.json > web.yaml && moor run web.yaml --dry-run"
         })
 public final class ConvertVerb extends AskingVerb {
@@ -81,7 +83,10 @@ public final class ConvertVerb extends AskingVerb {
         var values = variables.values().orElse(Map.of());
         return UserFile.read(
                 target,
-                text -> new FileConversion(master(), new FileTemplate(target, text, values), this::warn).run(lost));
+                text -> ComposeRun.convert(this, target, text, values)
+                        .orElseGet(
+                                () -> new FileConversion(master(), new FileTemplate(target, text, values), this::warn)
+                                        .run(lost)));
     }
 
     private List<JsonNode> convertRunning(Consumer<String> lost) {

@@ -50,6 +50,15 @@ public record Definition(Kind kind, ObjectNode json, String file, SourceMap sour
         }
     }
 
+    /** Lists the services in {@code after} that need only have started. */
+    public static final String STARTED_LABEL = "MOORAGE_STARTED_DEPENDENCIES";
+
+    /** Returns whether this definition can be submitted as soon as an instance of the other one runs. */
+    public boolean needsOnlyStartOf(Definition other) {
+        return List.of(json.path("labels").path(STARTED_LABEL).asText().split(",", -1))
+                .contains(other.id());
+    }
+
     static boolean isTriggered(JsonNode json) {
         return json.has("schedule") || json.has("parents");
     }

@@ -90,7 +90,8 @@ public final class DefinitionFile {
         return reader.definitions;
     }
 
-    static List<JsonNode> documents(String file, String text, SourceMap source) {
+    /** Returns the documents of a JSON or YAML file. */
+    public static List<JsonNode> documents(String file, String text, SourceMap source) {
         boolean json = UserJson.looksLikeJson(text) && !file.matches("(?i).*\\.ya?ml");
         return json ? UserJson.parseAll(text, source) : YamlReader.parseAll(text, source);
     }

@@ -39,15 +39,7 @@ public final class FileTemplate {
     public FileTemplate(String file, String text, Map<String, String> values) {
         this.file = file;
         this.text = text;
-        var source = new SourceMap();
-        var documents = DefinitionFile.documents(file, text, source);
-        for (var document : documents) {
-            if (document.has("services") && !document.has("id") && !document.has("kind")) {
-                throw new InvalidTextException(
-                        source.line(document, "services"),
-                        "a Compose file needs no conversion; to convert its services, run it and then 'moor convert PROJECT'");
-            }
-        }
+        var documents = DefinitionFile.documents(file, text, new SourceMap());
         var taken = text + values.values();
         var prime = BigInteger.valueOf(STAND_IN_MIN);
         for (var reference : DefinitionVariables.references(documents)) {

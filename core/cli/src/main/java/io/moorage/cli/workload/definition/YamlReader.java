@@ -16,7 +16,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.common.Anchor;
@@ -54,18 +56,26 @@ final class YamlReader {
     private static final Set<String> TAGS = Set.of("str", "int", "float", "bool", "null", "map", "seq");
     private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
 
+    private static final Pattern COMPOSE = Pattern.compile("(?m)^services:");
+
     private final List<Event> events = new ArrayList<>();
     /** Maps the position of each alias to that of its anchor. */
     private final Map<Integer, Integer> aliases = new HashMap<>();
 
     private final SourceMap source;
+    private final boolean compose;
     private int position;
+
+    /** The position of the last value with a tag of Compose. */
+    private int tagged = -1;
+
     private int values;
     private long charsLeft;
     private int charsSinceEvent;
 
     private YamlReader(String text, SourceMap source) {
         this.source = source;
+        compose = COMPOSE.matcher(text).find();
         charsLeft = (long) text.length() + EXPANDED_CHARS_MAX;
     }
 
@@ -167,7 +177,7 @@ final class YamlReader {
             throw error(event, "aliases expand to more than %d characters".formatted(EXPANDED_CHARS_MAX));
         }
         if (event instanceof CollectionStartEvent start) {
-            start.getTag().ifPresent(tag -> checkTag(start, tag));
+            start.getTag().filter(any -> tagged != position - 1).ifPresent(tag -> checkTag(start, tag));
             var collection = start instanceof MappingStartEvent ? mapping(depth + 1) : sequence(depth + 1);
             position++;
             return collection;
@@ -199,7 +209,12 @@ final class YamlReader {
         var inherited = new ArrayList<JsonNode>();
         while (events.get(position) instanceof NodeEvent event) {
             var key = value(depth);
+            var tag = mergeTag(events.get(position));
+            tagged = tag.isPresent() ? position : -1;
             var value = value(depth);
+            if (tag.isPresent()) {
+                source.markReplacing(object, key.asText());
+            }
             if (key.isContainerNode()) {
                 throw error(event, "a key must be text; quote values that start with '{' or '['");
             }
@@ -209,14 +224,14 @@ final class YamlReader {
                     throw error(event, "'<<' needs a mapping or a list of mappings");
                 }
                 inherited.addAll(parents);
-            } else {
+            } else if (!tag.equals(Optional.of("!reset"))) {
                 source.put(
                         object, event instanceof ScalarEvent name ? name.getValue() : key.asText(), value, line(event));
             }
         }
         for (var parent : inherited) {
             parent.forEachEntry((key, value) -> {
-                if (!object.has(key)) {
+                if (!object.has(key) && !source.replacingKeys(object).contains(key)) {
                     source.put(object, key, value, source.line(parent, key));
                 }
             });
@@ -224,8 +239,16 @@ final class YamlReader {
         return object;
     }
 
-    private static JsonNode scalar(ScalarEvent scalar) {
-        scalar.getTag().ifPresent(tag -> checkTag(scalar, tag));
+    /** Returns the tag with which a value of a Compose file replaces or removes that of another file. */
+    private Optional<String> mergeTag(Event event) {
+        var tag = event instanceof CollectionStartEvent start
+                ? start.getTag()
+                : event instanceof ScalarEvent scalar ? scalar.getTag() : Optional.<String>empty();
+        return tag.filter(name -> compose && name.matches("!reset|!override"));
+    }
+
+    private JsonNode scalar(ScalarEvent scalar) {
+        scalar.getTag().filter(any -> tagged != position - 1).ifPresent(tag -> checkTag(scalar, tag));
         if (scalar.getTag().map(tag -> tag.endsWith(":str")).orElse(!scalar.isPlain())) {
             return TextNode.valueOf(scalar.getValue());
         }

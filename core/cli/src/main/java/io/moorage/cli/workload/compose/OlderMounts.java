@@ -1,6 +1,7 @@
 package io.moorage.cli.workload.compose;
 
 import io.moorage.api.ConfigFile;
+import io.moorage.api.DockerVariables;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,31 +12,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Translates the volumes, configs and secrets of a project's services. */
-final class Mounts {
+/** Translates volumes, configs and secrets into the older syntax, exactly as release 0.4 did. */
+final class OlderMounts {
     private static final long VOLUME_MIB = 1024;
 
     /** A directory that is too large for the definition. It is extracted to {@code destPath} in the sandbox. */
     record Upload(Service service, Setting from, Path directory, String target, String destPath) {}
 
-    private record Mount(Setting from, String source, String target, boolean readOnly) {
-        String mountPoint() {
-            return target.replaceFirst("(?<=.)/+$", "");
-        }
-    }
-
     private final Setting root;
     private final LocalFiles local;
-    private final Interpolation variables;
+    private final HostDirectories hosts;
     private final Map<String, String> volumeOwners = new HashMap<>();
-    private final HostDirectories hosts = new HostDirectories();
     private final List<Upload> uploads = new ArrayList<>();
     private final Map<String, String> unsavedData = new HashMap<>();
 
-    Mounts(Setting root, LocalFiles local, Interpolation variables) {
+    OlderMounts(Setting root, HostDirectories hosts) {
         this.root = root;
-        this.local = local;
-        this.variables = variables;
+        this.hosts = hosts;
+        local = root.origin().local();
     }
 
     List<Upload> uploads() {
@@ -48,83 +42,43 @@ final class Mounts {
     }
 
     void translate(Service service) {
-        service.get("configs").list().forEach(use -> configOrSecret(service, use, "configs", "/"));
-        service.get("secrets").list().forEach(use -> configOrSecret(service, use, "secrets", "/run/secrets/"));
+        FileMount.all(root, service).forEach(file -> configOrSecret(service, file));
         var directories = new ArrayList<Mount>();
-        service.get("volumes").list().forEach(entry -> volume(service, entry, directories));
+        service.get("volumes").list().forEach(entry -> volume(service, Mount.of(entry), directories));
         // Single files come first, because only a directory can be uploaded if the definition is full.
-        directories.forEach(mount -> directory(service, mount, local.resolve(mount.from(), mount.source())));
-        hosts.protect(service);
+        directories.forEach(mount -> directory(service, mount, mount.path()));
         service.trace("files", service.get("volumes"));
     }
 
-    /** Ends the translation. As in Compose, a declaration that no service uses has no effect. */
-    void finish() {
-        hosts.warnOfSharing();
-        Stream.of("volumes", "configs", "secrets")
-                .forEach(section -> root.get(section).entries().values().stream()
-                        .filter(Setting::untouched)
-                        .forEach(Setting::skip));
-    }
-
-    private void volume(Service service, Setting entry, List<Mount> directories) {
-        var mount = entry.json().isObject()
-                ? new Mount(
-                        entry,
-                        entry.get("source").optional().orElse(""),
-                        entry.get("target").text(),
-                        entry.get("read_only").flag(false))
-                : shortSyntax(entry);
-        if (!mount.target().startsWith("/")) {
-            throw entry.invalid("needs an absolute path in the container, but has '%s'".formatted(mount.target()));
-        }
-        entry.option("volume").get("nocopy").skip();
-        entry.option("bind").get("create_host_path").skip();
-        var type = entry.option("type")
-                .matching("volume|bind|tmpfs", "'volume', 'bind' or 'tmpfs'")
-                .orElse(mount.source().matches("[./~].*|.:[\\\\/].*") ? "bind" : "volume");
-        if (type.equals("tmpfs")) {
-            var size = entry.get("tmpfs").get("size").mebibytes();
+    private void volume(Service service, Mount mount, List<Mount> directories) {
+        if (mount.type() == Mount.Type.TMPFS) {
+            var size = mount.from().get("tmpfs").get("size").mebibytes();
             service.parameter(
                     "tmpfs", mount.target() + size.map(":size=%dm"::formatted).orElse(""));
         } else if (mount.source().isEmpty()) {
-            entry.warn(
-                    "has no name, so its data stays in the container and is lost at a restart; name the volume to keep it");
-        } else if (type.equals("volume")) {
+            mount.from()
+                    .warn(
+                            "has no name, so its data stays in the container and is lost at a restart; name the volume to keep it");
+        } else if (mount.type() == Mount.Type.VOLUME) {
             named(service, mount);
         } else {
             bind(service, mount, directories);
         }
     }
 
-    private static Mount shortSyntax(Setting entry) {
-        var parts = List.of(entry.text().split("(?<!^[A-Za-z]):|:(?![\\\\/].*:/)", -1));
-        var options = parts.size() == 3 ? List.of(parts.getLast().split(",", -1)) : List.<String>of();
-        if (parts.size() > 3
-                || !options.stream()
-                        .allMatch(option -> option.matches(
-                                "r[ow]|[zZ]|nocopy|cached|delegated|consistent|r?(shared|slave|private)"))) {
-            throw entry.invalid("must have the form [SOURCE:]TARGET[:ro], but is '%s'".formatted(entry.text()));
-        }
-        options.stream()
-                .filter(option -> !option.matches("r[ow]|nocopy"))
-                .forEach(option -> entry.warn("has the option '%s', which is ignored".formatted(option)));
-        return new Mount(
-                entry,
-                parts.size() == 1 ? "" : parts.getFirst(),
-                parts.get(Math.min(1, parts.size() - 1)),
-                options.contains("ro"));
+    private static String mountPoint(Mount mount) {
+        return mount.target().replaceFirst("(?<=.)/+$", "");
     }
 
     private void named(Service service, Mount mount) {
-        var volume = declared(mount.from(), "volumes", mount.source());
+        var volume = Mount.declared(root, mount.from(), "volumes", mount.source());
         // 'docker compose config' writes out the default name, which starts with that of the project.
         var name = volume.get("name")
                 .optional()
                 .filter(given -> !("/" + Service.label(given))
                         .equals(service.id().replaceFirst("/[^/]*$", "-") + Service.label(mount.source())))
                 .orElse(mount.source());
-        if (isExternal(volume)
+        if (Mount.isExternal(volume)
                 || !volume.get("driver").optional().orElse("local").equals("local")
                 || volume.get("driver_opts").present()) {
             throw volume.invalid(
@@ -154,7 +108,7 @@ final class Mounts {
         if (mount.readOnly()) {
             mount.from().warn("is writable, because nothing else could fill the volume");
         }
-        service.addVolume(mount.mountPoint())
+        service.addVolume(mountPoint(mount))
                 .put("mode", "RW")
                 .putObject("persistent")
                 .put("size", mib);
@@ -165,15 +119,12 @@ final class Mounts {
     }
 
     private void bind(Service service, Mount mount, List<Mount> directories) {
-        var path = local.resolve(mount.from(), mount.source());
-        if (mount.source().startsWith("/") && !path.startsWith(local.directory())) {
-            mount.from()
-                    .warn("mounts '%s' of the agent; to send a local file, use a relative path"
-                            .formatted(mount.source()));
+        var path = mount.path();
+        if (mount.isOnAgent(local)) {
             service.addVolume(mount.target())
                     .put("hostPath", mount.source())
                     .put("mode", mount.readOnly() ? "RO" : "RW");
-            hosts.mount(service, mount.from(), path, mount.target(), mount.readOnly());
+            hosts.add(service, mount, mount.source());
         } else if (Files.isDirectory(path) || (!Files.exists(path) && !mount.readOnly())) {
             directories.add(mount);
         } else {
@@ -195,7 +146,9 @@ final class Mounts {
                     ? "./" + local.directory().relativize(path).toString().replace(File.separatorChar, '/')
                     : mount.source();
             persistent(service, mount, path.toString(), name, VOLUME_MIB);
-            kept.get().forEach(directory -> service.createDirectory(mount.mountPoint() + "/" + directory));
+            kept.get()
+                    .forEach(directory ->
+                            service.addPath(DockerVariables.CREATE_DIRECTORIES, mountPoint(mount) + "/" + directory));
         } else if (texts.isPresent() && fits(service, texts.get())) {
             texts.get()
                     .forEach((name, text) -> file(
@@ -220,12 +173,12 @@ final class Mounts {
         var kept = LocalFiles.keptDirectories(mount.from(), path);
         if (kept.isPresent()
                 && !service.stored().isMissingNode()
-                && Service.persistent(service.stored(), mount.mountPoint()).isMissingNode()) {
+                && Service.persistent(service.stored(), mountPoint(mount)).isMissingNode()) {
             mount.from()
                     .warn(
                             "loses its data at every restart, because an update cannot add a volume; save the data, run 'moor rm %s' and run the file again"
                                     .formatted(service.id()));
-            unsavedData.put(service.name(), mount.mountPoint());
+            unsavedData.put(service.name(), mountPoint(mount));
             return Optional.empty();
         }
         return kept;
@@ -259,53 +212,16 @@ final class Mounts {
                 .put("text", text.get());
     }
 
-    private void configOrSecret(Service service, Setting use, String section, String directory) {
-        var key = use.orKey("source").text();
-        var given = use.option("target").optional().orElse(key);
-        var target = given.startsWith("/") ? given : directory + given;
-        var declared = declared(use, section, key);
-        var name = declared.get("name")
-                .optional()
-                .or(() -> declared.get("external").option("name").optional())
-                .orElse(key);
-        if (isExternal(declared)) {
-            service.json().withObjectProperty("secrets").putObject(key).put("source", name);
-            service.addVolume(target).put("secret", key);
-            return;
-        } else if (section.equals("secrets")) {
-            declared.warn(
-                    "is stored in the definition, where everyone in the role can read it; to encrypt it, run 'moor secret set %s' and declare it 'external: true'"
-                            .formatted(name));
+    private static void configOrSecret(Service service, FileMount mount) {
+        var stored = mount.storedSecret();
+        if (stored.isPresent()) {
+            service.json().withObjectProperty("secrets").putObject(mount.key()).put("source", stored.get());
+            service.addVolume(mount.target()).put("secret", mount.key());
+        } else {
+            var text = mount.file()
+                    .map(path -> LocalFiles.text(mount.declared().get("file"), path))
+                    .orElseGet(() -> Optional.of(mount.text()));
+            file(service, mount.from(), mount.target(), text);
         }
-        var file = declared.get("file");
-        var variable = declared.get("environment");
-        file(
-                service,
-                use,
-                target,
-                file.present()
-                        ? LocalFiles.text(file, local.resolve(file, file.text()))
-                        : Optional.of(
-                                variable.present()
-                                        ? variables
-                                                .variables()
-                                                .apply(variable.text())
-                                                .orElseThrow(
-                                                        () -> variable.invalid(
-                                                                "names a variable that is not set; set it in the environment or in .env"))
-                                        : declared.get("content").text()));
-    }
-
-    private static boolean isExternal(Setting declared) {
-        return declared.get("external").json().isObject()
-                || declared.get("external").flag(false);
-    }
-
-    private Setting declared(Setting use, String section, String name) {
-        if (!root.get(section).json().has(name)) {
-            throw use.invalid(
-                    "uses '%s', which is not declared; add it to the top-level '%s'".formatted(name, section));
-        }
-        return root.get(section).get(name);
     }
 }
