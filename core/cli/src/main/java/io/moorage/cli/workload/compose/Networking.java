@@ -76,6 +76,8 @@ final class Networking {
 
     /** Compose, too, ignores ports on the host's network. */
     private static void ignorePorts(Service service) {
+        service.get("networks").skip();
+        service.get("container_name").skip();
         Stream.of("ports", "expose")
                 .map(service::get)
                 .filter(Setting::present)

@@ -171,6 +171,10 @@ final class Project {
         return older;
     }
 
+    boolean choosesDefaults() {
+        return root.get(EXTENSION).option("defaults").present();
+    }
+
     /** Returns whether the name is only that of the file's directory. */
     boolean namedByDirectory() {
         return namedByDirectory;
