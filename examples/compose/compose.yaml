@@ -3,7 +3,7 @@
 #   moor run examples/compose/compose.yaml
 #   moor proxy &
 #   curl localhost:8080
-#   moor rm /visits
+#   moor rm /visits/
 name: visits
 
 services:

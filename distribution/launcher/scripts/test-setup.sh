@@ -28,6 +28,7 @@ postgres   | postgres_there   | postgresql         | -             | PostgreSQL 
 nginx      | nginx_there      | nginx-light        | -             | nginx (for the example stack)
 mkfs       | mkfs_there       | btrfs-progs xfsprogs e2fsprogs | - | mkfs for btrfs, XFS and ext4 (for copies of volumes)
 moto       | moto_tools_there | python3-venv iproute2 | -          | Python with venv (to install moto, which imitates EC2)
+compose    | find_compose     | -                  | -             | micromamba (to install Docker Compose)
 pytorch    | find_pytorch     | -                  | -             | micromamba (to install PyTorch and Jupyter)
 traefik    | find_traefik     | -                  | -             | micromamba (to install Traefik, grpcurl and gRPC for Python)
 traefik    | pebble_there     | pebble openssl     | -             | Pebble (a test server for ACME)
@@ -125,6 +126,14 @@ find_pytorch() {
   say "moor: installing PyTorch and Jupyter into .build/pytorch (log: .build/setup.log)."
   micromamba create -y -p "$directory" -c conda-forge pytorch-cpu python=3.12 'libblas=*=*openblas' notebook \
     >>"$root/.build/setup.log" 2>&1 </dev/null
+}
+
+find_compose() {
+  local directory=$root/.build/docker-compose
+  if [ -x "$directory/bin/docker-compose" ]; then return; fi
+  [ "$setup" != no ] && [ -z "${MOOR_NO_SETUP:-}" ] && command -v micromamba >/dev/null || return 1
+  say "moor: installing Docker Compose into .build/docker-compose (log: .build/setup.log)."
+  micromamba create -y -p "$directory" -c conda-forge docker-compose=5 >>"$root/.build/setup.log" 2>&1 </dev/null
 }
 
 find_traefik() {

@@ -69,17 +69,16 @@ class ComposeTest {
 
     @Test
     void shouldRunTheExampleAndKeepItsDataThroughAnUpdate() {
-        assertThat(team.output(RUN + EXAMPLE)).contains("the role's user", "port 8080 of 'moor proxy'");
+        assertThat(team.output(RUN + EXAMPLE)).contains("8080");
         team.await(VISIT, "Visit 1\n");
         assertThat(team.output(VISIT)).isEqualTo("Visit 2\n");
         assertThat(team.output("moor exec /visits/web -- sh -c 'echo ${HOST-unset}:${PORT-unset}'"))
                 .contains("unset:unset");
         var database = databaseTasks();
 
-        assertThat(team.output("moor run --dry-run %s > printed.json; %s printed.json".formatted(EXAMPLE, RUN)))
-                .contains("No changes to /visits/db", "No changes to /visits/web");
+        assertThat(team.output(RUN + "--check " + EXAMPLE)).contains("No changes.");
         assertThat(team.output("DB_MEMORY=320m " + RUN + EXAMPLE))
-                .contains("Changed /visits/db", "No changes to /visits/web");
+                .contains("Updated service:/visits/db", "/visits/web is unchanged");
 
         assertThat(databaseTasks()).isNotEqualTo(database);
         team.await(VISIT, "Visit 3\n");
@@ -87,9 +86,10 @@ class ComposeTest {
     }
 
     @Test
-    void shouldRunAJobBetweenServicesAndUploadALargeDirectory() throws IOException {
+    void shouldRunAJobBetweenServicesAndUploadALargeDirectoryAsRelease04Did() throws IOException {
         team.output("mkdir -p site/www; for n in {1..40}; do echo page $n > site/www/$n; done");
         Files.writeString(team.home().resolve("site/docker-compose.yml"), """
+                x-moorage: {defaults: 0.4}
                 x-busybox: &busybox {image: '%s', stop_grace_period: 0s}
                 services:
                   file_server:
@@ -112,11 +112,14 @@ class ComposeTest {
         assertThat(output)
                 .containsSubsequence("Created /site/file-server", "Created site-check-", "Created /site/last");
         team.await("moor exec /site/last -- /bin/busybox wget -qO- file_server:7000/40", "page 40");
+        assertThat(team.output("sed -i /^x-moorage/d site/docker-compose.yml; " + RUN + "site/docker-compose.yml"))
+                .contains("behavior of Moorage 0.4", "No changes to /site/file-server", "No changes to /site/last");
     }
 
     @Test
     void shouldNameTheWayOutOfAForbiddenUser() {
-        var result = team.run("echo 'services: {web: {image: nginx, user: root}}' | moor run -");
+        var result = team.run(
+                "echo '{x-moorage: {defaults: 0.4}, services: {web: {image: nginx, user: root}}}' | moor run -");
 
         assertThat(result.exitCode()).isNotZero();
         assertThat(result.output()).contains("user 'root'", "Remove 'user'");

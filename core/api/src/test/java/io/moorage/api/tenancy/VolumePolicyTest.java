@@ -10,6 +10,7 @@ import io.moorage.api.Resource;
 import io.moorage.api.ResourceKind;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
+import io.moorage.api.TemporaryMount;
 import io.moorage.api.Value.Scalar;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,21 @@ class VolumePolicyTest {
     @CsvSource({"data, other", "data, data/sub", "data, data/..", "data, /data", "/etc, /etc", "., .", "a/b, a/b"})
     void shouldRequireAGrantForEveryOtherHostPath(String volumePath, String hostPath) {
         assertThat(violatedRules(volume(volumePath), hostPath)).containsExactly("host_paths");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"image, true", "'', false"})
+    void shouldAllowATemporaryMountOnlyWithAnImage(String image, boolean allowed) {
+        var upload = new ContainerInfo.Volume(
+                "upload-1", "/app", false, Optional.of(new TemporaryMount(TemporaryMount.Type.UPLOAD, "")));
+        var container = new ContainerInfo(
+                image, ContainerInfo.Network.BRIDGE, List.of(), List.of(upload), List.of(), false, false);
+        var process = new ProcessAccess(CommandInfo.shell("true", Map.of()), Optional.of(container), Resources.NONE);
+
+        assertThat(LaunchRules.RESTRICTED
+                        .violations(process, user -> true, false)
+                        .isEmpty())
+                .isEqualTo(allowed);
     }
 
     private static Resources volume(String path) {

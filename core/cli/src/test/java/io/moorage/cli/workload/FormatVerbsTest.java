@@ -95,10 +95,18 @@ class FormatVerbsTest {
     }
 
     @Test
-    void shouldExplainThatAComposeFileNeedsNoConversion() throws IOException {
-        assertThat(master.moor("convert", master.write("compose.yaml", "services: {}"))
-                        .errors())
-                .contains("needs no conversion");
+    void shouldPrintTheTranslationOfAComposeFile() throws IOException {
+        master.answer("GET /v2/apps", 200, "{'apps': []}");
+        var file =
+                master.write("shop/compose.yaml", "services: {web: {image: w, build: ., command: 'echo $${var.A}'}}");
+
+        var result = master.moor("convert", file);
+
+        assertThat(result.output())
+                .as(result.errors())
+                .startsWith("moorage: 1\nkind: service\nid: /shop/web\nbuild:\n  context: \".\"\n")
+                .contains("$${var.A}")
+                .doesNotContain("source");
     }
 
     @Test

@@ -39,10 +39,11 @@ public final class OlderRun {
     /** Rejects a file that would take the volumes of another project, and records where this one comes from. */
     void claim(String origin) {
         if (!project.choosesDefaults()) {
-            warnings.accept("This project has the behavior of Moorage 0.4. For that of Compose, add '%s' to the top of the file%s."
-                    .formatted(
-                            StoredProject.OPT_IN,
-                            project.stored().supportsFormat() ? "" : " once the masters are upgraded"));
+            warnings.accept(
+                    "This project has the behavior of Moorage 0.4. For that of Compose, add '%s' to the top of the file%s."
+                            .formatted(
+                                    StoredProject.OPT_IN,
+                                    project.stored().supportsFormat() ? "" : " once the masters are upgraded"));
         }
         if (!takeOver) {
             new UnrecordedProject(project.stored(), project.services()).check(origin, project.namedByDirectory());

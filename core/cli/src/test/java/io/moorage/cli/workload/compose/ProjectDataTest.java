@@ -1,7 +1,6 @@
 package io.moorage.cli.workload.compose;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -19,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Running a Compose file must not lose data, or hand it to another project. */
+/** Running a Compose file in the older syntax must not lose data, or hand it to another project. */
 class ProjectDataTest {
     private static final String VOLUMES = "volumes: {a: , b: , renamed: {name: a}, c: {name: p_c}, p_c: {name: c}}";
     private static final String PROJECT = """
@@ -41,50 +40,34 @@ class ProjectDataTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            5 | volumes: ['/srv/db:/d']                               | true  | true  | on its first agent
-            5 | volumes: ['/srv/db:/d'], scale: 2                     | true  | true  | on its first agent
-            5 | volumes: ['/srv/db:/d'], deploy: {update_config: {order: start-first}} | true | true | on its first agent
-            5 | volumes: ['/srv/db:/d'], x-moorage: {constraints: []} | true  | false | of the agent
-            5 | volumes: ['/srv/db:/d'], x-moorage: {constraints: [[hostname, IS, a]]} | true | false | of the agent
-            5 | volumes: ['/srv/db:/d'], x-moorage: {constraints: [[hostname, UNIQUE]]} | true | false | leaves its data behind
-            5 | volumes: ['/srv/db:/d'], x-moorage: {constraints: [[rack, IS, a]]} | true | false | leaves its data behind
-            4 | volumes: ['/srv/db:/d']                               | true  | false | leaves its data behind
-            4 | volumes: ['/srv/db:/d:ro']                            | false | false | of the agent
-            4 | volumes: ['/var/run/docker.sock:/d']                  | false | false | of the agent
-            5 | volumes: ['/srv/db:/d'], deploy: {mode: global}, restart: always | false | false | of the agent
+            volumes: ['/srv/db:/d'], x-moorage: {constraints: []} | true  | of the agent
+            volumes: ['/srv/db:/d'], x-moorage: {constraints: [[hostname, IS, a]]} | true  | of the agent
+            volumes: ['/srv/db:/d'], x-moorage: {constraints: [[hostname, UNIQUE]]} | true  | leaves its data behind
+            volumes: ['/srv/db:/d'], x-moorage: {constraints: [[rack, IS, a]]} | true  | leaves its data behind
+            volumes: ['/srv/db:/d']                               | true  | leaves its data behind
+            volumes: ['/srv/db:/d:ro']                            | false | of the agent
+            volumes: ['/var/run/docker.sock:/d']                  | false | of the agent
+            volumes: ['/srv/db:/d'], deploy: {mode: global}, restart: always | false | of the agent
             """)
-    void shouldNeitherDoubleNorMoveAServiceThatWritesToItsAgent(
-            int release, String settings, boolean stopsFirst, boolean stays, String warning) {
-        var translation = new Translation(directory, release);
+    void shouldNotRunTwoCopiesOfAServiceThatWritesToItsAgent(String settings, boolean stopsFirst, String warning) {
+        var translation = new Translation(directory, 4);
 
         var json = translation.web(settings).json();
 
         assertThat(json.at("/upgradeStrategy/minimumHealthCapacity").asDouble(1))
                 .isEqualTo(stopsFirst ? 0 : 1);
         assertThat(json.at("/upgradeStrategy/maximumOverCapacity").asDouble(1)).isEqualTo(stopsFirst ? 0 : 1);
-        assertThat(json.findValues("persistent")).hasSize(stays ? 1 : 0);
         assertThat(translation.warnings.getLast()).contains(warning);
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            volumes: ['/srv/db:/d'] | init: false             | 1
-            init: false             | volumes: ['/srv/db:/d'] | 0
-            """)
-    void shouldNotAddOrRemoveAVolumeWhenAHostDirectoryComesOrGoes(String before, String after, int volumes) {
-        var translation = new Translation(directory, 5);
-        translation.store(translation.web(before));
-
-        assertThat(translation.web(after).json().findValues("persistent")).hasSize(volumes);
     }
 
     @Test
     void shouldWarnOfAHostDirectoryThatTwoServicesUse() {
-        var translation = new Translation(directory, 5);
+        var translation = new Translation(directory, 4);
 
         translation.web("volumes: ['/srv/a/b:/d:ro']", "  writer: {image: w, volumes: ['/srv/a:/d']}");
 
-        assertThat(translation.warnings).anyMatch(warning -> warning.contains("is written by 'writer'"));
+        assertThat(translation.warnings)
+                .anyMatch(warning -> warning.contains("'services.web.volumes[0]' leaves its data behind"));
     }
 
     @ParameterizedTest
@@ -108,15 +91,9 @@ class ProjectDataTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "5, false, init: false, true",
-        "4, true, volumes: [a:/d], true",
-        "4, false, volumes: [a:/d], false",
-        "4, true, init: false, false"
-    })
-    void shouldRejectOrReportAFileFromAnotherSource(
-            int release, boolean byDirectory, String settings, boolean rejected) {
-        var translation = new Translation(directory, release);
+    @CsvSource({"true, volumes: [a:/d], true", "false, volumes: [a:/d], false", "true, init: false, false"})
+    void shouldRejectOrReportAFileFromAnotherSource(boolean byDirectory, String settings, boolean rejected) {
+        var translation = new Translation(directory, 4);
         var first = translation.web(settings, VOLUMES);
         first.correct("/labels/" + StoredProject.SOURCE_LABEL, "/a/docker");
         translation.store(first);
@@ -171,16 +148,6 @@ class ProjectDataTest {
                 .isEqualTo(rejected);
     }
 
-    @Test
-    void shouldNotReplaceAServiceThatIsNotFromCompose() {
-        var translation = new Translation(directory, 5);
-        translation.stored.put("/p/web", Json.object().put("cmd", "serve"));
-        var web = translation.web("init: false");
-
-        assertThatThrownBy(() -> StoredProject.checkSource(web, "/a", false, translation.warnings::add))
-                .isInstanceOf(FailedException.class);
-    }
-
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -222,7 +189,7 @@ class ProjectDataTest {
     @Test
     void shouldWarnIfAStoredServiceCannotGetThatVolume() throws IOException {
         write("data/db/.gitkeep", "");
-        var translation = new Translation(directory, 5);
+        var translation = new Translation(directory, 4);
         translation.store(translation.web("init: false"));
 
         assertThat(translation.web("volumes: ['./data:/data']").json().findValues("persistent"))
@@ -241,7 +208,7 @@ class ProjectDataTest {
         plan.putObject("before").put(field, 1);
         plan.putObject("after").put(field, value);
 
-        var data = translation.translated.getLast().unsavedData(web);
+        var data = translation.translated.getLast().olderMounts().unsavedData(web);
 
         assertThat(data).contains("/data");
         assertThat(
@@ -274,7 +241,7 @@ class ProjectDataTest {
         "'image: app@sha256:1, build: .', false, false"
     })
     void shouldSayThatARebuiltTagIsNotDeployed(String settings, boolean changed, boolean warned) {
-        var translation = new Translation(directory, 5);
+        var translation = new Translation(directory, 4);
         var web = translation.web(settings);
 
         new Updates(definition -> plan(changed), translation.warnings::add).warnOfSameTag(web, plan(changed));

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.workload.definition.Definition;
 import io.moorage.cli.workload.definition.DefinitionFile;
@@ -25,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Uses the defaults of 0.4, which stored projects keep. {@link ComposeDefaultsTest} has the differences. */
+/** Uses the older syntax, which projects of release 0.4 keep. {@link FormatTranslationTest} has that of new projects. */
 class ProjectTest {
     private final List<String> warnings = new ArrayList<>();
 
@@ -153,13 +152,15 @@ class ProjectTest {
                 .containsExactly("/run/secrets/key", "/data", "/assets");
         assertThat(web.findValuesAsText("size")).containsExactly("2048");
         assertThat(web.at("/secrets/key/source").asText()).isEqualTo("tls/key");
-        assertThat(project.uploads()).map(Mounts.Upload::directory).containsExactly(directory.resolve("assets"));
+        assertThat(project.olderMounts().uploads())
+                .map(OlderMounts.Upload::directory)
+                .containsExactly(directory.resolve("assets"));
         assertThat(warnings).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            image: , build: .                  | needs an 'image', because Moorage builds nothing
+            image: , build: .                  | needs an 'image', because the project has the behavior of release 0.4
             enviroment: {}                     | correct it to 'environment'
             healthcheck: {test: a, retry: 1}   | 'services.web.healthcheck.retry' is not a key
             command: a && b                    | write sh -c
@@ -169,7 +170,7 @@ class ProjectTest {
             volumes: [./absent:/a:ro]          | does not exist
             depends_on: [web]                  | cycle web -> web
             depends_on: [db]                   | which is not a service
-            extends: other                     | docker compose config
+            extends: other                     | which is not a service of
             pre_start: [{command: a}]          | run the hook from the image
             ports: ["1-60", "101-160"]         | more than 100 ports
             volumes_from: [db]                 | in one pod
@@ -259,8 +260,8 @@ class ProjectTest {
                 "compose.yaml",
                 new LocalFiles(directory, directory),
                 Map.of("SHELL_VALUE", "shell"),
-                Instant.EPOCH,
-                group -> new StoredProject(Map.of(), new ClusterDefaults(4, false), true),
+                Optional.of(Instant.EPOCH),
+                new Translation(directory, 4),
                 warnings::add);
         DefinitionFile.Translator translator = (documents, source) -> {
             if (!Project.isCompose(documents, source)) {

@@ -1,21 +1,28 @@
 package io.moorage.cli.workload.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.workload.definition.DefinitionFile;
+import io.moorage.workload.format.bundled.BundledFields;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
 /** Translates Compose files for a cluster of release 0.5 that has the given defaults. */
-final class Translation {
+final class Translation implements Project.Cluster {
     final List<String> warnings = new ArrayList<>();
     final Map<String, JsonNode> stored = new TreeMap<>();
+    final Map<String, JsonNode> definitions = new TreeMap<>();
+    final Map<String, String> environment = new HashMap<>();
     final List<Project> translated = new ArrayList<>();
     private final Path directory;
     private final ClusterDefaults defaults;
@@ -27,38 +34,80 @@ final class Translation {
 
     /** Translates the project {@code p} with the service {@code web}, followed by further top-level keys. */
     Service web(String settings, String rest) {
-        return services("name: p\nservices:\n  web: {<<: {image: w}, %s}\n%s".formatted(settings, rest))
-                .getFirst();
+        return services("name: p\nservices:\n  web: {<<: {image: w}, %s}\n%s".formatted(settings, rest)).stream()
+                .filter(service -> service.name().equals("web"))
+                .findFirst()
+                .orElseThrow();
     }
 
     Service web(String settings) {
         return web(settings, "");
     }
 
+    /** Returns a field of a service of the last translation as compact text, or a dash if it is absent. */
+    String field(String service, String pointer) {
+        var value = translated.getLast().services().stream()
+                .filter(one -> one.name().equals(service))
+                .findFirst()
+                .orElseThrow()
+                .json()
+                .at(pointer);
+        return value.isMissingNode()
+                ? "-"
+                : value.isContainerNode() ? Json.compact(value).replace("\"", "") : value.asText();
+    }
+
     List<Service> services(String text) {
         var inputs = new Project.Inputs(
                 "compose.yaml",
                 new LocalFiles(directory, directory),
-                Map.of(),
-                Instant.EPOCH,
-                group -> project(),
+                environment,
+                Optional.of(Instant.EPOCH),
+                this,
                 warnings::add);
-        var services = new ArrayList<Service>();
         DefinitionFile.parse("compose.yaml", text, Optional.empty(), warnings::add, (documents, source) -> {
-            if (Project.isCompose(documents, source)) {
-                translated.add(new Project(documents.getFirst(), source, inputs));
-                services.addAll(translated.getLast().services());
-            }
-            return Optional.<JsonNode>of(Json.object()
-                            .arrayNode()
-                            .addAll(services.stream().map(Service::json).toList()))
-                    .filter(all -> !all.isEmpty());
+            translated.add(new Project(documents.getFirst(), source, inputs));
+            return Optional.of(translated.getLast().json());
         });
+        var services = translated.getLast().services();
+        services.stream().filter(service -> !service.older()).forEach(Translation::checkFields);
         return services;
     }
 
+    private static void checkFields(Service service) {
+        var table = BundledFields.find(service.json().path("kind").asText()).orElseThrow();
+        var unused = table.read(Json.read(Json.compact(service.json()))).requireValid();
+    }
+
+    Translation write(String path, String text) throws IOException {
+        Files.createDirectories(directory.resolve(path).getParent());
+        Files.writeString(directory.resolve(path), text);
+        return this;
+    }
+
+    @Override
+    public StoredProject project(String group) {
+        var apps = new TreeMap<>(stored);
+        apps.keySet().removeIf(id -> !id.startsWith(group + "/"));
+        return new StoredProject(
+                group, apps, id -> definitions.getOrDefault(id, MissingNode.getInstance()), defaults, true);
+    }
+
     StoredProject project() {
-        return new StoredProject(stored, defaults, true);
+        return project("/p");
+    }
+
+    @Override
+    public Agents agents() {
+        return new Agents(Json.elements(Json.read("""
+                [{"hostname": "full", "resources": {"mem": 9000, "ports": "[53-53, 31000-32000]"}, "used": {"mem": 8000}},
+                 {"hostname": "free", "resources": {"mem": 4000}},
+                 {"hostname": "rented", "resources": {"mem": 64000}, "attributes": {"moorage.machine": "m"}}]""")));
+    }
+
+    @Override
+    public List<JsonNode> apps() {
+        return List.copyOf(stored.values());
     }
 
     /** Stores a service as the master would. */
@@ -68,6 +117,9 @@ final class Translation {
             json.putObject("residency");
         }
         stored.put(service.id(), json);
+        if (!service.older()) {
+            definitions.put(service.id(), json.put("source", StoredProject.source("/a")));
+        }
         warnings.clear();
     }
 }
