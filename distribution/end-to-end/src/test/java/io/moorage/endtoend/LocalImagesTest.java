@@ -3,6 +3,7 @@ package io.moorage.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.moorage.testing.Await;
 import io.moorage.testing.StockImages;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,7 +47,7 @@ class LocalImagesTest {
         cluster = new MultiHostCluster(directory);
         cluster.addPolicy("protect_services", "{}");
         cluster.addPolicy("image_users", "[\"*\"]");
-        cluster.start();
+        cluster.start("--bundles " + directory.resolve("bundles"), "");
         cluster.agents().forEach(agent -> agent.output("moor plugin install firewall"));
         node2 = cluster.agents().get(1);
         laptop = cluster.team()
@@ -80,7 +81,8 @@ class LocalImagesTest {
                 .containsPattern("\"stored:sha256:\\w{12}\" -> \"stored:sha256:\\w{12}\"");
         assertThat(laptop.output("moor describe shop/web")).containsPattern("stored:sha256:\\w{12}\\b");
         assertThat(laptop.output("moor bundles")).containsPattern("(?s)(stored:sha256:\\w{64} +shop [^\n]* yes.*){2}");
-        assertThat(node2.output("docker images --format '{{.Repository}}'")).doesNotContain("web");
+        assertThat(node2.output("docker images --format '{{.Repository}}'").lines())
+                .doesNotContain("web");
 
         node2.output("docker rmi $(docker images -q) || true");
         laptop.output("moor rollback shop/web");
@@ -109,19 +111,24 @@ class LocalImagesTest {
                 id: shop/pod
                 image: {local: 'web:dev'}
                 containers:
-                  nginx:
-                    port: 80
-                    health: {path: /}
-                    volumes: {/usr/share/nginx/html: {size: 32MiB}}
-                  side: {image: {local: 'nginx:test'}, user: nginx, command: 'exec sleep 3600'}
+                  nginx: {port: 80, health: {path: /}}
+                  side: {image: {local: 'web:dev'}, user: nginx, command: 'exec sleep 3600'}
                 """));
+        laptop.output(run(laptop, """
+                kind: job
+                id: shop-seeded
+                image: {local: 'web:dev'}
+                volumes: {/usr/share/nginx/html: {name: pages, size: 32MiB}}
+                command: grep second /usr/share/nginx/html/index.html
+                """));
+        awaitSuccess("shop-seeded");
         laptop.output(run(laptop, """
                 kind: workflow
                 id: shop-steps
                 steps:
                   one: {image: {local: 'web:dev', options: [shm-size=32m]}, command: 'grep second /usr/share/nginx/html/index.html'}
                 """));
-        laptop.output("moor batch wait shop-steps");
+        awaitSuccess("shop-steps");
 
         assertThat(
                         laptop.output(
@@ -132,7 +139,12 @@ class LocalImagesTest {
     @Test
     @Order(4)
     void shouldExplainImagesThatCannotRun() throws IOException {
-        laptop.output("tar -c workload.yaml | docker import --platform linux/s390x - foreign");
+        laptop.output("""
+                tar -cf layer.tar workload.yaml
+                echo '{"os": "linux", "architecture": "s390x", "rootfs": {"type": "layers", "diff_ids": ["sha256:'$(sha256sum <layer.tar | cut -c-64)'"]}}' >config.json
+                echo '[{"Config": "config.json", "RepoTags": ["foreign:latest"], "Layers": ["layer.tar"]}]' >manifest.json
+                tar -c layer.tar config.json manifest.json | docker load
+                """);
 
         assertThat(laptop.run("moor batch run --cpus 0.1 --local-image foreign -- true")
                         .output())
@@ -155,13 +167,20 @@ class LocalImagesTest {
                 """.formatted(page));
     }
 
+    private static void awaitSuccess(String id) {
+        Await.until(
+                id + " succeeds",
+                () -> new ObjectMapper().readTree(laptop.output("moor batch status %s -o json".formatted(id))),
+                job -> job.path("state").asText().equals("succeeded"));
+    }
+
     private static String page() {
         return laptop.output("moor exec shop/web -- wget -qO- 127.0.0.1").strip();
     }
 
     private static long storedBytes() throws IOException {
         return new ObjectMapper()
-                .readTree(laptop.output("moor bundles --json"))
+                .readTree(laptop.output("moor bundles -o json"))
                 .at("/roles/0/bytes")
                 .asLong();
     }

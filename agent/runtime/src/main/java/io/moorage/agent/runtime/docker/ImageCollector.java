@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -83,9 +84,15 @@ public final class ImageCollector {
      * it once more if space runs out.
      */
     Optional<String> add(String name, Addition addition) throws EngineUnavailableException, InterruptedException {
+        return add(name, OptionalLong.empty(), addition);
+    }
+
+    /** Like {@link #add(String, Addition)}, with the size of the new layers if that is known. */
+    Optional<String> add(String name, OptionalLong bytes, Addition addition)
+            throws EngineUnavailableException, InterruptedException {
         adding.add(name);
         try {
-            var before = prepare(name);
+            var before = prepare(name, bytes);
             var error = addition.run();
             if (disk.managed() && error.filter(ImageCollector::isLackOfSpace).isPresent()) {
                 LOG.warn("Image '{}' does not fit on Docker's disk. Removing unused images and trying again.", name);
@@ -120,7 +127,8 @@ public final class ImageCollector {
     }
 
     /** Returns the engine's images, unless a proxy denies the list. */
-    private Optional<List<LocalImage>> prepare(String name) throws EngineUnavailableException, InterruptedException {
+    private Optional<List<LocalImage>> prepare(String name, OptionalLong bytes)
+            throws EngineUnavailableException, InterruptedException {
         var root = disk.findRoot().filter(found -> disk.managed()).map(Path::toFile);
         lock.lockInterruptibly();
         try {
@@ -128,13 +136,13 @@ public final class ImageCollector {
             if (root.isEmpty() || images.isEmpty() || images.get().stream().anyMatch(image -> image.isNamed(name))) {
                 return images;
             }
-            // The size is unknown before the pull, which holds each layer both packed and unpacked.
+            // The size is unknown before a pull. The engine holds each new layer both packed and unpacked.
             long largest = images.get().stream()
                     .filter(own::contains)
                     .mapToLong(LocalImage::bytes)
                     .max()
                     .orElse(0);
-            long needed = 2 * largest + Math.min(root.get().getTotalSpace() / 10, RESERVE_BYTES_MAX);
+            long needed = 2 * bytes.orElse(largest) + Math.min(root.get().getTotalSpace() / 10, RESERVE_BYTES_MAX);
             return removeWhile(() -> root.get().getUsableSpace() < needed)
                     ? images(engine.json("/images/json?all=1"))
                     : images;

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -128,7 +129,11 @@ public final class StoredImages {
                     "it is built for %s, and this agent is %s. Build it with --platform %s, or constrain the workload to other agents"
                             .formatted(layout.config().platform(), platform, platform));
         }
-        return collector.add(layout.config().imageId(), () -> {
+        long bytes = layout.layers().stream()
+                .skip(knownLayers(layout))
+                .mapToLong(ImageLayout.Layer::bytes)
+                .sum();
+        return collector.add(layout.config().imageId(), OptionalLong.of(bytes), () -> {
             try {
                 loadMissingLayers(role, image, layout, progress);
                 return Optional.empty();
@@ -139,12 +144,17 @@ public final class StoredImages {
         });
     }
 
-    private void loadMissingLayers(Role role, StoredImage image, ImageLayout layout, Consumer<String> progress)
-            throws IOException, EngineUnavailableException, InterruptedException {
+    private int knownLayers(ImageLayout layout) throws EngineUnavailableException {
         var present = ImageCollector.images(engine.json("/images/json?all=1"))
                 .map(all -> all.stream().map(LocalImage::id).collect(Collectors.toSet()));
         present.ifPresent(ids -> loaded.retain(ids, Instant.now()));
-        int known = loaded.knownLayers(fingerprints(layout), present.orElse(Set.of()));
+        return loaded.knownLayers(fingerprints(layout), present.orElse(Set.of()));
+    }
+
+    private void loadMissingLayers(Role role, StoredImage image, ImageLayout layout, Consumer<String> progress)
+            throws IOException, EngineUnavailableException, InterruptedException {
+        // Making room may have removed some.
+        int known = knownLayers(layout);
         Optional<String> id;
         try {
             id = send(role, image, layout, known, progress);

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.agent.runtime.contract.Events;
 import io.moorage.agent.runtime.extension.ExtendedRuntime;
 import io.moorage.agent.runtime.fetch.FakeImageStore;
+import io.moorage.agent.runtime.names.TaskNames;
+import io.moorage.api.Blob;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.ExitStatus;
@@ -14,6 +16,7 @@ import io.moorage.api.bundle.BundleManifest;
 import io.moorage.api.bundle.StoredImage;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.testing.Await;
+import io.moorage.testing.SmallDocker;
 import io.moorage.trust.image.ImageConfig;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -21,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +61,7 @@ class StoredImagesTest {
     private DockerContainerizer runtime;
     private FakeImageStore store;
     private byte[] base;
+    private volatile Optional<Blob> pullConfig = Optional.empty();
 
     @BeforeEach
     void start() throws Exception {
@@ -68,8 +73,12 @@ class StoredImagesTest {
     }
 
     private void open() {
-        runtime = new DockerContainerizer(
-                DockerConfig.of(owner, directory.resolve("docker"), "127.0.0.1").managingDisk(true), List.of());
+        open(DockerConfig.of(owner, directory.resolve("docker"), "127.0.0.1"));
+    }
+
+    private void open(DockerConfig config) {
+        runtime =
+                new DockerContainerizer(config.managingDisk(true), List.of(), id -> pullConfig, TaskNames.Source.NONE);
         runtime.imageAccess().findRolesWith(id -> Optional.ofNullable(roles.get(id)));
         runtime.storedImages().connect(store.fetcher.imageDownloads(), store.fetcher.images());
         runtime.recover(List.of(), events);
@@ -186,6 +195,89 @@ class StoredImagesTest {
                         add(RED, List.of(owner.repeat(20).getBytes(StandardCharsets.UTF_8)))
                                 .name()),
                 "Docker rejected it");
+    }
+
+    @Test
+    void shouldContinueALoadForTheNextTaskWhenTheFirstIsKilled() throws Exception {
+        var image = add(RED, List.of(base, status(7)));
+        var top = BundleManifest.digest(status(7));
+        store.stalled.add(top);
+        var first = launch(RED, image.name());
+        Await.until("the load stalls", () -> store.downloaded.contains(top));
+        store.stalled.clear();
+        var second = launch(RED, image.name());
+
+        runtime.signal(first, EngineWork.SIGKILL);
+
+        assertThat(events.exited(first).exit()).isInstanceOf(ExitStatus.Signalled.class);
+        assertExits(second, 7);
+    }
+
+    @Test
+    @Tag("full")
+    @Tag("scenarios")
+    void shouldFailALoadThatStalls() throws Exception {
+        runtime.close();
+        open(DockerConfig.of(owner, directory.resolve("docker"), "127.0.0.1", Duration.ofSeconds(1)));
+        store.stalled.add(BundleManifest.digest(base));
+
+        assertFails(launch(RED, add(RED, List.of(base)).name()), "--pull-stall-timeout");
+    }
+
+    @Test
+    @Tag("full")
+    @Tag("scenarios")
+    @Tag("registry")
+    @Tag("root")
+    void shouldMakeRoomForAnImageAndExplainOneThatCannotFit() throws Exception {
+        try (var small = new SmallDocker("size=60m")) {
+            runtime.close();
+            open(DockerConfig.of(owner, directory.resolve("docker"), "127.0.0.1")
+                    .at(small.host()));
+            for (int version = 0; version < 4; version++) {
+                var image = add(RED, List.of(base, layer("data" + version, new byte[15 << 20])));
+                assertThat(runtime.storedImages().load(RED, image, line -> {})).isEmpty();
+            }
+            assertThat(small.images()).hasSizeBetween(1, 3);
+
+            // The first fills the disk while it is unpacked, and the second while it arrives.
+            for (int mebibytes : List.of(40, 70)) {
+                var image = add(RED, List.of(base, layer("data", new byte[mebibytes << 20])));
+                assertThat(runtime.storedImages().load(RED, image, line -> {}))
+                        .get()
+                        .asString()
+                        .contains("no space left");
+            }
+            runtime.close();
+            open();
+        }
+    }
+
+    @Test
+    @Tag("full")
+    @Tag("scenarios")
+    @Tag("registry")
+    void shouldNotOpenAStoredImageThatAnotherRolePullsWithItsLogin() throws Exception {
+        var image = add(RED, List.of(base, status(7)));
+        assertExits(launch(RED, image.name()), 7);
+        var id = imageIds.iterator().next();
+        try (var registry = new LoopbackRegistry(directory, true)) {
+            var name = registry.push(engine, id);
+            TestEngine.sweep(engine, owner);
+            engine.streams().removeImageCmd(name).exec();
+            assertExits(launch(RED, image.name()), 7);
+            runtime.imageAccess().enableIf(() -> true);
+            var login = Base64.getEncoder()
+                    .encodeToString(("user:" + LoopbackRegistry.PASSWORD).getBytes(StandardCharsets.UTF_8));
+            pullConfig = Optional.of(Blob.utf8(
+                    "{\"auths\": {\"%s\": {\"auth\": \"%s\"}}}".formatted(DockerConfigFile.registryOf(name), login)));
+            assertExits(launch(new Role("green"), name), 7);
+            pullConfig = Optional.empty();
+
+            assertFails(launch(BLUE, name), "found no credentials");
+            assertFails(launch(BLUE, id), "for an image ID");
+            assertExits(launch(RED, image.name()), 7);
+        }
     }
 
     private boolean isPresent(String id) throws EngineUnavailableException {

@@ -16,20 +16,29 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 
 /** The masters' bundles in memory, by role, with a fetcher that is connected to them. */
 public final class FakeImageStore {
     public final List<String> downloaded = new CopyOnWriteArrayList<>();
     public final Fetcher fetcher = Fetchers.withoutCache(Duration.ofMinutes(1), Map.of());
 
+    /** A download of one of these digests waits until it is interrupted. */
+    public final Set<String> stalled = ConcurrentHashMap.newKeySet();
+
     private final Map<List<?>, byte[]> objects = new ConcurrentHashMap<>();
 
     public FakeImageStore(Path cache) {
         fetcher.images().connect(cache, Upload::new);
         fetcher.bundles().connect((role, sha256, partBytes, out) -> {
+            boolean stalls = stalled.contains(sha256);
             downloaded.add(sha256);
+            if (stalls) {
+                new CountDownLatch(1).await();
+            }
             out.write(Optional.ofNullable(objects.get(List.of(role, sha256)))
                     .orElseThrow(() -> new IOException("role '%s' has no such bundle".formatted(role.value()))));
         });
