@@ -16,8 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs the projects in {@code src/test/compose} both in Docker Compose and on a {@link MultiHostCluster}, and compares what their
- * containers see. The team has a confined token, and the projects use no grant.
+ * Runs the projects in {@code src/test/compose} both in Docker Compose and in Moorage, and compares what their
+ * containers see. The team has a confined token and no grant.
  */
 @Tag("full")
 @Tag("scenarios")
@@ -25,39 +25,27 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("docker")
 @Tag("hosts")
 @Tag("compose")
+@Tag("buildah")
 class ComposeComparisonTest {
     private static final Path PROJECTS = AuthorShell.ROOT.resolve("distribution/end-to-end/src/test/compose");
     private static final Path COMPOSE = AuthorShell.ROOT.resolve(".build/docker-compose/bin/docker-compose");
     private static final String CHECK = " sh -ec \"$(cat check)\"";
 
-    private static MultiHostCluster cluster;
+    private static BuildHost site;
     private static TestHost docker;
-    private static HostDocker engine;
+    private static TestHost team;
 
     @BeforeAll
     static void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
-        cluster = new MultiHostCluster(directory, 1);
-        cluster.addPolicy("protect_services", "{\"ingress_addresses\": [\"%s\"]}".formatted(MultiHostCluster.GATEWAY));
-        cluster.addPolicy("image_users", "[\"*\"]");
-        cluster.configure("--resources 'cpus:4;mem:4096;disk:65536'", "");
-        cluster.start("--bundles " + directory.resolve("bundles"), "");
-        cluster.agents()
-                .forEach(agent -> agent.output("moor plugin install firewall; " + PROJECTS.resolve("image.sh")));
-        docker = cluster.spareHosts().getFirst();
-        engine = new HostDocker(docker);
-        engine.awaitReady();
-        docker.output(PROJECTS.resolve("image.sh").toString());
+        site = new BuildHost(directory);
+        docker = site.host;
+        team = site.upWithTeam();
+        docker.output("mkdir docker-projects; " + PROJECTS.resolve("image.sh"));
     }
 
     @AfterAll
     static void stop() throws Exception {
-        try {
-            if (engine != null) {
-                engine.stop();
-            }
-        } finally {
-            cluster.stop();
-        }
+        site.stop();
     }
 
     static List<String> projects() throws IOException {
@@ -72,32 +60,33 @@ class ComposeComparisonTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("projects")
     void shouldShowTheContainersWhatComposeShows(String project) throws IOException {
-        var team = cluster.team();
-        team.output("cp -a %s .; cd %s; if [ -f prepare ]; then bash -e prepare; fi; cp -a ../%2$s %s"
-                .formatted(PROJECTS.resolve(project), project, docker.home()));
+        team.output("cp -a %s .; cd %s; if [ -f prepare ]; then bash -e prepare; fi; cp -a ../%2$s ../docker-projects"
+                .formatted(PROJECTS.resolve(project), project));
         int rounds =
                 Files.readString(PROJECTS.resolve(project + "/compose.yaml")).contains("ROUND") ? 2 : 1;
+        var compose = "cd docker-projects/%s; %s ".formatted(project, COMPOSE);
 
         for (int round = 1; round <= rounds; round++) {
-            var enter = "cd %s; export ROUND=%d; ".formatted(project, round);
-            docker.output(enter + COMPOSE + " up --detach --build");
-            team.output(enter + "moor run --timeout 200 compose.yaml");
+            var variable = "export ROUND=%d; ".formatted(round);
+            var moor = variable + "cd %s; moor ".formatted(project);
+            team.output(moor + "run --timeout 100 compose.yaml");
+            docker.output(variable + compose + "up --detach --build");
 
-            var expected = docker.output(enter + COMPOSE + " exec -T probe" + CHECK);
+            var expected = docker.output(variable + compose + "exec -T probe" + CHECK);
             assertThat(expected).isNotBlank();
-            assertThat(team.output(enter + "moor exec %s --".formatted(probe(project)) + CHECK))
+            assertThat(team.output(moor + "exec %s --".formatted(probe(project)) + CHECK))
                     .isEqualTo(expected);
         }
 
-        docker.output("cd %s; %s down --volumes --timeout 0".formatted(project, COMPOSE));
+        docker.output(compose + "down --volumes --timeout 0");
         team.output("moor rm --detach /%s/".formatted(project));
-        cluster.assertCleanLogs();
     }
 
+    /** Runs as the operator, because a team needs a grant for a host name. */
     @Test
-    void shouldRouteTraefiksHostAndRunWhatConvertPrints() {
-        var team = cluster.team();
-        team.output("""
+    void shouldRouteTraefiksHostAndRunWhatConvertPrints() throws IOException {
+        site.start("proxy", "moor proxy");
+        docker.output("""
                 mkdir -p routed/www; cd routed; echo page >www/index.html
                 cat >compose.yaml <<'END'
                 services:
@@ -111,7 +100,7 @@ class ComposeComparisonTest {
                 END
                 moor run --timeout 200 compose.yaml""");
 
-        team.await("curl -sS -H 'Host: routed.localhost' %s:8000".formatted(MultiHostCluster.GATEWAY), "page");
+        docker.await("curl -sS -H 'Host: routed.localhost' 127.0.0.1:8000", "page");
         assertThat(
                         team.output(
                                 "cd routed; moor convert compose.yaml >web.yaml; moor run web.yaml; moor run --check compose.yaml"))

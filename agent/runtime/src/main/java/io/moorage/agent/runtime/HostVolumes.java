@@ -25,6 +25,7 @@ public final class HostVolumes {
         }
         var declared = config.task().container().stream()
                 .flatMap(info -> info.volumes().stream())
+                .filter(volume -> volume.temporary().isEmpty() || !config.hasImage())
                 .map(volume -> new Mount(
                         persistent(config, volume)
                                 .orElseGet(() -> source(Path.of(config.sandbox()), volume))

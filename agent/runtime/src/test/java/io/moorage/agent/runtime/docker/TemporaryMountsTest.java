@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.dockerjava.api.model.HostConfig;
+import io.moorage.agent.runtime.HostVolumes;
 import io.moorage.api.AgentId;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.ContainerId;
@@ -49,6 +50,7 @@ class TemporaryMountsTest {
         TemporaryMounts.fill(container);
 
         assertThat(file.isEmpty() ? source.resolve("content") : source).hasContent("text");
+        assertThat(HostVolumes.of(container)).as("what isolators see").isEmpty();
         assertThat(source.getParent()).isEqualTo(directory.resolve("runs/c.uploads"));
         assertThat(Files.getPosixFilePermissions(source.getParent()))
                 .isEqualTo(PosixFilePermissions.fromString("rwx------"));

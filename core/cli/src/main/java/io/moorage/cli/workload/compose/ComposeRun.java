@@ -45,7 +45,8 @@ public final class ComposeRun implements DefinitionFile.Translator {
     /** Returns the definitions of a Compose file in the format {@code moorage: 1}, or empty if the text is something else. */
     public static Optional<List<JsonNode>> convert(
             AskingVerb verb, String file, String text, Map<String, String> variables) {
-        if (!Project.isCompose(DefinitionFile.documents(file, text, new SourceMap()), new SourceMap())) {
+        var source = new SourceMap();
+        if (!Project.isCompose(DefinitionFile.documents(file, text, source), source)) {
             return Optional.empty();
         }
         var translator = new ComposeRun(verb, file, variables, false, Optional.empty());
