@@ -62,7 +62,7 @@ class ExecutorFields(TypedDict, total=False):
 class JobFields(ExecutorFields, total=False):
     """The fields of a job definition, spelled as in a file. `workdir` is a local directory or a bundle's ID."""
 
-    python: str | os.PathLike[str] | Mapping[str, Any]
+    python: Mapping[str, Any] | str | os.PathLike[str]
 
 
 @dataclasses.dataclass(frozen=True)

@@ -31,6 +31,7 @@ import picocli.CommandLine.Spec;
             PeerCommand.class,
             PluginsCommand.class,
             PoolsCommand.class,
+            PythonCommand.class,
             RebuildCommand.class,
             RehearseCommand.class,
             RestartCommand.class,

@@ -3,6 +3,7 @@ package io.moorage.cli.workload.prepare;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedMap;
@@ -103,11 +104,18 @@ record PythonSource(Path root, String entry, SortedMap<String, byte[]> files) {
                         .matcher(NOT_LOCAL.matcher(line).replaceAll(""))
                         .find();
             } else if (!include.group(1).contains("://")) {
-                local |= addRequirements(
-                        root, file.resolveSibling(include.group(1)).normalize(), files);
+                local |= addRequirements(root, sibling(file, include.group(1)), files);
             }
         }
         return local;
+    }
+
+    private static Path sibling(Path file, String name) throws IOException {
+        try {
+            return file.resolveSibling(name).normalize();
+        } catch (InvalidPathException e) {
+            throw new IOException("'%s' includes an invalid path: %s.".formatted(file, e.getReason()), e);
+        }
     }
 
     private static void addExisting(Path directory, List<String> names, SortedMap<String, byte[]> files)
