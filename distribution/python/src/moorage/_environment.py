@@ -41,7 +41,9 @@ def resolve_all(client: Client, definition: dict[str, Any], dry_run: bool = Fals
             python["extras"] = [python["extras"]]
         source = _requirements.read(python["requirements"])
         role = definition.get("role")
-        python["source"] = _upload(client, source.files, role) if source.files else client.upload(source.root, role=role)
+        python["source"] = (
+            _upload(client, source.files, role) if source.files else client.upload(source.root, role=role)
+        )
         known = _stored(client, definition) if known is None else known
         earlier = [one for one in known if one.get("requirements") == python["requirements"]]
         if same := [one for one in earlier if _inputs(one) == _inputs(python)]:
@@ -86,7 +88,7 @@ def _upload(client: Client, files: Mapping[str, bytes], role: str | None) -> str
 
 
 class _Jobs:
-    """The two jobs for one task. They have its user, placement, variables and files, in the syntax of its definition."""
+    """The two jobs for one task, with its user, placement, variables and files, in its definition's syntax."""
 
     def __init__(self, client: Client, definition: dict[str, Any], task: dict[str, Any]) -> None:
         self._client = client

@@ -88,7 +88,7 @@ class Executor(concurrent.futures.Executor):
         if reserved := sorted(_OWN_FIELDS & fields.keys()):
             raise ValueError(f"An executor cannot have the field '{reserved[0]}'. Use Client.submit for such a job.")
         self._client = client or Client()
-        self._fields: JobFields = {"leaseSeconds": LEASE_SECONDS, **fields}
+        self._fields = cast("JobFields", {"leaseSeconds": LEASE_SECONDS, **fields})
         if isinstance(python, Mapping) or os.fspath(python).endswith(_REQUIREMENTS):
             given = python if isinstance(python, Mapping) else {"requirements": python}
             job = {**fields, "python": {"version": f"{sys.version_info.major}.{sys.version_info.minor}", **given}}

@@ -2,8 +2,10 @@ package io.moorage.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.testing.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -34,7 +36,7 @@ class TeamPythonTest {
             // This role is not in the launch policy, so it has no grant.
             var team = cluster.tenant("blue");
 
-            var output = team.output("""
+            team.output("""
                     mkdir project; cd project
                     cat >score.py <<'END'
                     # /// script
@@ -48,10 +50,17 @@ class TeamPythonTest {
                     print(model.VERSION, leaf.VERSION)
                     END
                     echo '{moorage: 1, kind: job, id: blue-score, workdir: ., python: score.py, command: python score.py, array: 1000, cpus: 0.5}' >job.yaml
-                    moor run job.yaml
                     """.formatted(INDEX));
 
-            assertThat(output).containsPattern("1,?000 succeeded");
+            var run = team.start("run", "moor run project/job.yaml");
+            Await.atMost(Duration.ofMinutes(10)).until("the job has ended", () -> !run.alive());
+
+            assertThat(run.exitCode()).as(run::output).isZero();
+            assertThat(new ClusterApi(cluster)
+                            .awaitSuccess("blue-score")
+                            .path("succeeded")
+                            .asInt())
+                    .isEqualTo(1000);
             var environments = "find .moor -path '*/work/python/*' -name model.py -printf '%h/model.py\\n'";
             for (var agent : cluster.agents()) {
                 assertThat(agent.output(environments).lines()).hasSize(1);

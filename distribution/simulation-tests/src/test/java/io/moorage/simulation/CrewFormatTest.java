@@ -60,6 +60,18 @@ class CrewFormatTest {
     }
 
     @Test
+    void shouldGiveMembersAPythonEnvironment() {
+        var lock = "sha256:" + "a".repeat(64);
+
+        put(", 'python': {'requirements': 'requirements.txt', 'lock': '%s'}".formatted(lock));
+
+        assertThat(tasks())
+                .isNotEmpty()
+                .allSatisfy(
+                        task -> assertThat(task.python().orElseThrow().lock()).contains(lock));
+    }
+
+    @Test
     void shouldRestartOnlyForAChangeOfTheTasks() {
         put("");
         var before = tasks();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.AgentInfo;
 import io.moorage.api.PluginId;
+import io.moorage.api.PythonEnvironment;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.RuntimeStatus;
@@ -105,6 +106,35 @@ class RuntimePlacementTest {
         assertThat(BundleAccess.allowsImageUpload(cluster.master().released().orElseThrow(), agent.id(), Role.DEFAULT))
                 .as("a task that is no build")
                 .isFalse();
+    }
+
+    @Test
+    void shouldSendAPythonEnvironmentOnlyToAnAgentThatCanInstallIt() {
+        // given
+        var lacking = new TreeSet<>(Capabilities.AGENT);
+        lacking.remove(PythonEnvironment.CAPABILITY);
+        var resources = Resources.of(4, 1024, 1024);
+        cluster.addAgent(
+                new AgentInfo("old", "10.0.0.9", 5051, resources, new TreeMap<>(), "0.4", Optional.empty(), lacking),
+                SimHost::asCommandSays);
+        cluster.boot();
+        cluster.run(Duration.ofSeconds(3));
+
+        // when
+        post(
+                BatchWatch.BATCH,
+                "/moorage/v1/batch",
+                "{'id':'sweep','command':'run','array':3,'cpus':0.1,'python':{},'constraints':[['hostname','UNIQUE']]}");
+        cluster.run(WAIT);
+
+        // then
+        assertThat(cluster.agents())
+                .extracting(agent -> agent.host().running().size())
+                .containsExactly(1, 1, 0);
+        assertThat(cluster.agents().getFirst().host().running())
+                .allSatisfy(config -> assertThat(config.environment().get("PATH"))
+                        .startsWith(config.environment().get(PythonEnvironment.VARIABLE) + "/bin:"));
+        assertThat(get(BatchWatch.BATCH, "/moorage/v1/batch/sweep")).contains("cannot install Python environments");
     }
 
     private void submitImages() {

@@ -48,6 +48,25 @@ class FormatTest {
         return engine.task(task).info().resources().thousandths(resource) / 1000.0;
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "'python': {}, 'version': '2.60.0' | List the engine in the requirements",
+                "'python': {}, 'image': 'ray' | Cannot be combined with an image",
+                "'python': 'requirements.txt' | Is not resolved",
+                "'python': {'version': '2.7'} | Must be a version of Python 3",
+                "'python': {'lock': 'uv.lock'} | Must be the ID of a bundle",
+                "'python': {'extras': ['gpu']} | Needs 'requirements'"
+            })
+    void anInvalidPythonEnvironmentIsRejected(String fields, String message) {
+        var response = engine.put("'template': 'ray', " + fields);
+
+        assertThat(response.status()).isBetween(400, 422);
+        assertThat(response.body().toUtf8()).contains(message);
+    }
+
     @Test
     void theTemplateReplacesDefaultsAndTheDefinitionReplacesTheTemplate() {
         run(

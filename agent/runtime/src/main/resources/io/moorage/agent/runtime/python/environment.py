@@ -16,13 +16,15 @@ STORED = Path("lock/pylock.toml")
 RESULT = Path("pylock.toml")
 VARIABLE = re.compile(r"\$\{([A-Za-z_]\w*)\}")
 LOGIN = re.compile(r"(https?://)([^\s/@\"']+)@([^\s/\"']+)")
-DECLARATIONS = ("*.txt", "*.in", "*.toml", "*.lock", "setup.py", "setup.cfg")
+DECLARATIONS = ("pyproject.toml", "uv.toml", "uv.lock", "*.py.lock", "setup.py", "setup.cfg")
+INCLUDES = ("*.txt", "*.in", "*.lock", "*.pip")
 ARCHIVES = ("*.whl", "*.tar.gz", "*.zip")
 SECRET_LENGTH_MIN = 8
 
 
 def uv(directory: Path, *arguments: str) -> None:
-    code = subprocess.run([os.environ["UV"], *arguments], cwd=directory, stdout=subprocess.DEVNULL).returncode
+    command = [os.environ["UV"], *arguments]
+    code = subprocess.run(command, cwd=directory, stdout=subprocess.DEVNULL, check=False).returncode
     if code < 0:
         sys.exit(f"uv was killed by signal {-code}.")
     if code:
@@ -33,10 +35,22 @@ def files(patterns: tuple[str, ...]) -> set[Path]:
     return {path for pattern in patterns for path in SOURCE.rglob(pattern) if path.is_file()}
 
 
-def fingerprint(file: Path, arguments: list[str]) -> str:
+def declarations(file: Path) -> dict[Path, str]:
+    """Returns the text of the files that declare packages, and of those that they mention."""
+    found: dict[Path, str] = {}
+    includes = files(INCLUDES)
+    pending = files(DECLARATIONS) | {file}
+    while pending:
+        content = (path := pending.pop()).read_bytes()
+        found[path] = content.decode("utf-16" if content[:2] in (b"\xff\xfe", b"\xfe\xff") else "utf-8", "replace")
+        pending |= {other for other in includes if other not in found and other.name in found[path]}
+    return found
+
+
+def fingerprint(declaring: set[Path], arguments: list[str]) -> str:
     """Returns a digest of everything that decides the versions. The code of local packages does not."""
     digest = hashlib.sha256(json.dumps(arguments).encode())
-    for path in sorted(files(DECLARATIONS + ARCHIVES) | {file}):
+    for path in sorted(declaring | files(ARCHIVES)):
         digest.update(os.fsencode(path.relative_to(SOURCE)) + b"\0")
         with path.open("rb") as content:
             for block in iter(lambda: content.read(1 << 20), b""):
@@ -92,14 +106,15 @@ def resolve(name: str, *extras: str) -> None:
     version = os.environ.get("MOORAGE_PYTHON_VERSION", "")
     if not file.is_file():
         sys.exit(f"'{name}' was not uploaded. Remove it from .gitignore, or add '!{name}' to .moorignore.")
-    header = f"# requirements: {fingerprint(file, [name, version, *extras])}\n"
+    texts = declarations(file)
+    header = f"# requirements: {fingerprint(set(texts), [name, version, *extras])}\n"
     stored = STORED.read_text("utf-8") if STORED.exists() else ""
     if stored.startswith(header):
         print("The requirements are unchanged, so the versions stay.", file=sys.stderr)
         RESULT.write_text(stored, "utf-8")
         return
-    declared = "\n".join(path.read_text("utf-8", "replace") for path in sorted(files(DECLARATIONS) | {file}))
-    declared = "\n".join(line for line in declared.splitlines() if file.suffix == ".py" or not line.startswith("#"))
+    lines = [line for path in sorted(texts) for line in texts[path].splitlines()]
+    declared = "\n".join(line for line in lines if file.suffix == ".py" or not line.startswith("#"))
     directory, text = lock(file, list(extras), version)
     header += f"# directory: {json.dumps(str(directory.relative_to(SOURCE)))}\n"
     RESULT.write_text(header + without_secrets(with_relative_paths(text, directory), declared), "utf-8")
