@@ -38,7 +38,8 @@ public record ImageUserFiles(ContainerConfig container, HostUser team) {
         var outermost =
                 container.parent().map(parent -> Path.of(parent.sandbox())).orElse(sandbox);
         Files.setAttribute(Objects.requireNonNull(outermost.getParent()), MODE, 0700);
-        if (belongsToTeam(sandbox)) {
+        // Most sandboxes are empty, and starting the programs below would only delay the container.
+        if (belongsToTeam(sandbox) && !isEmpty(sandbox)) {
             // With root's rights, a link that replaces a fetched file meanwhile could redirect the change.
             if (!team.perform(sandbox, List.of("/bin/sh", "-c", SHARE), TIMEOUT)) {
                 throw new IOException("cannot make the sandbox's files readable for the image's users");
@@ -68,14 +69,18 @@ public record ImageUserFiles(ContainerConfig container, HostUser team) {
         if (belongsToTeam(volume) && uid != 0) {
             changeOwner(volume, uid);
         } else if (belongsToTeam(volume) || Files.getAttribute(volume, UID).equals(0)) {
-            try (var entries = Files.list(volume)) {
-                if (entries.findAny().isEmpty()) {
-                    Files.setAttribute(volume, MODE, 0777);
-                }
+            if (isEmpty(volume)) {
+                Files.setAttribute(volume, MODE, 0777);
             }
             if (uid != 0) {
                 Files.setAttribute(volume, UID, uid);
             }
+        }
+    }
+
+    private static boolean isEmpty(Path directory) throws IOException {
+        try (var entries = Files.list(directory)) {
+            return entries.findAny().isEmpty();
         }
     }
 

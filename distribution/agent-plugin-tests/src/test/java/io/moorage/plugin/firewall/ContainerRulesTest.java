@@ -62,4 +62,32 @@ class ContainerRulesTest {
 
         assertThat(output.lines()).containsExactly("80", "21845", "43690", "refused", "refused");
     }
+
+    @Test
+    void shouldTagTheConnectionsOfEveryUserInATasksOwnNetwork() throws Exception {
+        var builder =
+                new ProcessBuilder("unshare", "--net", "/usr/bin/python3", "-I", "-c", """
+                import os, socket, subprocess
+                subprocess.run(["sh", "-ec", 'ip link set lo up; echo "$RULES" | nft -f -'], check=True)
+                server = socket.create_server(("127.0.0.1", 31000))
+                for user in (0, 101, 2000):
+                    os.seteuid(user)
+                    client = socket.socket()
+                    os.seteuid(0)
+                    print(client.connect_ex(server.getsockname()) == 0)
+                """).redirectErrorStream(true);
+        // User 2000 is another member of the task's group, and keeps its own tag.
+        var member = new Ruleset("member", 20_000, Ranges.of(32_768, 60_999));
+        builder.environment()
+                .put(
+                        "RULES",
+                        member.script(new TreeSet<>(List.of(2000)), List.of(), false)
+                                + ContainerRules.otherUsers(1000, 20_000)
+                                + "table inet peer { chain input { type filter hook input priority 0; %s tcp ackseq != 1000 %s; }; }"
+                                        .formatted(Ruleset.SYN, ContainerRules.REJECT));
+
+        var output = new String(builder.start().getInputStream().readAllBytes(), UTF_8);
+
+        assertThat(output.lines()).containsExactly("True", "True", "False");
+    }
 }
