@@ -37,6 +37,8 @@ class ScriptsTest {
                         "distribution/archive/fetch-restic.sh",
                         "distribution/archive/fetch-uv.sh",
                         "agent/runtime/src/main/resources/io/moorage/agent/runtime/python/moorage-python",
+                        "agent/runtime/src/main/resources/io/moorage/agent/runtime/build/build.sh",
+                        "agent/runtime/src/main/resources/io/moorage/agent/runtime/build/enter-namespaces.sh",
                         "distribution/archive/link-runtime.sh",
                         "distribution/debian/build-package.sh",
                         "distribution/debian/maintainer-script",

@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Map;
 
 /** One host with its own network and Docker engine, a cluster, and a project in {@code app}. */
 final class BuildHost {
@@ -23,36 +22,15 @@ final class BuildHost {
     private AutoCloseable cluster = () -> {};
 
     BuildHost(Path home) throws Exception {
-        Files.setAttribute(home, "unix:mode", 0755);
-        AuthorShell.linkBuild(home.resolve("moorage"));
-        var namespaces = new CabledHosts();
-        started.push(namespaces);
-        host = new TestHost(
-                "host",
-                CabledHosts.MASTER,
-                Path.of("/run/netns", namespaces.namespacePrefix() + "master"),
-                home,
-                Map.of(
-                        "PATH",
-                        home.resolve("moorage") + ":" + System.getenv("PATH"),
-                        "MOOR_JAVA_HOME",
-                        System.getProperty("java.home"),
-                        "MOOR_JAVA_OPTS",
-                        "-Xmx512m -XX:TieredStopAtLevel=1",
-                        "MOOR_NO_CACHE",
-                        "1",
-                        "MOOR_WATCH",
-                        "0s",
-                        "DOCKER_HOST",
-                        "unix://" + home.resolve("docker.sock")));
-        started.push(new HostDocker(host)::stop);
+        var machine = new SingleDockerHost();
+        started.push(machine::stop);
+        host = machine.start(home);
         started.push(() -> Keepers.endBelow(home));
         host.output("mkdir app registries; cp $(command -v busybox) app/");
     }
 
     /** Starts {@code moor up}, whose Buildah reads the settings in {@code registries}. */
     void up(String flags) throws IOException {
-        host.await("docker version --format 'engine {{.Server.Os}}' || cat dockerd.log", "engine linux");
         host.output("rm -f moor.log");
         cluster = start(
                 "moor",
@@ -74,7 +52,8 @@ final class BuildHost {
     }
 
     private void upAgain() throws IOException {
-        up("--cluster-secret .moor/cluster.secret --launch-policy policy.json --ip " + host.address());
+        up("--cluster-secret .moor/cluster.secret --bundle-max 64MB --launch-policy policy.json --ip "
+                + host.address());
     }
 
     /** Kills the team's cluster, and starts it again. Its tasks continue. */

@@ -6,6 +6,7 @@ import io.moorage.api.Role;
 import io.moorage.api.tenancy.RoleUser;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -75,30 +76,62 @@ class BuildLimitsTest {
     }
 
     @Test
+    void shouldKeepDeletionsAndRunTwoBuildsOfARoleAtOnce() throws IOException {
+        site.start("meeting", "busybox httpd -vv -f -p 8097 -h .");
+        var steps = BuildHost.BASE + """
+                RUN mkdir -p /old/inner && touch /old/inner/file /gone
+                RUN rm -r /old /gone && mkdir /old
+                RUN --mount=type=cache,target=/cache --mount=type=bind,target=/source cp /source/name /name
+                RUN echo arrived-$(cat /name); until wget -q %s:8097/both 2>/dev/null; do sleep 0.2; done
+                """.formatted(site.host.address());
+        site.write("app/Dockerfile", steps);
+        for (var name : List.of("one", "two")) {
+            site.host.output("cp -r app %1$s; echo %1$s >%1$s/name".formatted(name));
+            site.start(
+                    name,
+                    "moor batch run --role shop --build %s -- sh -c 'echo ran=$(cat /name; ls -d /gone /old/* 2>/dev/null).'"
+                            .formatted(name));
+        }
+        site.host.await("cat one.log two.log", "arrived-one", "arrived-two");
+
+        site.write("both", "");
+
+        site.host.await("cat one.log two.log", "ran=one.", "ran=two.");
+    }
+
+    @Test
     void shouldBuildNothingInADryRunAndShowNoChangeAfterTheBuild() throws IOException {
         job("dry", "", BuildHost.BASE + "RUN echo dry\n");
 
-        assertThat(team.run("moor run --dry-run job.yaml; moor diff job.yaml").output())
+        assertThat(team.output("moor run --dry-run job.yaml"))
                 .contains("Would build")
                 .doesNotContain("STEP");
         assertThat(team.output(RUN)).contains("STEP");
-        assertThat(team.output("moor diff job.yaml")).doesNotContain("Would build", "stored:");
+        assertThat(team.output("moor run --dry-run job.yaml")).doesNotContain("Would build", "stored:");
     }
 
     @Test
     void shouldStopABuildAtItsLimitsAndBuildAgainAfterwards() throws IOException {
         job("slow", "timeout: 15s", BuildHost.BASE + "RUN sleep 4711\n");
-        assertThat(team.run(RUN).output()).contains("Cannot build the image", "15");
-        site.host.await("pgrep -u %d -c || true".formatted(UID), "0");
+        assertThat(team.run(RUN).output()).contains("Cannot build the image", "time limit");
+        site.host.await("echo left=$(pgrep -u %d -c 'sleep|slirp4netns|buildah').".formatted(UID), "left=0.");
 
         job("large", "mem: 128MiB", BuildHost.BASE + "RUN head -c 1000m /dev/zero | tail\n");
-        assertThat(team.run(RUN).output()).contains("Cannot build the image").containsIgnoringCase("memory");
+        assertThat(team.run(RUN).output()).contains("Cannot build the image").contains("memory limit");
 
         job("next", "", BuildHost.BASE + "RUN echo next\n");
         team.output(RUN);
         assertThat(site.host.output(
-                        "cat data/agent*/builds/*-%d/storage/overlay-containers/*containers.json".formatted(UID)))
+                        "cat data/agent/builds/*-%d/storage/overlay-containers/*containers.json".formatted(UID)))
                 .doesNotContain("id");
+    }
+
+    @Test
+    void shouldReportAnImageThatExceedsTheStoresLimit() throws IOException {
+        job("quota", "", BuildHost.BASE + "RUN head -c 70m /dev/urandom >/large\n");
+
+        assertThat(team.run(RUN).output())
+                .containsSubsequence("Cannot build the image", "cannot be stored", "64.0 MiB");
     }
 
     @Test

@@ -50,7 +50,7 @@ class BuildsTest {
                         "***")
                 .doesNotContain("swordfish");
         assertThat(site.host
-                        .run("grep -rl swordfish data/agent*/builds data/agent*/work")
+                        .run("grep -rl swordfish data/agent/builds data/agent/work")
                         .output())
                 .isEmpty();
 

@@ -32,7 +32,7 @@ final class BuildContainerizer extends ForwardingContainerizer {
     private final ImageBuilds builds;
     private final BuildResults results;
     private final Map<ContainerId, ContainerConfig> known = new ConcurrentHashMap<>();
-    private final Map<ContainerId, Thread> publishing = new ConcurrentHashMap<>();
+    private final Map<ContainerId, Thread> finishing = new ConcurrentHashMap<>();
     private final Set<ContainerId> outOfSpace = ConcurrentHashMap.newKeySet();
     private volatile ContainerListener listener = event -> {};
     private volatile boolean closed;
@@ -86,15 +86,12 @@ final class BuildContainerizer extends ForwardingContainerizer {
             listener.on(event);
         } else {
             builds.caches().release(id);
-            if (event instanceof ContainerEvent.Exited exited && exited.exit().equals(new ExitStatus.Exited(0))) {
-                var thread = Thread.ofPlatform().daemon().name("build-result").unstarted(() -> publish(config, exited));
-                publishing.put(id, thread);
+            if (event instanceof ContainerEvent.Exited exited) {
+                var thread = Thread.ofPlatform().daemon().name("build-result").unstarted(() -> finish(config, exited));
+                finishing.put(id, thread);
                 thread.start();
             } else {
-                listener.on(
-                        outOfSpace.contains(id)
-                                ? failure(id, "The build was killed because the agent's disk is nearly full.")
-                                : event);
+                listener.on(event);
             }
         }
     }
@@ -119,18 +116,33 @@ final class BuildContainerizer extends ForwardingContainerizer {
     }
 
     /** If the agent stops first, its next run receives the exit again. */
-    private void publish(ContainerConfig config, ContainerEvent.Exited exited) {
+    private void finish(ContainerConfig config, ContainerEvent.Exited exited) {
+        try {
+            var outcome = outcome(config, exited);
+            if (outcome.reason().isPresent()) {
+                results.explain(config, outcome.message());
+            }
+            if (finishing.remove(config.containerId()) != null && !closed) {
+                listener.on(outcome);
+            }
+        } catch (InterruptedException killed) {
+            Thread.currentThread().interrupt(); // The signal has reported the exit.
+        }
+    }
+
+    private ContainerEvent.Exited outcome(ContainerConfig config, ContainerEvent.Exited exited)
+            throws InterruptedException {
         var id = config.containerId();
-        var outcome = exited;
+        if (!exited.exit().equals(new ExitStatus.Exited(0))) {
+            return outOfSpace.contains(id)
+                    ? failure(id, "The build was killed because the agent's disk is nearly full.")
+                    : exited;
+        }
         try {
             results.publish(config);
+            return exited;
         } catch (IOException | RuntimeException e) {
-            outcome = failure(id, "The image was built, but cannot be stored: %s.".formatted(e.getMessage()));
-        } catch (InterruptedException killed) {
-            return; // The signal has reported the exit.
-        }
-        if (publishing.remove(id) != null && !closed) {
-            listener.on(outcome);
+            return failure(id, "Cannot finish the build: %s.".formatted(e.getMessage()));
         }
     }
 
@@ -141,13 +153,13 @@ final class BuildContainerizer extends ForwardingContainerizer {
 
     @Override
     public void signal(ContainerId id, int signal) {
-        var thread = publishing.remove(id);
+        var thread = finishing.remove(id);
         if (thread == null) {
             runtime.signal(id, signal);
         } else {
             thread.interrupt();
             listener.on(new ContainerEvent.Exited(
-                    id, new ExitStatus.Signalled(signal), "The build was killed while its image was being stored."));
+                    id, new ExitStatus.Signalled(signal), "The build was killed after its last step."));
         }
     }
 
@@ -163,7 +175,7 @@ final class BuildContainerizer extends ForwardingContainerizer {
     @Override
     public void close() {
         closed = true;
-        publishing.values().forEach(Thread::interrupt);
+        finishing.values().forEach(Thread::interrupt);
         runtime.close();
     }
 }

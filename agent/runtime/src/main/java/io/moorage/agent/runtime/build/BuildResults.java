@@ -11,9 +11,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Stores the image of a build that has succeeded, and writes its name into the sandbox. Blocks. */
 record BuildResults(ImageBuilds.Host host, HostUsers users) {
+    private static final Logger LOG = LoggerFactory.getLogger(BuildResults.class);
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     /** The rename comes first, so that an agent which stops meanwhile finds either the result or the image. */
@@ -36,6 +39,18 @@ record BuildResults(ImageBuilds.Host host, HostUsers users) {
                 "/bin/sh", "-c", FINISH, "finish", name, ImageBuild.RESULT, BuildCommands.LAYOUT, ImageBuild.CONTEXT);
         if (!run(user, sandbox, finish)) {
             throw new IOException("cannot write its name into the sandbox");
+        }
+    }
+
+    /** Adds the cause of a failure to the task's log. A job's result has only the exit code. */
+    void explain(ContainerConfig config, String message) throws InterruptedException {
+        try {
+            run(
+                    users.of(config.task()),
+                    Path.of(config.sandbox()),
+                    List.of("/bin/sh", "-c", "printf '%s\\n' \"$0\" >>stderr", message));
+        } catch (IOException e) {
+            LOG.debug("Cannot write to the log in '{}'.", config.sandbox(), e);
         }
     }
 

@@ -11,6 +11,7 @@ builder=$1 first=$2 second=$3 dockerfile=$4
 shift 4
 options=("$@")
 secrets=(build-secrets/*)
+cache=/run/build/cache
 umask 022
 
 # Replaces each line of a secret in the output, except lines that are too short to tell anything.
@@ -49,11 +50,43 @@ mount_directories() {
   fi
 }
 
+# The driver vfs copies every layer, but also works before Linux 5.11 and inside a container.
+storage_driver() {
+  local probe=$cache/probe-$$
+  if [[ ! -s $cache/driver ]]; then
+    mkdir -p "$probe"/{lower,upper,work,merged}
+    if unshare --mount mount -n -t overlay -o "userxattr,lowerdir=$probe/lower,upperdir=$probe/upper,workdir=$probe/work" \
+      overlay "$probe/merged"; then echo overlay; else echo vfs; fi >"$probe/driver" 2>/dev/null
+    mv "$probe/driver" "$cache/driver"
+    rm -rf "$probe"
+  fi
+  cat "$cache/driver"
+}
+
+# A killed build leaves its containers, and a crash of the host may leave damaged layers. Both can be removed only while
+# the role has no other build here.
+lock_cache() {
+  mkdir -p "$TMPDIR" "$cache/unfinished"
+  exec 9>"$cache/lock"
+  if flock --exclusive --nonblock 9; then
+    local unfinished=("$cache"/unfinished/*)
+    if ((${#unfinished[@]} > 0)); then
+      if grep -qvFf /proc/sys/kernel/random/boot_id "${unfinished[@]}" || [[ -n $(find "$cache/unfinished" -type f -empty) ]] ||
+        ! "${buildah[@]}" rm --all >/dev/null; then
+        rm -rf "$cache/storage"
+      fi
+      find "$TMPDIR" -mindepth 1 -maxdepth 1 ! -name 'buildah-cache*' -exec rm -rf {} +
+      rm -f "${unfinished[@]}"
+    fi
+  fi
+  flock --shared 9
+}
+
 with_buildah() {
   mount_directories "$1"
-  local cache=/run/build/cache option
+  local option
   export HOME=/run/build/home XDG_RUNTIME_DIR=/run/build/state TMPDIR=$cache/tmp
-  export _CONTAINERS_USERNS_CONFIGURED=done _CONTAINERS_ROOTLESS_UID=$2
+  export _CONTAINERS_USERNS_CONFIGURED='done' _CONTAINERS_ROOTLESS_UID=$2
   # As in Docker, a name without a registry is one of Docker Hub.
   echo 'unqualified-search-registries = ["docker.io"]' >"$HOME/.config/containers/registries.conf.d/docker.conf"
   if [[ -e build-login.json ]]; then export REGISTRY_AUTH_FILE=$PWD/build-login.json; fi
@@ -61,20 +94,11 @@ with_buildah() {
   for option in "${options[@]}"; do
     if [[ ${option^^} =~ ^--BUILD-ARG=(HTTPS?|NO)_PROXY= ]]; then export "${option#--build-arg=}"; fi
   done
-  local buildah=(buildah --root "$cache/storage" --runroot /run/build/state/storage --storage-driver overlay)
-
-  # A killed build leaves its containers. They can be removed only while the role has no other build here.
-  mkdir -p "$TMPDIR" "$cache/unfinished"
-  exec 9>"$cache/lock"
-  local unfinished=("$cache"/unfinished/*)
-  if ((${#unfinished[@]} > 0)) && flock --exclusive --nonblock 9; then
-    "${buildah[@]}" rm --all >/dev/null
-    find "$TMPDIR" -mindepth 1 -maxdepth 1 ! -name 'buildah-cache*' -exec rm -rf {} +
-    rm -f "${unfinished[@]}"
-  fi
-  flock --shared 9
+  local buildah=(buildah --root "$cache/storage" --runroot /run/build/state/storage --storage-driver "$(storage_driver)")
   local marker status=0
+  lock_cache
   marker=$(mktemp -p "$cache/unfinished")
+  cat /proc/sys/kernel/random/boot_id >"$marker"
 
   # The client has applied .dockerignore, whose rules Buildah reads differently. 'host' is the build's private network.
   : >/run/build/ignore
