@@ -52,8 +52,9 @@ final class BuildHost {
     }
 
     private void upAgain() throws IOException {
-        up("--cluster-secret .moor/cluster.secret --bundle-max 64MB --launch-policy policy.json --ip "
-                + host.address());
+        up(
+                "--cluster-secret .moor/cluster.secret --bundle-max 64MB --bundle-quota 64MB --launch-policy policy.json --ip "
+                        + host.address());
     }
 
     /** Kills the team's cluster, and starts it again. Its tasks continue. */
