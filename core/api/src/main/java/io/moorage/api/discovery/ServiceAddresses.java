@@ -105,8 +105,8 @@ public record ServiceAddresses(String name, Role role, List<Role> visibleTo, Lis
      * @param addresses in an order that depends only on the addresses
      * @param ingressVariables empty unless ingresses may reach the port when services are protected. The first of these
      *     variables that an instance has is its host port; since 0.4
-     * @param otherPorts whether the addresses also lead to the instances' undeclared ports while services are protected.
-     *     The instances must be bridged containers with their image's user; since 0.5
+     * @param otherPorts whether the addresses also lead to the instances' undeclared ports. The instances must be
+     *     bridged containers. Beyond loopback, they need their image's user, and services must be protected; since 0.5
      */
     public record Port(
             String name,
