@@ -102,7 +102,7 @@ class ComposeComparisonTest {
 
         docker.await("curl -sS -H 'Host: routed.localhost' 127.0.0.1:8000", "page");
         assertThat(
-                        team.output(
+                        docker.output(
                                 "cd routed; moor convert compose.yaml >web.yaml; moor run web.yaml; moor run --check compose.yaml"))
                 .contains("is unchanged", "No changes.");
     }
