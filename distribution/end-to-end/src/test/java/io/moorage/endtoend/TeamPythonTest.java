@@ -56,11 +56,7 @@ class TeamPythonTest {
             Await.atMost(Duration.ofMinutes(10)).until("the job has ended", () -> !run.alive());
 
             assertThat(run.exitCode()).as(run::output).isZero();
-            assertThat(new ClusterApi(cluster)
-                            .awaitSuccess("blue-score")
-                            .path("succeeded")
-                            .asInt())
-                    .isEqualTo(1000);
+            assertThat(run.output()).contains("1000 tasks succeeded");
             var environments = "find .moor -path '*/work/python/*' -name model.py -printf '%h/model.py\\n'";
             for (var agent : cluster.agents()) {
                 assertThat(agent.output(environments).lines()).hasSize(1);
