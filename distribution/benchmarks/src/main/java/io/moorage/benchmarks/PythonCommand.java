@@ -21,6 +21,7 @@ final class PythonCommand extends BenchCommand.WithData {
     private static final String JOBS = "/moorage/v1/batch";
     private static final int WARM_UP_ROUNDS = 20;
     private static final Duration POLL_INTERVAL = Duration.ofMillis(1);
+    private static final Duration REGISTRATION_POLL_INTERVAL = Duration.ofMillis(100);
     private static final Duration JOB_MAX = Duration.ofMinutes(1);
 
     @Option(names = "--rounds", paramLabel = "N", description = "jobs of each kind (default: 100)")
@@ -52,7 +53,14 @@ final class PythonCommand extends BenchCommand.WithData {
     }
 
     /** A launch reads none of the packages, so the requirements are empty and need no index. */
-    private static JsonNode install(StoreCluster cluster) throws IOException {
+    private static JsonNode install(StoreCluster cluster) throws IOException, InterruptedException {
+        long start = System.nanoTime();
+        while (cluster.master().get("/master/slaves").json().path("slaves").size() < StoreCluster.AGENTS.size()) {
+            if (System.nanoTime() - start > JOB_MAX.toNanos()) {
+                throw new IOException("The agents did not register. Use --data DIR to keep the logs.");
+            }
+            Thread.sleep(REGISTRATION_POLL_INTERVAL);
+        }
         var file = Files.createFile(cluster.folder().resolve("requirements.txt"));
         var agent = "hostname:IS:" + StoreCluster.AGENTS.getFirst();
         cluster.moor("batch", "run", "--id=first", "--cpus=0.1", "--constraint=" + agent, "--python=" + file, "true");
