@@ -1,6 +1,5 @@
 package io.moorage.api;
 
-import io.moorage.api.bundle.BundleManifest;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -47,7 +46,8 @@ public record PythonEnvironment(Optional<String> version, Optional<String> sourc
             return Optional.of("A Python environment cannot be combined with an image or a custom executor.");
         }
         return python.version.stream().allMatch(PythonEnvironment::isVersion)
-                        && python.bundles().stream().allMatch(BundleManifest::isId)
+                        && python.bundles().stream()
+                                .allMatch(id -> FetchUri.ofBundle(id).bundle().isPresent())
                 ? Optional.empty()
                 : Optional.of("A Python environment needs a version such as 3.12, and the IDs of bundles.");
     }

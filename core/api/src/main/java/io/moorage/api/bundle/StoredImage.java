@@ -1,9 +1,12 @@
 package io.moorage.api.bundle;
 
+import io.moorage.api.ExecutorInfo;
 import io.moorage.api.Experimental;
 import io.moorage.api.RuntimeStatus;
+import io.moorage.api.TaskInfo;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A container image in the cluster's store, which a task names as {@code stored:sha256:HEX} in place of a registry's image. It is a
@@ -55,5 +58,11 @@ public record StoredImage(String bundleId) {
     /** Returns whether a bundle is an image. */
     public static boolean isImage(BundleManifest manifest) {
         return !manifest.parts().isEmpty() && manifest.parts().getFirst().equals(MARKER);
+    }
+
+    /** Returns the stored images of a task and of its executor. */
+    public static Stream<StoredImage> usedBy(TaskInfo task) {
+        return Stream.concat(task.container().stream(), task.executor().flatMap(ExecutorInfo::container).stream())
+                .flatMap(container -> parse(container.image()).stream());
     }
 }

@@ -7,6 +7,7 @@ import io.moorage.api.bundle.BundleEntry;
 import io.moorage.api.bundle.ImageBuild;
 import io.moorage.cli.client.FailedException;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -106,7 +107,7 @@ class BuildContextTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE"})
-    void shouldReadRulesWithAByteOrderMark(String charset) throws IOException {
+    void shouldReadRulesWithAByteOrderMark(Charset charset) throws IOException {
         Files.write(context.resolve(".dockerignore"), "\uFEFFa.go\r\n".getBytes(charset));
 
         assertThat(paths()).doesNotContain("a.go");

@@ -10,7 +10,6 @@ import io.moorage.api.bundle.ImageBuild;
 import io.moorage.api.bundle.StoredImage;
 import io.moorage.engine.change.Change;
 import io.moorage.engine.change.DurableChange;
-import io.moorage.engine.command.tasks.BundleAccess;
 import io.moorage.engine.registry.Registry;
 import io.moorage.link.Capabilities;
 import io.moorage.link.LaunchTerms;
@@ -118,7 +117,7 @@ public record CapabilityGate(
         if (TaskMailbox.isRequestedBy(task)) {
             needed.add(TaskMailbox.CAPABILITY);
         }
-        if (BundleAccess.images(task).findAny().isPresent()) {
+        if (StoredImage.usedBy(task).findAny().isPresent()) {
             needed.add(StoredImage.CAPABILITY);
         }
         var missing = Capabilities.missing(needed, agent.capabilities());

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.FetchUri;
 import io.moorage.api.TemporaryMount;
-import io.moorage.api.TemporaryMount.Type;
 import io.moorage.api.bundle.BundleManifest;
 import io.moorage.workload.format.Field;
 import io.moorage.workload.format.Values;
@@ -56,13 +55,13 @@ final class TemporaryFields {
             volume.invalid(
                     UPLOAD, "Must be the ID of an uploaded bundle. 'moor run' uploads a local path and sends its ID.");
         } else if (volume.isValid()) {
-            var type =
-                    Type.valueOf(volume.optionalText(TEMPORARY).orElse(UPLOAD).toUpperCase(Locale.ROOT));
+            var type = TemporaryMount.Type.valueOf(
+                    volume.optionalText(TEMPORARY).orElse(UPLOAD).toUpperCase(Locale.ROOT));
             try {
                 var content = new TemporaryMount(
                         type, volume.optionalText(detailField(type)).orElse(""));
                 return Optional.of(new ContainerInfo.Volume(
-                        type == Type.UPLOAD ? directory(path) : "",
+                        type == TemporaryMount.Type.UPLOAD ? directory(path) : "",
                         path,
                         volume.flag("readOnly"),
                         Optional.of(content)));
@@ -93,7 +92,7 @@ final class TemporaryFields {
 
     static void write(ObjectNode json, ContainerInfo.Volume volume, List<FetchUri> fetch) {
         var content = volume.temporary().orElseThrow();
-        if (content.type() == Type.UPLOAD) {
+        if (content.type() == TemporaryMount.Type.UPLOAD) {
             fetch.stream()
                     .filter(file -> fills(file, volume))
                     .forEach(file -> file.bundle().ifPresent(id -> json.put(UPLOAD, id)));
@@ -106,8 +105,8 @@ final class TemporaryFields {
         json.put("readOnly", volume.readOnly());
     }
 
-    private static String detailField(Type type) {
-        return type == Type.UPLOAD ? "file" : "options";
+    private static String detailField(TemporaryMount.Type type) {
+        return type == TemporaryMount.Type.UPLOAD ? "file" : "options";
     }
 
     private static String directory(String path) {

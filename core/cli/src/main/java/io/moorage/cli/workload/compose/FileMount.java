@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * One entry of a service's {@code configs} or {@code secrets}.
+ * One of a service's configs or secrets.
  *
  * @param declared the entry in the top-level section
  */

@@ -30,12 +30,6 @@ public final class BundleAccess {
                         !task.latest().terminal() && task.role().equals(role) && ImageBuild.isBuild(task.info()));
     }
 
-    /** Returns the stored images of a task and of its executor. */
-    public static Stream<StoredImage> images(TaskInfo task) {
-        return Stream.concat(task.container().stream(), task.executor().flatMap(ExecutorInfo::container).stream())
-                .flatMap(container -> StoredImage.parse(container.image()).stream());
-    }
-
     /** Returns the IDs of the bundles of a task and of its executor, including their images. */
     public static Stream<String> bundles(TaskInfo task) {
         var fetched = Stream.concat(Stream.of(task.command()), task.executor().map(ExecutorInfo::command).stream())
@@ -44,7 +38,7 @@ public final class BundleAccess {
         return Stream.of(
                         fetched,
                         task.python().stream().flatMap(python -> python.bundles().stream()),
-                        images(task).map(StoredImage::bundleId))
+                        StoredImage.usedBy(task).map(StoredImage::bundleId))
                 .flatMap(ids -> ids);
     }
 }
