@@ -128,6 +128,9 @@ record PythonSource(Path root, String entry, SortedMap<String, byte[]> files) {
     }
 
     private static byte[] content(Path file) throws IOException {
+        if (Files.notExists(file)) {
+            throw new IOException("'%s' does not exist.".formatted(file));
+        }
         if (!Files.isRegularFile(file) || !Files.isReadable(file) || Files.size(file) > FILE_BYTES_MAX) {
             throw new IOException("'%s' is not a readable file of at most 16 MiB.".formatted(file));
         }

@@ -72,7 +72,7 @@ class PythonSourceTest {
             Files.writeString(base.resolve(i + ".txt"), "-r %d.txt".formatted(i + 1));
         }
 
-        assertThatThrownBy(() -> read("r.txt", "-r gone.txt")).hasMessageContaining("gone.txt' is not a readable file");
+        assertThatThrownBy(() -> read("r.txt", "-r gone.txt")).hasMessageContaining("gone.txt' does not exist");
         assertThatThrownBy(() -> read("r.txt", "-r ../r.txt")).hasMessageContaining("is outside");
         assertThatThrownBy(() -> read("r.txt", "-r 0.txt")).hasMessageContaining("more than 100 files");
         assertThatThrownBy(() -> read("r.txt", "a".repeat(PythonSource.FILE_BYTES_MAX + 1)))
