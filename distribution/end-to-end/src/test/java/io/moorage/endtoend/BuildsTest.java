@@ -54,8 +54,11 @@ class BuildsTest {
                         .output())
                 .isEmpty();
 
+        var listLayers = "ls data/agent/builds/*/exported/*";
+        var exported = site.host.output(listLayers).lines().toList();
         site.write("app/page", "second");
         assertThat(team.output("moor run web.yaml")).contains("Using cache").doesNotContain("host-user 0");
+        assertThat(site.host.output(listLayers).lines()).containsAll(exported).hasSizeGreaterThan(exported.size());
 
         site.write("app/Dockerfile", dockerfile + "RUN echo broken-$((1 + 1)); exit 3\n");
         var failed = team.run("moor run web.yaml");

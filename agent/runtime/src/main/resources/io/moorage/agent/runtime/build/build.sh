@@ -73,7 +73,7 @@ lock_cache() {
     if ((${#unfinished[@]} > 0)); then
       if grep -qvFf /proc/sys/kernel/random/boot_id "${unfinished[@]}" || [[ -n $(find "$cache/unfinished" -type f -empty) ]] ||
         ! "${buildah[@]}" rm --all >/dev/null; then
-        rm -rf "$cache/storage"
+        rm -rf "$cache/storage" "$cache/exported"
       fi
       find "$TMPDIR" -mindepth 1 -maxdepth 1 ! -name 'buildah-cache*' -exec rm -rf {} +
       rm -f "${unfinished[@]}"
@@ -82,9 +82,41 @@ lock_cache() {
   flock --shared 9
 }
 
+digests() { grep -oE '[0-9a-f]{64}'; }
+
+# Writes a layout like that of 'buildah push ID dir:layout', without exporting the layers of recent builds again: Buildah skips
+# the files that an OCI layout has. That format drops parts of Docker's configuration, so the original is used. A layer is kept
+# under its uncompressed digest, which the agent verifies. The directories are the host's, because a hard link cannot cross mounts.
+export_new_layers() {
+  local id=$1 kept=$2/exported blobs=$3/layout/blobs/sha256 config layers files i entries=
+  config=$("${buildah[@]}" inspect --type image --format '{{.Config}}' "$id") || return
+  [[ $(printf %s "$config" | sha256sum) == "$id "* && $config =~ \"diff_ids\":\[([^]]+)\] ]] || return
+  mapfile -t layers < <(digests <<<"${BASH_REMATCH[1]}")
+  mkdir -p "$kept" "$blobs" || return
+  ln -t "$blobs" "${layers[@]/#/$kept/}" # A missing one is exported.
+  "${buildah[@]}" push --quiet --compression-format gzip --compression-level 0 "$id" oci:layout || return
+  [[ $(<"$blobs/$(digests <layout/index.json)") =~ \"layers\":\[([^]]+)\] ]] || return
+  mapfile -t files < <(digests <<<"${BASH_REMATCH[1]}")
+  ((${#files[@]} == ${#layers[@]})) || return
+  for i in "${!layers[@]}"; do
+    [[ -e layout/${layers[i]} ]] || mv "layout/blobs/sha256/${files[i]}" "layout/${layers[i]}" || return
+    entries+=",{\"digest\":\"sha256:${layers[i]}\"}"
+  done
+  touch -c "${layers[@]/#/layout/}"
+  ln -t "$kept" "${layers[@]/#/$3/layout/}"
+  find "$kept" -type f -mtime +0 -delete
+  printf %s "$config" >"layout/$id" &&
+    printf '{"config":{"digest":"sha256:%s"},"layers":[%s]}' "$id" "${entries#,}" >layout/manifest.json
+}
+
+export_image() {
+  export_new_layers "$@" 2>/dev/null ||
+    { rm -rf layout && "${buildah[@]}" push --quiet --disable-compression "$1" dir:layout; }
+}
+
 with_buildah() {
+  local option sandbox=$PWD
   mount_directories "$1"
-  local option
   export HOME=/run/build/home XDG_RUNTIME_DIR=/run/build/state TMPDIR=$cache/tmp
   export _CONTAINERS_USERNS_CONFIGURED='done' _CONTAINERS_ROOTLESS_UID=$2
   # As in Docker, a name without a registry is one of Docker Hub.
@@ -104,7 +136,7 @@ with_buildah() {
   : >/run/build/ignore
   "${buildah[@]}" build --isolation rootless --network host --layers --force-rm --format docker --identity-label=false \
     --ignorefile /run/build/ignore --iidfile /run/build/id --file "$PWD/Dockerfile" "${options[@]}" context &&
-    "${buildah[@]}" push --quiet --disable-compression "$(</run/build/id)" dir:layout || status=$?
+    export_image "$(sed 's/^sha256://' /run/build/id)" "$1" "$sandbox" || status=$?
   rm -f "$marker"
   return "$status"
 }
