@@ -3,6 +3,7 @@ package io.moorage.plugin.firewall;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.moorage.api.CommandInfo;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskInfo;
@@ -15,6 +16,7 @@ import io.moorage.api.isolation.Preparation;
 import io.moorage.testkit.agent.IsolatorContract;
 import io.moorage.testkit.agent.TaskRuntime;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +26,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -183,6 +186,31 @@ class FirewallTest extends IsolatorContract {
         nanos.addAndGet(HostTable.CHECK_NANOS);
 
         assertThat(firewall.watch(task.config().containerId()).isPresent()).isEqualTo(killed);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"program, true", "moorage:build, false"})
+    void shouldLoadRulesIntoATasksOwnNetworkUnlessItIsABuild(String program, boolean loaded, @TempDir Path proc)
+            throws IOException {
+        for (var process : List.of("self", "7")) {
+            Files.createFile(
+                    Files.createDirectories(proc.resolve(process + "/ns")).resolve("net"));
+        }
+        var plain = task(1000, 31_000, Map.of()).config();
+        var command = new CommandInfo(false, program, List.of(), new TreeMap<>(), List.of(), Optional.empty());
+        var config = plain.withTask(plain.task().toBuilder().command(command).build());
+        var networks = new PrivateNetworks(this::nft, proc);
+        var none = new Ranges(List.of());
+        networks.started(config.containerId(), 7);
+
+        networks.update(
+                config,
+                new Ruleset.Task(1000, none, Optional.empty(), Optional.empty(), false),
+                new Ruleset("host", 20_000, none),
+                true,
+                true);
+
+        assertThat(kernel.contains("tcp ackseq set 1000")).isEqualTo(loaded);
     }
 
     private Launch confined() {

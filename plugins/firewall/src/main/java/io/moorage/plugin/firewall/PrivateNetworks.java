@@ -4,6 +4,7 @@ import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.DockerOptions;
 import io.moorage.api.NamedNetwork;
+import io.moorage.api.bundle.ImageBuild;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -57,7 +58,9 @@ final class PrivateNetworks {
     void update(ContainerConfig config, Ruleset.Task task, Ruleset host, boolean services, boolean failsClosed) {
         var id = config.containerId();
         boolean tagged = task.uid() > 0 || services;
-        if (!tagged && !scripts.containsKey(id)) {
+        // A build's connections leave through slirp4netns, which the host's rules tag. Linux allows no tags in its user
+        // namespace.
+        if ((!tagged && !scripts.containsKey(id)) || ImageBuild.isBuild(config.task())) {
             return;
         }
         namespace(id).ifPresent(namespace -> {
