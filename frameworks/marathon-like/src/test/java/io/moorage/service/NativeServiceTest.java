@@ -66,6 +66,23 @@ class NativeServiceTest extends FormatScenario {
     }
 
     @Test
+    void shouldGiveTheProxyOnlyPublishedUdpPorts() {
+        host.request("PUT", "/v2/apps/old", "{'cmd':'run','portDefinitions':[{'port':5353,'protocol':'udp'}]}");
+        start("""
+                'image':'a','health':'none','ports':{'t':{'port':53,'publish':true},
+                'u':{'port':53,'protocol':'udp','publish':true},'private':{'port':54,'protocol':'udp'}}""");
+
+        var udp = host.get("/v2/discovery/apps/web").path("udpPorts");
+
+        assertThat(udp.findValuesAsText("servicePort")).containsExactly("53");
+        assertThat(ports().findValuesAsText("servicePort")).containsExactly("53");
+        assertThat(udp.at("/0/backends/0/port").asInt())
+                .isPositive()
+                .isNotEqualTo(ports().at("/0/backends/0/port").asInt());
+        assertThat(host.get("/v2/discovery/apps/old").has("udpPorts")).isFalse();
+    }
+
+    @Test
     void shouldChangeNothingForAnUnchangedFileAfterAFailoverOrInAnotherSpelling() {
         start(WEB + ",'env':{'B':1,'A':'x'},'mem':'1GiB'");
         var tasks = running();
@@ -166,7 +183,7 @@ class NativeServiceTest extends FormatScenario {
             'image':'a','health':'/x' | /health | Add 'port'
             'image':'a','port':80,'health':'healthz' | /health | starts with '/'
             'image':'a','port':80,'routes':['https://a.test'] | /routes/0 | without a scheme
-            'image':'a','port':53,'protocol':'udp','publish':true | /protocol | only TCP
+            'image':'a','port':53,'protocol':'udp','routes':['a.org'] | /protocol | only TCP
             'image':'a','port':80,'ports':{'b':80} | /ports/b/port | Another port
             'image':'a','port':80,'publish':true,'proxy':{'allow':['']} | /proxy/allow | addresses or networks
             'image':'a','labels':{'HAPROXY_0_VHOST':'a'} | /labels/HAPROXY_0_VHOST | Use 'routes'

@@ -10,10 +10,20 @@ import java.util.List;
  *
  * @param tasks the instances as DNS publishes them
  * @param createdAt in epoch milliseconds; 0 for an app from before release 0.3
+ * @param udpPorts the published UDP ports, which have no host names
  */
-public record Service(String id, List<Port> ports, List<DiscoveredTask> tasks, long createdAt) {
+public record Service(
+        String id,
+        List<Port> ports,
+        List<DiscoveredTask> tasks,
+        long createdAt,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Port> udpPorts) {
+    public Service(String id, List<Port> ports, List<DiscoveredTask> tasks, long createdAt) {
+        this(id, ports, tasks, createdAt, List.of());
+    }
+
     /**
-     * A TCP port as the proxy serves it.
+     * A port as the proxy serves it.
      *
      * @param servicePort the port on which the proxy listens; 0 for none
      * @param http whether the service port balances HTTP requests instead of connections

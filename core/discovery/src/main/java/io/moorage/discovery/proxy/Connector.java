@@ -26,21 +26,25 @@ final class Connector {
     private final Bootstrap bootstrap;
 
     Connector(EventLoop loop) {
+        this(
+                loop,
+                new Bootstrap()
+                        .channel(NioSocketChannel.class)
+                        .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
+                        .option(ChannelOption.SO_KEEPALIVE, true)
+                        // After a failed write, the instance's last words can still be read.
+                        .option(ChannelOption.AUTO_CLOSE, false));
+    }
+
+    /** @param sockets has the type and the options of the sockets */
+    Connector(EventLoop loop, Bootstrap sockets) {
         this.loop = loop;
-        bootstrap = new Bootstrap()
-                .group(loop)
-                .channel(NioSocketChannel.class)
-                .disableResolver()
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
-                .option(ChannelOption.SO_KEEPALIVE, true)
-                // After a failed write, the instance's last words can still be read.
-                .option(ChannelOption.AUTO_CLOSE, false)
-                .handler(new ChannelInitializer<>() {
-                    @Override
-                    protected void initChannel(Channel channel) {
-                        // The caller adds its handlers once the connection is open.
-                    }
-                });
+        bootstrap = sockets.group(loop).disableResolver().handler(new ChannelInitializer<>() {
+            @Override
+            protected void initChannel(Channel channel) {
+                // The caller adds its handlers once the connection is open.
+            }
+        });
     }
 
     /** @param failed gets the cause */

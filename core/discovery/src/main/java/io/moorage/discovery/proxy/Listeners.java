@@ -36,6 +36,7 @@ final class Listeners {
     private final Map<Integer, ServicePort> byPort = new HashMap<>();
     private final List<CompletableFuture<?>> draining = new ArrayList<>();
     private final Set<Integer> warned = new HashSet<>();
+    private final UdpPorts udp;
     private volatile int httpPort;
     private volatile int httpsPort;
     private boolean closing;
@@ -59,6 +60,7 @@ final class Listeners {
         this.certificates = certificates;
         this.challenges = challenges;
         httpAddress = new InetSocketAddress(config.host(), config.httpPort());
+        udp = new UdpPorts(loop, httpAddress.getAddress());
         for (var executor : loop.parent()) {
             var each = (EventLoop) executor;
             var connector = new Connector(each);
@@ -102,7 +104,7 @@ final class Listeners {
             return obsolete;
         });
         warned.retainAll(routes.byPort().keySet());
-        var opening = new ArrayList<CompletableFuture<?>>();
+        var opening = new ArrayList<CompletableFuture<?>>(udp.match(routes.byUdpPort()));
         routes.byPort().forEach((port, route) -> {
             var open = byPort.get(port);
             if (open != null) {
@@ -129,6 +131,7 @@ final class Listeners {
     /** Stops accepting connections, and completes when those in use have ended or timed out. */
     CompletableFuture<Void> shutdown() {
         closing = true;
+        udp.match(Map.of());
         byHost.forEach(this::drain);
         byPort.values().forEach(open -> drain(open.listener()));
         return all(draining);

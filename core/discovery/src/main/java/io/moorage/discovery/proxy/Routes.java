@@ -20,8 +20,13 @@ import java.util.stream.Collectors;
  * @param keys the keys of all instances that may receive traffic
  * @param conflicts a warning for each claim that lost
  */
-record Routes(Map<String, Site> byHost, Map<Integer, Route> byPort, Set<String> keys, Set<String> conflicts) {
-    static final Routes NONE = new Routes(Map.of(), Map.of(), Set.of(), Set.of());
+record Routes(
+        Map<String, Site> byHost,
+        Map<Integer, Route> byPort,
+        Map<Integer, Route> byUdpPort,
+        Set<String> keys,
+        Set<String> conflicts) {
+    static final Routes NONE = new Routes(Map.of(), Map.of(), Map.of(), Set.of(), Set.of());
 
     /** One port of a service, with its position in the round robin, which the {@link Balancer}'s lock guards. */
     static final class Route {
@@ -65,20 +70,29 @@ record Routes(Map<String, Site> byHost, Map<Integer, Route> byPort, Set<String> 
     }
 
     static Routes of(List<Service> services, ProxyConfig config) {
-        var routes = new Routes(new HashMap<>(), new HashMap<>(), new HashSet<>(), new HashSet<>());
+        var routes = new Routes(new HashMap<>(), new HashMap<>(), new HashMap<>(), new HashSet<>(), new HashSet<>());
         for (var service : services) {
             for (var port : service.ports()) {
-                if (config.groups().isEmpty() || !Collections.disjoint(config.groups(), port.groups())) {
+                if (isInGroups(port, config)) {
                     var route = new Route(service.id(), port);
                     port.backends().forEach(backend -> routes.keys.add(backend.key()));
                     port.allRoutes().forEach(rule -> routes.claim(rule, route));
                     if (port.servicePort() != 0 && config.servicePorts().test(port.servicePort())) {
-                        routes.claim(port.servicePort(), route);
+                        routes.claim(routes.byPort, "", route);
                     }
+                }
+            }
+            for (var port : service.udpPorts()) {
+                if (isInGroups(port, config) && config.servicePorts().test(port.servicePort())) {
+                    routes.claim(routes.byUdpPort, "/udp", new Route(service.id(), port));
                 }
             }
         }
         return routes;
+    }
+
+    private static boolean isInGroups(Service.Port port, ProxyConfig config) {
+        return config.groups().isEmpty() || !Collections.disjoint(config.groups(), port.groups());
     }
 
     /** Returns the host names for which an app names a certificate. */
@@ -95,10 +109,10 @@ record Routes(Map<String, Site> byHost, Map<Integer, Route> byPort, Set<String> 
                 .ifPresent(holder -> conflict(route, rule.host() + rule.path(), holder.route()));
     }
 
-    private void claim(int servicePort, Route route) {
-        var holder = byPort.putIfAbsent(servicePort, route);
+    private void claim(Map<Integer, Route> ports, String suffix, Route route) {
+        var holder = ports.putIfAbsent(route.port.servicePort(), route);
         if (holder != null) {
-            conflict(route, String.valueOf(servicePort), holder);
+            conflict(route, route.port.servicePort() + suffix, holder);
         }
     }
 

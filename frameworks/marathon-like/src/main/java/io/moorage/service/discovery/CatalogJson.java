@@ -16,6 +16,7 @@ import io.moorage.workload.json.JsonText;
 import io.moorage.workload.spec.LoadBalancerLabels;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Writes one app of the catalog. */
 final class CatalogJson {
@@ -154,8 +155,9 @@ final class CatalogJson {
         var routes = state.routes().published(app);
         var backends = orUnreachable(state, app, instances);
         var access = new LoadBalancerLabels(labels.labels());
-        labels.served().filter(index -> serves(access, index, addressLists)).forEach(index -> {
-            var port = ports.addObject();
+        var served = IntStream.concat(labels.served(), labels.servedOverUdp());
+        served.filter(index -> serves(access, index, addressLists)).forEach(index -> {
+            var port = (labels.enabled(index) ? ports : json.withArrayProperty("udpPorts")).addObject();
             writePort(port, labels, index, backends);
             access.addressList(index)
                     .forEach(network -> port.withArrayProperty("allowed").add(network));

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Writes what one app publishes through Traefik, and its public URLs. Only validated label values are written.
@@ -116,12 +117,14 @@ final class IngressJson {
 
     /** Returns the service ports that one of these proxies opens. */
     List<Integer> openPorts(List<Proxies.Frontend> frontends) {
-        return labels.served()
+        return IntStream.concat(labels.served(), labels.servedOverUdp())
                 .filter(index -> frontends.stream()
+                        .filter(frontend -> labels.enabled(index) || !frontend.traefik())
                         .filter(frontend -> serves(frontend, index) && frontend.mayOpen(labels.servicePort(index)))
                         .anyMatch(frontend ->
                                 (frontend.traefik() ? explicitPort(index) : labels.servicePort(index)) != 0))
                 .mapToObj(labels::servicePort)
+                .distinct()
                 .toList();
     }
 

@@ -55,7 +55,9 @@ record InstanceAddress(Instance instance, AppDefinition launched, List<Endpoint>
     /** Finds the endpoint that serves a port of the current definition: by name, service port or position. */
     Optional<Endpoint> serving(Networking.Port port, int index) {
         return first(own -> own.name().isPresent() && own.name().equals(port.name()))
-                .or(() -> first(own -> own.servicePort() != 0 && own.servicePort() == port.servicePort()))
+                .or(() -> first(own -> own.servicePort() != 0
+                        && own.servicePort() == port.servicePort()
+                        && own.protocol().contains("tcp") == port.protocol().contains("tcp")))
                 .or(() -> endpoints.stream().skip(index).findFirst());
     }
 

@@ -82,7 +82,8 @@ public final class AddressPolicy {
                         labels.served()
                                 .map(labels::servicePort)
                                 .filter(port -> port != 0)
-                                .mapToObj(port -> "service port " + port))
+                                .mapToObj(port -> "service port " + port),
+                        labels.servedOverUdp().mapToObj(index -> "UDP service port " + labels.servicePort(index)))
                 .flatMap(Function.identity());
     }
 }

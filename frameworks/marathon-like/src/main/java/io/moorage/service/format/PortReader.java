@@ -75,7 +75,7 @@ final class PortReader {
             claim(port, "port", protocol, number);
             claim(port, "hostPort", protocol, hostPort);
         }
-        claim(port, "publish", "", published.orElse(0));
+        claim(port, "publish", port.is("protocol", "udp") ? "udp" : "tcp", published.orElse(0));
         if (hostPort > 0 && published.equals(Optional.of(hostPort))) {
             port.invalid("publish", "Must differ from 'hostPort', which a proxy on the same host could not open.");
         }
@@ -102,9 +102,14 @@ final class PortReader {
                 .map(PortReader::route)
                 .distinct()
                 .toList();
-        if ((!routes.isEmpty() || published.isPresent())
-                && !port.text("protocol").contains("tcp")) {
-            port.invalid("protocol", "The proxies serve only TCP. To reach a UDP port from outside, set 'hostPort'.");
+        if (port.is("protocol", "udp")
+                && (!routes.isEmpty()
+                        || port.object("proxy")
+                                .filter(given -> given.is("mode", "http"))
+                                .isPresent())) {
+            port.invalid(
+                    "protocol",
+                    "Routes and the mode http serve only TCP. To reach a UDP port from outside, set 'publish'.");
         }
         if (routes.isEmpty() && published.isEmpty() && port.has("proxy")) {
             port.invalid("proxy", "Has no effect without 'routes' or 'publish'.");

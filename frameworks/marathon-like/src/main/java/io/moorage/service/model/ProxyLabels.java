@@ -105,9 +105,17 @@ public record ProxyLabels(AppDefinition app, Map<String, String> labels) {
                 && (servicePort < AppLimits.SERVICE_PORT_FIRST || servicePort > AppLimits.SERVICE_PORT_LAST);
     }
 
-    /** Returns the indexes of the ports that the proxy serves. */
+    /** Returns the indexes of the TCP ports that the proxy serves. */
     public IntStream served() {
         return IntStream.range(0, app.networking().ports().size()).filter(this::enabled);
+    }
+
+    /** Returns the indexes of the UDP ports that the built-in proxy serves. Only {@code publish} puts one there. */
+    public IntStream servedOverUdp() {
+        return IntStream.range(0, app.networking().ports().size())
+                .filter(index -> app.networking().ports().get(index).protocol().equals("udp")
+                        && exposure(index).isPresent()
+                        && servicePort(index) != 0);
     }
 
     private Optional<String> label(int index, String name) {

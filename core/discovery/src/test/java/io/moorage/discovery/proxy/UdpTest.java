@@ -1,0 +1,149 @@
+package io.moorage.discovery.proxy;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.discovery.catalog.Service;
+import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class UdpTest {
+    private final List<DatagramSocket> sockets = new ArrayList<>();
+    private ProxyFixture fixture;
+    private InetSocketAddress published;
+    private DatagramSocket instance;
+    private DatagramSocket client;
+
+    @BeforeEach
+    void start() throws IOException {
+        fixture = new ProxyFixture(TrustedClients.parse(List.of()), ProxyFixture.PATIENT);
+        published = new InetSocketAddress("127.0.0.1", fixture.tcpPort);
+        instance = socket("127.0.0.1");
+        client = socket("127.0.0.1");
+        serve(List.of(), instance);
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        sockets.forEach(DatagramSocket::close);
+        fixture.close();
+    }
+
+    @Test
+    void shouldReturnWholeRepliesToTheirClientsFromThePublishedPort() throws IOException {
+        var other = socket("127.0.0.1");
+        var large = "x".repeat(60_000);
+        send(client, large, published);
+        var first = expect(instance, large);
+        send(other, "b", published);
+        var second = expect(instance, "b");
+
+        send(instance, "to b", second);
+        send(instance, large, first);
+        send(instance, "again", first);
+
+        assertThat(expect(other, "to b")).isEqualTo(published);
+        expect(client, large);
+        expect(client, "again");
+    }
+
+    @Test
+    void shouldKeepAClientOnItsInstanceUntilThatIsWithdrawn() throws IOException {
+        var next = socket("127.0.0.1");
+        send(client, "1", published);
+        var session = expect(instance, "1");
+
+        serve(List.of(), next, instance);
+        send(client, "2", published);
+        assertThat(expect(instance, "2")).isEqualTo(session);
+
+        serve(List.of(), next);
+        send(client, "3", published);
+        expect(next, "3");
+    }
+
+    @Test
+    void shouldApplyTheAddressListAlsoToOpenSessions() throws IOException {
+        send(client, "before", published);
+        expect(instance, "before");
+
+        serve(List.of("127.0.0.2"), instance);
+        send(client, "excluded", published);
+        send(socket("127.0.0.2"), "listed", published);
+
+        expect(instance, "listed");
+    }
+
+    @Test
+    void shouldReplaceTheSessionThatHasBeenSilentLongest() throws IOException {
+        send(client, "silent", published);
+        var silent = expect(instance, "silent");
+        var active = socket("127.0.0.1");
+        send(active, "active", published);
+        var kept = expect(instance, "active");
+        for (int i = 0; i < UdpSessions.SESSIONS_MAX - 1; i++) {
+            try (var other =
+                    new DatagramSocket(new InetSocketAddress("127.1.%d.%d".formatted(i / 200, i % 200 + 1), 0))) {
+                send(other, "new", published);
+                expect(instance, "new");
+            }
+        }
+
+        send(instance, "lost", silent);
+        send(instance, "kept", kept);
+        expect(active, "kept");
+        send(client, "back", published);
+        send(instance, "reply", expect(instance, "back"));
+        expect(client, "reply");
+    }
+
+    @Test
+    void shouldOpenAPortOnceItIsFree() throws IOException {
+        var blocker = socket("127.0.0.1");
+        published = (InetSocketAddress) blocker.getLocalSocketAddress();
+        serve(List.of(), instance);
+        blocker.close();
+
+        fixture.proxy.poll();
+        send(client, "now", published);
+
+        expect(instance, "now");
+    }
+
+    private void serve(List<String> allowed, DatagramSocket... instances) throws IOException {
+        var backends = Stream.of(instances)
+                .map(one -> new Service.Backend("key" + one.getLocalPort(), "127.0.0.1", one.getLocalPort()))
+                .toList();
+        var port = new Service.Port(published.getPort(), false, List.of(), List.of(), backends, List.of(), allowed);
+        fixture.masters.serve(new Service("/dns", List.of(), List.of(), 0, List.of(port)));
+        fixture.proxy.poll();
+    }
+
+    private DatagramSocket socket(String host) throws IOException {
+        var socket = new DatagramSocket(new InetSocketAddress(host, 0));
+        sockets.add(socket);
+        socket.setSoTimeout(20_000);
+        return socket;
+    }
+
+    private static void send(DatagramSocket from, String text, SocketAddress to) throws IOException {
+        from.send(new DatagramPacket(text.getBytes(UTF_8), text.length(), to));
+    }
+
+    /** Returns the sender. */
+    private static SocketAddress expect(DatagramSocket at, String text) throws IOException {
+        var packet = new DatagramPacket(new byte[65_536], 65_536);
+        at.receive(packet);
+        assertThat(new String(packet.getData(), 0, packet.getLength(), UTF_8)).isEqualTo(text);
+        return packet.getSocketAddress();
+    }
+}
