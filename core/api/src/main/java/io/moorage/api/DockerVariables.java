@@ -21,6 +21,12 @@ public final class DockerVariables {
     public static final String USE_STOP_SIGNAL = "MOORAGE_USE_STOP_SIGNAL";
 
     /**
+     * With the value {@code true}, a container on the bridge can connect only to the names of services. It still accepts
+     * connections. The agent needs root and nft.
+     */
+    public static final String INTERNAL_NETWORK = "MOORAGE_INTERNAL_NETWORK";
+
+    /**
      * Not a variable, but the shell command of a health check that stands for the image's HEALTHCHECK. Without one, and on an older
      * agent, the shell runs it and it succeeds.
      */

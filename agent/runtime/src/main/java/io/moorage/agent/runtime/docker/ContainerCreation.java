@@ -173,6 +173,7 @@ final class ContainerCreation {
                 ? TenantBridge.OPTION.value()
                 : networkMode(container);
         host.withNetworkMode(mode);
+        InternalNetwork.describe(container, create);
         if (container.portMappings().isEmpty()) {
             return;
         }

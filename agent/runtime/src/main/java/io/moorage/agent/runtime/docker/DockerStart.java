@@ -93,6 +93,7 @@ final class DockerStart {
                 return new Outcome.ImageMissing();
             }
             TenantBridge.prepare(engine, isolation);
+            InternalNetwork.prepare(engine, container);
             NamedNetworks.require(engine, container.networks());
             groups.join(container, isolation);
             boolean fresh;

@@ -1,0 +1,100 @@
+package io.moorage.agent.runtime.docker;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.github.dockerjava.api.command.CreateContainerCmd;
+import io.moorage.api.DockerOptions;
+import io.moorage.api.DockerVariables;
+import io.moorage.api.containerizer.ContainerConfig;
+import java.io.IOException;
+import java.util.HexFormat;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Keeps a container with {@link DockerVariables#INTERNAL_NETWORK} from opening connections. The names of services still work,
+ * because they lead to the container's loopback interface. Blocks.
+ *
+ * <p>A container's command starts before the agent can enter its network. The rules are therefore the host's, and recognize
+ * the container by the prefix of its MAC address. They are the same for all agents and containers, and are never removed.
+ */
+final class InternalNetwork {
+    private static final String PREFIX = "6e:6f:6f";
+    private static final int TIMEOUT_SECONDS = 30;
+
+    private static final String RULES = """
+            add table inet moorage_internal
+            delete table inet moorage_internal
+            table inet moorage_internal {
+                chain input {
+                    type filter hook input priority -10
+                    %1$s
+                }
+                chain forward {
+                    type filter hook forward priority -10
+                    %1$s
+                }
+            }
+            """.formatted(
+                    "ct direction original meta iifkind \"bridge\" ether saddr & ff:ff:ff:00:00:00 == %s:00:00:00 reject"
+                            .formatted(PREFIX));
+
+    private InternalNetwork() {}
+
+    /** Call it before the container's network exists. Throws {@link IllegalArgumentException} if the network would be open. */
+    static void prepare(DockerEngine engine, ContainerConfig container) {
+        if (!isRequested(container)) {
+            return;
+        }
+        var parameters = container.task().container().orElseThrow().parameters();
+        if (!ContainerCreation.networkMode(container).equals("bridge")
+                || !container.networks().isEmpty()
+                || DockerOptions.value(parameters, "mac-address").isPresent()) {
+            throw failure("it works only on the bridge, and without 'mac-address'");
+        } else if (!engine.local()) {
+            throw failure("Docker runs on another host");
+        }
+        try {
+            load();
+        } catch (IOException e) {
+            throw failure("the agent needs root and the package nftables (%s)".formatted(e.getMessage()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw failure("the agent is stopping");
+        }
+    }
+
+    /** Marks the container that owns the network. */
+    static void describe(ContainerConfig container, CreateContainerCmd create) {
+        if (isRequested(container)) {
+            var rest = new byte[3];
+            ThreadLocalRandom.current().nextBytes(rest);
+            create.withMacAddress(PREFIX + ":" + HexFormat.ofDelimiter(":").formatHex(rest));
+        }
+    }
+
+    private static boolean isRequested(ContainerConfig container) {
+        return "true".equals(container.task().command().environment().get(DockerVariables.INTERNAL_NETWORK));
+    }
+
+    /** Runs at every launch, because an operator may have flushed the host's rules. */
+    private static void load() throws IOException, InterruptedException {
+        var process = new ProcessBuilder("nft", RULES).redirectErrorStream(true).start();
+        try {
+            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                throw new IOException("nft did not finish");
+            } else if (process.exitValue() != 0) {
+                var output = new String(process.getInputStream().readAllBytes(), UTF_8);
+                throw new IOException(
+                        "nft failed: " + output.lines().findFirst().orElse("no output"));
+            }
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    private static IllegalArgumentException failure(String cause) {
+        return new IllegalArgumentException("its network cannot be internal, as %s requests, because %s"
+                .formatted(DockerVariables.INTERNAL_NETWORK, cause));
+    }
+}
