@@ -5,9 +5,7 @@ import io.moorage.api.machine.MachineAttributes;
 import io.moorage.cli.client.MasterClient;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * The agents that can run a container now.
@@ -15,8 +13,6 @@ import java.util.regex.Pattern;
  * @param all entries of the master's list of agents
  */
 record Agents(List<JsonNode> all) {
-    private static final Pattern RANGE = Pattern.compile("(\\d{1,5})(?:-(\\d{1,5}))?");
-
     static Agents read(MasterClient master) {
         return new Agents(master.get("/moorage/v1/state?partial=true")
                 .orFail("Cannot list the agents.", "Run 'moor doctor' to diagnose the problem.")
@@ -38,14 +34,6 @@ record Agents(List<JsonNode> all) {
                                 (JsonNode agent) -> !agent.path("attributes").has(MachineAttributes.MACHINE))
                         .thenComparingDouble(Agents::freeMemory))
                 .map(agent -> agent.path("hostname").asText());
-    }
-
-    boolean offerPort(int port) {
-        return all.stream()
-                .flatMap(agent ->
-                        RANGE.matcher(agent.at("/resources/ports").asText()).results())
-                .anyMatch(range -> Integer.parseInt(range.group(1)) <= port
-                        && port <= Integer.parseInt(Objects.requireNonNullElse(range.group(2), range.group(1))));
     }
 
     private static double freeMemory(JsonNode agent) {

@@ -1,13 +1,15 @@
 package io.moorage.cli.workload.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.DockerVariables;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,23 +23,26 @@ final class Networking {
     private final List<Service> services;
     private final Pods pods;
     private final Project.Cluster cluster;
-    private final Supplier<Agents> agents;
 
-    Networking(Setting root, List<Service> services, Pods pods, Project.Cluster cluster, Supplier<Agents> agents) {
+    Networking(Setting root, List<Service> services, Pods pods, Project.Cluster cluster) {
         this.root = root;
         networks = root.get("networks");
         this.services = services;
         this.pods = pods;
         this.cluster = cluster;
-        this.agents = agents;
     }
 
     void translate() {
+        var closed = internalNetworks();
         services.stream().filter(service -> !pods.isMember(service)).forEach(this::setNetwork);
         for (var service : services) {
             var owner = pods.owner(service);
+            boolean internal = !owner.get("network_mode").present() && closed.containsAll(HostNames.networks(owner));
+            if (internal) {
+                service.json().withObjectProperty("env").put(DockerVariables.INTERNAL_NETWORK, "true");
+            }
             if (hasName(owner)) {
-                Port.listed(service).forEach(port -> Ports.add(owner, port, agents));
+                Port.listed(service).forEach(port -> Ports.add(owner, port, internal));
                 new TraefikLabels(service, services).addRoutes(owner);
                 UnlistedPorts.of(service, HostNames.of(service, services, any -> true), services)
                         .forEach(number -> Ports.declare(owner, number, "tcp"));
@@ -57,6 +62,20 @@ final class Networking {
             networks.warn(
                     "decide only which names a service gets; all tasks of a role can reach each other's addresses");
         }
+    }
+
+    private Set<String> internalNetworks() {
+        var internal = new HashSet<String>();
+        networks.entries().forEach((key, network) -> {
+            // Docker's bridge is what the containers get.
+            if (network.json().path("driver").asText().equals("bridge")) {
+                network.get("driver").skip();
+            }
+            if (network.get("internal").flag(false)) {
+                internal.add(key);
+            }
+        });
+        return internal;
     }
 
     private void setNetwork(Service service) {

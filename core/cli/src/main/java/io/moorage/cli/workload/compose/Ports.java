@@ -2,7 +2,6 @@ package io.moorage.cli.workload.compose;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.discovery.ServiceAddresses;
-import java.util.function.Supplier;
 
 /** Writes a service's ports in the format {@code moorage: 1}. Each is named after its protocol and number, such as tcp80. */
 final class Ports {
@@ -10,20 +9,21 @@ final class Ports {
 
     private Ports() {}
 
-    static void add(Service service, Port port, Supplier<Agents> agents) {
+    /** @param internal whether all of the service's networks are internal */
+    static void add(Service service, Port port, boolean internal) {
         var json = declare(service, port.number(), port.protocol());
         if (port.published().isEmpty()) {
             if (port.isUdp()) {
                 port.from().warn("cannot be reached by the service's name, which supports only TCP");
             }
-        } else if (port.isUdp()) {
-            publishUdp(port, port.published().get(), json, agents);
+        } else if (internal) {
+            port.from().warn("is not published, as in Compose, because all of the service's networks are internal");
         } else if (!port.address().isEmpty() && !port.address().matches(LOOPBACK)) {
             port.from()
                     .warn(
                             "is not published, because the proxy cannot limit a port to one address; remove the address, or use 'moor port-forward'");
         } else {
-            publishTcp(port, port.published().get(), json);
+            publish(port, port.published().get(), json);
         }
     }
 
@@ -37,7 +37,7 @@ final class Ports {
         return protocol.equals("udp") ? json.put("protocol", protocol) : json;
     }
 
-    private static void publishTcp(Port port, int outer, ObjectNode json) {
+    private static void publish(Port port, int outer, ObjectNode json) {
         var earlier = json.path("publish");
         if (earlier.isInt() && earlier.asInt() != outer) {
             port.from()
@@ -55,19 +55,6 @@ final class Ports {
             json.put("publish", "auto");
         } else {
             json.put("publish", outer);
-        }
-    }
-
-    /** The proxy serves only TCP, so a UDP port is opened on the service's agent. */
-    private static void publishUdp(Port port, int outer, ObjectNode json, Supplier<Agents> agents) {
-        if (outer != 0 && port.address().isEmpty() && agents.get().offerPort(outer)) {
-            json.put("hostPort", outer);
-        } else if (outer != 0) {
-            port.from()
-                    .warn("gets a random port on its agent, which 'moor describe' shows; "
-                            + (port.address().isEmpty()
-                                    ? "for port %d, add it to an agent's --resources".formatted(outer)
-                                    : "for a fixed one, remove the address"));
         }
     }
 }

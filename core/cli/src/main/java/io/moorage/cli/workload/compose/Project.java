@@ -222,7 +222,7 @@ final class Project {
         hosts.pin(stored, this::agents);
         hosts.warnOfMoves();
         var pods = new Pods(all);
-        new Networking(root, all, pods, inputs.cluster(), this::agents).translate();
+        new Networking(root, all, pods, inputs.cluster()).translate();
         var ordered = dependencies.write(pods);
         all.forEach(Project::addExtension);
         pods.join();

@@ -28,6 +28,7 @@ class FormatTranslationTest {
               bound: {driver_opts: {type: none, o: bind, device: /srv/b}}
               remote: {driver_opts: {type: nfs, o: addr=nas, device: ':/x'}}
             secrets: {key: {file: app/main.py}, stored: {external: true, name: tls/key}}
+            networks: {back: {internal: true}, front: }
             configs: {motd: {content: '{{hello}}'}}
             """;
 
@@ -64,7 +65,11 @@ class FormatTranslationTest {
             ports: ['8080:80', 81], expose: [80]   | /ports              | {tcp80:{port:80,publish:8080},tcp81:{port:81,publish:auto}}
             ports: ['127.0.0.1:8080:80']           | /ports/tcp80/proxy  | {allow:[127.0.0.0/8,::1/128]}
             ports: ['10.0.0.1:8080:80']            | /ports              | {tcp80:{port:80}}
-            ports: ['53:53/udp', '54:54/udp']      | /ports              | {udp53:{port:53,protocol:udp,hostPort:53},udp54:{port:54,protocol:udp}}
+            ports: ['54:53/udp', '54:53']          | /ports              | {udp53:{port:53,protocol:udp,publish:54},tcp53:{port:53,publish:54}}
+            ports: ['127.0.0.1:53:53/udp']         | /ports/udp53/proxy  | {allow:[127.0.0.0/8,::1/128]}
+            networks: [back]                       | /env/MOORAGE_INTERNAL_NETWORK | true
+            networks: [back], ports: ['80:80']     | /ports              | {tcp80:{port:80}}
+            networks: [back, front]                | /env/MOORAGE_INTERNAL_NETWORK | -
             image: postgres                        | /ports              | {tcp5432:{port:5432}}
             volumes: ['data:/d/']                  | /volumes            | {/d:{name:p_data,size:1GiB}}
             volumes: ['big:/d:ro']                 | /volumes            | {/d:{name:shared,size:20GiB,readOnly:true}}

@@ -100,7 +100,7 @@ final class Translation implements Project.Cluster {
     @Override
     public Agents agents() {
         return new Agents(Json.elements(Json.read("""
-                [{"hostname": "full", "resources": {"mem": 9000, "ports": "[53-53, 31000-32000]"}, "used": {"mem": 8000}},
+                [{"hostname": "full", "resources": {"mem": 9000}, "used": {"mem": 8000}},
                  {"hostname": "free", "resources": {"mem": 4000}},
                  {"hostname": "rented", "resources": {"mem": 64000}, "attributes": {"moorage.machine": "m"}}]""")));
     }
