@@ -7,6 +7,7 @@ import io.moorage.discovery.catalog.Service;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ class UdpTest {
     @BeforeEach
     void start() throws IOException {
         fixture = new ProxyFixture(TrustedClients.parse(List.of()), ProxyFixture.PATIENT);
-        published = new InetSocketAddress("127.0.0.1", fixture.tcpPort);
+        published = new InetSocketAddress(InetAddress.getLoopbackAddress(), fixture.tcpPort);
         instance = socket("127.0.0.1");
         client = socket("127.0.0.1");
         serve(List.of(), instance);
