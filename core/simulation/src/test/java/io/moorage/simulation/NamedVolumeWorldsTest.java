@@ -24,6 +24,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -60,8 +62,12 @@ class NamedVolumeWorldsTest {
     @Test
     void shouldDetectAMoveThatLosesTheLastWrites() {
         var run = new Run(1, false);
+        run.move();
+        assertThat(run.volume().generation()).isEqualTo(2);
+
         run.disks.forEach(disk -> disk.skipsLastPass = true);
-        assertThatThrownBy(run::withFaults).hasMessageContaining("outdated data");
+        assertThatThrownBy(() -> IntStream.range(0, 10).forEach(attempt -> run.move()))
+                .hasMessageContaining("outdated data");
     }
 
     /** A scheduler that knows nothing of volumes and tries every agent, so that only the master and agents protect the data. */
@@ -74,14 +80,13 @@ class NamedVolumeWorldsTest {
         @Override
         public Scheduler create(Start start) {
             var inner = keeper.create(start);
-            return delivery -> new Batch(inner.on(delivery).calls().stream()
-                    .filter(call -> !(call instanceof SchedulerCall.Revive))
-                    .map(call -> rewrite(
-                            call,
-                            new Filters(Duration.ofMillis(2_000
-                                    + Math.floorMod(
-                                            delivery.entropy() ^ call.toString().hashCode(), 4_000)))))
-                    .toList());
+            return delivery -> {
+                var random = new SplittableRandom(delivery.entropy());
+                return new Batch(inner.on(delivery).calls().stream()
+                        .filter(call -> !(call instanceof SchedulerCall.Revive))
+                        .map(call -> rewrite(call, new Filters(Duration.ofMillis(random.nextLong(2_000, 6_000)))))
+                        .toList());
+            };
         }
 
         private SchedulerCall rewrite(SchedulerCall call, Filters filters) {
@@ -150,11 +155,19 @@ class NamedVolumeWorldsTest {
             cluster.run(Duration.ofMinutes(3));
         }
 
+        void move() {
+            ask(new VolumeChange.Move(Role.DEFAULT, NAME, Optional.empty()));
+            cluster.run(Duration.ofMinutes(2));
+        }
+
         Set<String> withFaults() {
             var faults = new Weather(cluster);
             faults.blow(Duration.ofSeconds(1), Duration.ofSeconds(50));
             for (int i = 0; i < 40; i++) {
                 ask(new VolumeChange.StoreAvailable());
+                if (i % 20 == 0) {
+                    outlastLease();
+                }
                 switch (world.below(12)) {
                     case 0 -> destroyDisk(world.below(disks.size()));
                     case 1, 2, 3 -> recover(world.chance(0.2));
@@ -175,6 +188,16 @@ class NamedVolumeWorldsTest {
                     () -> volume.state() == NamedVolume.State.READY && cluster.running(NAME) == 1);
             cluster.run(Duration.ofSeconds(5));
             return world.reached().keySet();
+        }
+
+        /** The random faults rarely keep the holder's agent down for that long while its task runs. */
+        private void outlastLease() {
+            var holders = cluster.agents().stream()
+                    .filter(agent -> agent.agentId().equals(volume.holder()))
+                    .toList();
+            holders.forEach(SimAgent::kill);
+            cluster.run(Duration.ofSeconds(30));
+            holders.forEach(SimAgent::boot);
         }
 
         private void destroyDisk(int index) {
