@@ -26,7 +26,8 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "proxy",
-        description = "Run a load balancer for services: TCP by service port, HTTP and HTTPS by host name and path.",
+        description =
+                "Run a load balancer for services: TCP and UDP by service port, HTTP and HTTPS by host name and path.",
         footer = {
             "",
             "Give a service a host name with 'routes'. The proxy learns the other masters by itself.",
