@@ -109,6 +109,7 @@ class RandomWorldsTest {
 
     /** Give the seed of a failure text to see it again: {@code -Dmoorage.simulation.seed=N}. */
     @Test
+    @Timeout(value = 10, unit = TimeUnit.MINUTES) // It shares the CPUs with the worlds of the other tests.
     void shouldLiveTheSameLifeTwice() {
         // given
         long seed = Long.getLong("moorage.simulation.seed", 19);
