@@ -17,6 +17,7 @@ record TestWheels(Path directory) {
      * A build backend without dependencies, for a project with the module {@code NAME.py}. It reads {@code requires.txt}, and runs
      * {@code build.sh} if that exists.
      */
+    @SuppressWarnings("InlineFormatString") // It is a program of its own.
     private static final String BACKEND = """
             import os, pathlib, subprocess, zipfile
             name = "%s"
