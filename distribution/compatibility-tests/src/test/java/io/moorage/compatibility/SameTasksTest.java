@@ -57,12 +57,15 @@ class SameTasksTest {
             "files",
             "role");
 
-    /** Writes one file for each task. The user and the limits appear as further variables. */
+    /**
+     * Writes one file for each task. The user and the limits appear as further variables. The file is written outside the
+     * directory that the test lists, and moved there when complete.
+     */
     private static final String PROBE = """
             out="$(dirname "$0")/seen/$1${MOORAGE_INDEX:+-$MOORAGE_INDEX}${MESOS_CONTAINER_NAME:+-$MESOS_CONTAINER_NAME}"
             { env; echo "(user)=$(id -u)"; echo "(umask)=$(umask)"; echo "(open files)=$(ulimit -n)"
-              echo "(files)=$(ls -A | grep -v '^[.]moor' | xargs)"; echo "(input)=$(readlink /proc/$$/fd/0)"; } > "$out.$$.new"
-            mv "$out.$$.new" "$out"
+              echo "(files)=$(ls -A | grep -v '^[.]moor' | xargs)"; echo "(input)=$(readlink /proc/$$/fd/0)"; } > "$0.${out##*/}.$$"
+            mv "$0.${out##*/}.$$" "$out"
             [ -z "$MARATHON_APP_ID" ] || exec sleep 3600
             """;
 
