@@ -13,6 +13,7 @@ import java.util.Optional;
  *     these statuses. Each new body causes a status update.
  * @param quickStart see {@link #withQuickStart}; since 0.5
  * @param failureThreshold see {@link #withFailureThreshold}; since 0.5
+ * @param startInterval see {@link #withStartInterval}; since 0.5
  */
 public record CheckInfo(
         HealthCheck.Probe probe,
@@ -27,7 +28,10 @@ public record CheckInfo(
         Boolean quickStart,
 
         @Compatible("An older agent reports the first failure.")
-        Optional<FailureThreshold> failureThreshold) {
+        Optional<FailureThreshold> failureThreshold,
+
+        @Compatible("An older agent notices the first pass later.")
+        Optional<Duration> startInterval) {
     /**
      * The number of failures in a row that is reported after a pass.
      *
@@ -43,6 +47,7 @@ public record CheckInfo(
 
     public CheckInfo {
         quickStart = Boolean.TRUE.equals(quickStart);
+        startInterval = startInterval == null ? Optional.empty() : startInterval;
         failureThreshold = failureThreshold == null ? Optional.empty() : failureThreshold;
         reportBodyUntil = reportBodyUntil == null ? List.of() : List.copyOf(reportBodyUntil);
     }
@@ -59,7 +64,7 @@ public record CheckInfo(
             Duration interval,
             Duration timeout,
             List<Integer> reportBodyUntil) {
-        this(probe, delay, interval, timeout, reportBodyUntil, false, Optional.empty());
+        this(probe, delay, interval, timeout, reportBodyUntil, false, Optional.empty(), Optional.empty());
     }
 
     /**
@@ -69,7 +74,17 @@ public record CheckInfo(
      * @since 0.5
      */
     public CheckInfo withQuickStart() {
-        return new CheckInfo(probe, delay, interval, timeout, reportBodyUntil, true, failureThreshold);
+        return new CheckInfo(probe, delay, interval, timeout, reportBodyUntil, true, failureThreshold, startInterval);
+    }
+
+    /**
+     * Returns a copy with a quick start and the pause of {@link HealthCheck#withStartInterval}.
+     *
+     * @since 0.5
+     */
+    public CheckInfo withStartInterval(Duration pause) {
+        return new CheckInfo(
+                probe, delay, interval, timeout, reportBodyUntil, true, failureThreshold, Optional.of(pause));
     }
 
     /**
@@ -90,6 +105,7 @@ public record CheckInfo(
                 timeout,
                 reportBodyUntil,
                 quickStart,
-                Optional.of(new FailureThreshold(failures, passingStatuses)));
+                Optional.of(new FailureThreshold(failures, passingStatuses)),
+                startInterval);
     }
 }

@@ -3,6 +3,7 @@ package io.moorage.api;
 import io.moorage.api.format.Compatible;
 import io.moorage.api.format.TypeName;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * A health check that the agent performs on a running task.
@@ -13,6 +14,7 @@ import java.time.Duration;
  * @param ipv6 whether a probe of a host port connects to {@code ::1} instead of {@code 127.0.0.1}
  * @param ignoreHttp1xx whether an attempt that receives only a status from 100 to 199 counts as neither success nor failure
  * @param quickStart see {@link #withQuickStart}; since 0.5
+ * @param startInterval see {@link #withStartInterval}; since 0.5
  */
 public record HealthCheck(
         Probe probe,
@@ -29,12 +31,16 @@ public record HealthCheck(
         Boolean ignoreHttp1xx,
 
         @Compatible("An older agent probes at the normal interval from the start.")
-        Boolean quickStart) {
+        Boolean quickStart,
+
+        @Compatible("An older agent notices the first pass later.")
+        Optional<Duration> startInterval) {
     public HealthCheck {
         // Records of the first release lack these fields.
         ipv6 = Boolean.TRUE.equals(ipv6);
         ignoreHttp1xx = Boolean.TRUE.equals(ignoreHttp1xx);
         quickStart = Boolean.TRUE.equals(quickStart);
+        startInterval = startInterval == null ? Optional.empty() : startInterval;
     }
 
     /** Creates a check without a quick start. */
@@ -47,7 +53,17 @@ public record HealthCheck(
             int maxConsecutiveFailures,
             Boolean ipv6,
             Boolean ignoreHttp1xx) {
-        this(probe, delay, interval, timeout, gracePeriod, maxConsecutiveFailures, ipv6, ignoreHttp1xx, false);
+        this(
+                probe,
+                delay,
+                interval,
+                timeout,
+                gracePeriod,
+                maxConsecutiveFailures,
+                ipv6,
+                ignoreHttp1xx,
+                false,
+                Optional.empty());
     }
 
     /** Creates a check that uses IPv4 and counts every attempt. */
@@ -68,8 +84,22 @@ public record HealthCheck(
      * @since 0.5
      */
     public HealthCheck withQuickStart() {
+        return quick(startInterval);
+    }
+
+    /**
+     * Returns a copy with a quick start in which a TCP or HTTP probe repeats after this pause, for a task that clients
+     * wait for. The agent lengthens the pause after 30 seconds, and while many tasks start.
+     *
+     * @since 0.5
+     */
+    public HealthCheck withStartInterval(Duration pause) {
+        return quick(Optional.of(pause));
+    }
+
+    private HealthCheck quick(Optional<Duration> pause) {
         return new HealthCheck(
-                probe, delay, interval, timeout, gracePeriod, maxConsecutiveFailures, ipv6, ignoreHttp1xx, true);
+                probe, delay, interval, timeout, gracePeriod, maxConsecutiveFailures, ipv6, ignoreHttp1xx, true, pause);
     }
 
     /**

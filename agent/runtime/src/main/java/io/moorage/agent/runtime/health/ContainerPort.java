@@ -27,6 +27,8 @@ record ContainerPort(String ip, int port, long pid) {
     /** How long a proxy may take to close a connection that the container has refused. */
     private static final Duration PROXY_CLOSE_MAX = Duration.ofSeconds(1);
 
+    private static final Duration SECOND_ATTEMPT = Duration.ofMillis(5);
+
     private static final String LISTEN = "0A";
 
     /** 127.0.0.0/8, also mapped to IPv6, and ::1, as a little-endian kernel prints them. */
@@ -48,20 +50,35 @@ record ContainerPort(String ip, int port, long pid) {
      * a connection through the published port must stay open.
      */
     boolean listens(String publishedHost, int publishedPort) {
-        if (TcpProbe.run(Stream.of(ip), port, DIRECT_TIMEOUT, true).works()) {
+        if (acceptsDirectly()) {
             return true;
         }
         try (var socket = new Socket()) {
             int millis = (int) PROXY_CLOSE_MAX.toMillis();
             MarkedSockets.connect(socket, new InetSocketAddress(publishedHost, publishedPort), millis, true);
-            socket.setSoTimeout(millis);
-            try {
-                return socket.getInputStream().read() >= 0;
-            } catch (SocketTimeoutException stillOpen) {
-                return true;
-            }
+            // The program may have opened its port between the two connections.
+            return sendsWithin(socket, SECOND_ATTEMPT)
+                    .or(() -> Optional.of(true).filter(any -> acceptsDirectly()))
+                    .or(() -> sendsWithin(socket, PROXY_CLOSE_MAX))
+                    .orElse(true);
         } catch (IOException e) {
             return false;
+        }
+    }
+
+    private boolean acceptsDirectly() {
+        return TcpProbe.run(Stream.of(ip), port, DIRECT_TIMEOUT, true).works();
+    }
+
+    /** Returns true if the peer sends a byte, false if it closes, and nothing if it stays silent. */
+    private static Optional<Boolean> sendsWithin(Socket socket, Duration timeout) {
+        try {
+            socket.setSoTimeout((int) timeout.toMillis());
+            return Optional.of(socket.getInputStream().read() >= 0);
+        } catch (SocketTimeoutException stillOpen) {
+            return Optional.empty();
+        } catch (IOException closed) {
+            return Optional.of(false);
         }
     }
 

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -34,6 +35,7 @@ public final class HealthChecker implements AutoCloseable {
     private final HealthListener listener;
     private final Map<ContainerId, List<Watch>> watches = new ConcurrentHashMap<>();
     private final Map<ContainerId, Long> suspendedNanos = new ConcurrentHashMap<>();
+    private final Set<Watch> urgent = ConcurrentHashMap.newKeySet();
     private final ScheduledThreadPoolExecutor timer;
     private final ExecutorService probes;
 
@@ -117,6 +119,15 @@ public final class HealthChecker implements AutoCloseable {
         return !watch.over() && watches.getOrDefault(watch.id(), List.of()).contains(watch);
     }
 
+    private Duration pause(Watch watch) {
+        if (watch.urgent()) {
+            urgent.add(watch);
+        } else {
+            urgent.remove(watch);
+        }
+        return watch.pause(urgent.size());
+    }
+
     private void after(Duration pause, Watch watch) {
         try {
             var unused =
@@ -128,10 +139,11 @@ public final class HealthChecker implements AutoCloseable {
 
     private void probe(Watch watch) {
         if (!wanted(watch)) {
+            urgent.remove(watch);
             return;
         }
         if (suspendedNanos.containsKey(watch.id())) {
-            after(watch.pause(), watch);
+            after(pause(watch), watch);
             return;
         }
         long start = System.nanoTime();
@@ -150,7 +162,9 @@ public final class HealthChecker implements AutoCloseable {
                     e);
         }
         if (wanted(watch)) {
-            after(watch.pause(), watch);
+            after(pause(watch), watch);
+        } else {
+            urgent.remove(watch);
         }
     }
 

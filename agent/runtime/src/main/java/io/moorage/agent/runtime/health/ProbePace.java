@@ -19,8 +19,16 @@ final class ProbePace {
     private static final Duration COMMAND_PAUSE_MIN = Duration.ofMillis(500);
     private static final Duration COMMAND_PAUSE_MAX = Duration.ofSeconds(2);
 
+    /** A start interval grows to this fraction of the time since the start: 10 ms after 30 seconds. */
+    private static final int START_INTERVAL_DIVISOR = 3000;
+
+    /** Each check that uses a start interval adds this much to the shortest one, which limits an agent to 500 probes a second. */
+    private static final Duration START_INTERVAL_SHARE = Duration.ofMillis(2);
+
+    private static final Duration START_INTERVAL_MIN = Duration.ofMillis(5);
+
     private final CheckInfo check;
-    private boolean quick;
+    private volatile boolean quick;
     private Duration nextCounted;
 
     /** @param passed whether the check passed before the agent restarted */
@@ -32,6 +40,25 @@ final class ProbePace {
 
     Duration delay() {
         return quick ? Duration.ZERO : check.delay();
+    }
+
+    /** Returns whether the check waits for its first pass with a start interval. Any thread may call it. */
+    boolean urgent() {
+        return quick && check.startInterval().isPresent() && !(check.probe() instanceof HealthCheck.Command);
+    }
+
+    /** @param urgentChecks the number of the agent's checks that are {@link #urgent} */
+    Duration pause(Duration sinceStart, int urgentChecks) {
+        var usual = pause(sinceStart);
+        if (!urgent()) {
+            return usual;
+        }
+        var pause = Collections.max(List.of(
+                check.startInterval().orElseThrow(),
+                START_INTERVAL_MIN,
+                START_INTERVAL_SHARE.multipliedBy(urgentChecks),
+                sinceStart.dividedBy(START_INTERVAL_DIVISOR)));
+        return Collections.min(List.of(pause, usual));
     }
 
     Duration pause(Duration sinceStart) {

@@ -49,8 +49,10 @@ final class Watch {
     static Watch ofHealth(ContainerConfig container, ProbeHosts hosts, HealthTally tally) {
         var check = tally.check();
         var schedule = new CheckInfo(check.probe(), check.delay(), check.interval(), check.timeout());
-        return new Watch(
-                container, hosts, check.quickStart() ? schedule.withQuickStart() : schedule, tally, Optional.empty());
+        if (check.quickStart()) {
+            schedule = check.startInterval().map(schedule::withStartInterval).orElse(schedule.withQuickStart());
+        }
+        return new Watch(container, hosts, schedule, tally, Optional.empty());
     }
 
     static Watch ofCheck(ContainerConfig container, ProbeHosts hosts, CheckInfo check, Optional<CheckStatus> last) {
@@ -69,8 +71,12 @@ final class Watch {
         return schedule.timeout();
     }
 
-    Duration pause() {
-        return pace.pause(sinceStart());
+    boolean urgent() {
+        return pace.urgent();
+    }
+
+    Duration pause(int urgentChecks) {
+        return pace.pause(sinceStart(), urgentChecks);
     }
 
     private Duration sinceStart() {

@@ -2,6 +2,7 @@ package io.moorage.agent.runtime.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.api.AgentId;
 import io.moorage.api.CheckInfo;
@@ -16,6 +17,7 @@ import io.moorage.api.TaskInfo;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
@@ -25,6 +27,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -33,6 +36,7 @@ class QuickStartTest {
     private static final Duration INTERVAL = Duration.ofSeconds(10);
     private static final CheckInfo HTTP =
             new CheckInfo(new HealthCheck.Http("http", 80, "/"), Duration.ZERO, INTERVAL, INTERVAL);
+    private static final Duration START_INTERVAL = Duration.ofMillis(10);
     private static final String CONTAINER_IP = "127.0.0.2";
 
     private final LinkedBlockingQueue<HealthReport> reports = new LinkedBlockingQueue<>();
@@ -59,6 +63,63 @@ class QuickStartTest {
         assertThat(pace.counts(true, at)).isTrue();
         assertThat(pace.counts(false, at)).isTrue();
         assertThat(pace.pause(at)).isEqualTo(INTERVAL);
+    }
+
+    @Test
+    void shouldKeepTheStartIntervalForHalfAMinuteWithoutCountingMoreFailures() {
+        var pace = new ProbePace(HTTP.withStartInterval(START_INTERVAL), false);
+        int counted = 0;
+        for (var at = pace.delay(); at.toSeconds() < 30; at = at.plus(START_INTERVAL)) {
+            assertThat(pace.pause(at, 1)).isEqualTo(START_INTERVAL);
+            counted += pace.counts(false, at) ? 1 : 0;
+        }
+        assertThat(counted).isEqualTo(3);
+        assertThat(pace.pause(Duration.ofMinutes(5), 1)).isEqualTo(Duration.ofMillis(100));
+        assertThat(pace.pause(Duration.ofDays(1), 1)).isEqualTo(Duration.ofSeconds(1));
+
+        assertThat(pace.counts(true, Duration.ofSeconds(30))).isTrue();
+        assertThat(pace.urgent()).isFalse();
+        assertThat(pace.pause(Duration.ofSeconds(30), 1)).isEqualTo(INTERVAL);
+    }
+
+    @Test
+    void shouldLimitWhatStartIntervalsCostTheAgent() {
+        var pace = new ProbePace(HTTP.withStartInterval(Duration.ofMillis(-1)), false);
+        var command = new HealthCheck.Command(CommandInfo.shell("true", Map.of()));
+        var commands = new CheckInfo(command, Duration.ZERO, INTERVAL, INTERVAL).withStartInterval(START_INTERVAL);
+
+        assertThat(pace.pause(Duration.ZERO, 1)).isEqualTo(Duration.ofMillis(5));
+        assertThat(pace.pause(Duration.ZERO, 20)).isEqualTo(Duration.ofMillis(40));
+        assertThat(pace.pause(Duration.ZERO, 1000)).isEqualTo(Duration.ofMillis(100));
+        assertThat(new ProbePace(commands, false).pause(Duration.ZERO, 1)).isEqualTo(Duration.ofMillis(500));
+    }
+
+    /** A quick start alone sends fewer than 200 probes in the two minutes that a test may take. */
+    @Test
+    void shouldRepeatAnHttpProbeAtTheStartIntervalWhileAModelLoads() throws Exception {
+        var requests = new AtomicInteger();
+        var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(requests.incrementAndGet() < 200 ? 503 : 200, -1);
+            exchange.close();
+        });
+        server.start();
+        try {
+            var probe = new HealthCheck.Http("http", server.getAddress().getPort(), "/");
+            var check = new HealthCheck(probe, Duration.ZERO, INTERVAL, INTERVAL, Duration.ofHours(1), 1);
+            var task = TaskInfo.builder(new TaskId("t"), new AgentId("a"))
+                    .healthChecks(List.of(check.withStartInterval(START_INTERVAL)));
+            checker.watch(config(task.build()), "");
+
+            var report = next();
+            while (report instanceof HealthReport.Unhealthy slow) {
+                assertThat(slow.consecutiveFailures()).isZero();
+                report = next();
+            }
+            assertThat(report).isInstanceOf(HealthReport.Healthy.class);
+        } finally {
+            server.stop(0);
+        }
     }
 
     @Test
@@ -182,6 +243,10 @@ class QuickStartTest {
                         "image", ContainerInfo.Network.BRIDGE, List.of(mapping), List.of(), List.of(), false, false)))
                 .healthChecks(List.of(check.withQuickStart()))
                 .build();
+        return config(task);
+    }
+
+    private static ContainerConfig config(TaskInfo task) {
         return new ContainerConfig(
                 new ContainerId("c"), new FrameworkId("f"), task, "/sandbox", new TreeMap<>(), "00".repeat(16));
     }
