@@ -50,8 +50,7 @@ public record AddressEdit(String name, List<PortEdit> ports) {
                     new ArrayList<>(without(port.addresses(), ports.get(i).removed()));
             addresses.addAll(ports.get(i).added());
             addresses.sort(Address.ORDER);
-            edited.add(
-                    new Port(port.name(), port.stablePorts(), addresses, port.ingressVariables(), port.otherPorts()));
+            edited.add(port.withAddresses(addresses));
         }
         return new ServiceAddresses(name, service.role(), service.visibleTo(), edited);
     }

@@ -61,6 +61,9 @@ public final class Capabilities {
     /** A master accepts the disk accounts of agents. */
     public static final String DISK_ACCOUNT = "disk-account";
 
+    /** A master accepts counts of the connections to services. */
+    public static final String CONNECTION_COUNTS = "connection-counts";
+
     /** A master accepts WebSocket frames without a mask. */
     public static final String UNMASKED_FRAMES = "unmasked-frames";
 
@@ -76,6 +79,7 @@ public final class Capabilities {
             ConfigFile.UPDATES_CAPABILITY,
             "exec",
             "agent-unregister",
+            CONNECTION_COUNTS,
             DISK_ACCOUNT,
             "drain-moves",
             "executors",

@@ -19,9 +19,11 @@ import io.moorage.api.TaskStatus;
 import io.moorage.api.TaskUsage;
 import io.moorage.api.VolumeMount;
 import io.moorage.api.bundle.StoredImage;
+import io.moorage.api.discovery.ServiceConnections;
 import io.moorage.api.format.Compatible;
 import io.moorage.api.format.Requires;
 import io.moorage.api.format.TypeName;
+import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.link.volume.AgentVolumes;
 import java.time.Duration;
 import java.time.Instant;
@@ -307,6 +309,15 @@ public sealed interface ToMaster extends LinkMessage {
     record DiskReport(DiskAccount account) implements ToMaster {
         public DiskReport {
             Objects.requireNonNull(account);
+        }
+    }
+
+    /** The connections to services with a queue; see {@link SchedulerEvent.ConnectionsCounted}. A lost report is not sent again. */
+    @TypeName("ConnectionReport")
+    @Requires(Capabilities.CONNECTION_COUNTS)
+    record ConnectionReport(List<ServiceConnections> services) implements ToMaster {
+        public ConnectionReport {
+            services = List.copyOf(services);
         }
     }
 

@@ -190,6 +190,11 @@ final class SimAgentLinks implements SimLink.End {
             case ToMaster.Unregister leaving -> fromAgent(agentId, id -> new Command.UnregisterAgent(id, link.id()));
             case ToMaster.VolumeReport report ->
                 fromAgent(agentId, id -> new Command.AgentReportedVolumes(id, link.id(), report));
+            case ToMaster.ConnectionReport report -> {
+                if (agentId != null) {
+                    fromAgent(agentId, id -> new Command.AgentCountedConnections(id, link.id(), report));
+                }
+            }
             case ToMaster.DiskReport report -> {
                 if (agentId != null) {
                     fromAgent(agentId, id -> new Command.AgentMeasuredDisk(id, link.id(), report.account()));

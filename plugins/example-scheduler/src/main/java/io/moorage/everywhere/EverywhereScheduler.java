@@ -106,6 +106,7 @@ final class EverywhereScheduler implements Scheduler {
             case SchedulerEvent.CapacitySurveyed surveyed -> {}
             case SchedulerEvent.AgentsChanged changed -> {}
             case SchedulerEvent.VolumesChanged changed -> {}
+            case SchedulerEvent.ConnectionsCounted counted -> {}
             case SchedulerEvent.ReleaseRequested release -> {} // this scheduler has no elastic tasks
             case UpdateRefused refused -> {} // this scheduler never sends UpdateFramework
             case Failure failure -> {} // tasks are tied to their agent, so wait for it to return

@@ -8,6 +8,7 @@ import io.moorage.api.scheduler.SchedulerCall.PublishAddresses;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -19,6 +20,13 @@ final class FakeAddresses {
 
     SortedMap<String, ServiceAddresses> services() {
         return Collections.unmodifiableSortedMap(new TreeMap<>(services));
+    }
+
+    void requireQueue(String name) {
+        assertThat(services).as("the published services").containsKey(name);
+        assertThat(Objects.requireNonNull(services.get(name)).ports())
+                .as("agents count only the connections to ports with a queue")
+                .anyMatch(port -> port.queue().isPresent());
     }
 
     void subscribed() {

@@ -30,6 +30,7 @@ import io.moorage.api.Unavailability;
 import io.moorage.api.Value;
 import io.moorage.api.demand.Demand;
 import io.moorage.api.discovery.ServiceAddresses;
+import io.moorage.api.discovery.ServiceConnections;
 import io.moorage.api.scheduler.AgentFate;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.ClusterDefaults;
@@ -1054,6 +1055,16 @@ public final class SchedulerHost {
      */
     public SortedMap<String, ServiceAddresses> addresses() {
         return addresses.services();
+    }
+
+    /**
+     * Delivers an agent's count of the connections to a service, which must be published with a queue.
+     *
+     * @since 0.5
+     */
+    public void countConnections(AgentId agentId, ServiceConnections connections) {
+        addresses.requireQueue(connections.service());
+        deliver(new SchedulerEvent.ConnectionsCounted(agentId, List.of(connections)));
     }
 
     /** Returns and clears the responses that were sent in a later turn than their request. */

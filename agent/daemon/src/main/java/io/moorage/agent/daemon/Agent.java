@@ -44,6 +44,7 @@ import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.Containerizer;
 import io.moorage.api.discovery.ServiceAddresses;
+import io.moorage.api.discovery.ServiceConnections;
 import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.codec.RecordCodec;
 import io.moorage.endpoints.SteadyClock;
@@ -389,6 +390,11 @@ public final class Agent implements AutoCloseable {
     /** Sets the source of the test whether withdrawn addresses are still in use on this host. It may block. */
     public void findAddressUseWith(Supplier<Predicate<Withdrawal>> source) {
         addressUse = source;
+    }
+
+    /** Sends counts of connections to the leader, if one is connected. */
+    public void reportConnections(List<ServiceConnections> services) {
+        link.sendIfSupported(new ToMaster.ConnectionReport(services));
     }
 
     /** Returns the defaults that the last leader has announced. */

@@ -6,6 +6,7 @@ import io.moorage.api.Role;
 import io.moorage.api.format.Compatible;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -69,6 +70,7 @@ public record ServiceAddresses(String name, Role role, List<Role> visibleTo, Lis
         }
         for (var port : ports) {
             bytes += (port.otherPorts() ? 64 : 48)
+                    + (port.queue().isPresent() ? 48 : 0)
                     + port.name().length()
                     + 4 * port.stablePorts().size();
             for (var variable : port.ingressVariables()) {
@@ -107,6 +109,7 @@ public record ServiceAddresses(String name, Role role, List<Role> visibleTo, Lis
      *     variables that an instance has is its host port; since 0.4
      * @param otherPorts whether the addresses also lead to the instances' undeclared ports. The instances must be
      *     bridged containers. Beyond loopback, they need their image's user, and services must be protected; since 0.5
+     * @param queue see {@link #withQueue}; since 0.5
      */
     public record Port(
             String name,
@@ -117,7 +120,20 @@ public record ServiceAddresses(String name, Role role, List<Role> visibleTo, Lis
             List<String> ingressVariables,
 
             @Compatible("An older agent forwards only the stable ports.")
-            Boolean otherPorts) {
+            Boolean otherPorts,
+
+            @Compatible("An older agent refuses connections while there is no instance, and counts none.")
+            Optional<ConnectionQueue> queue) {
+        /** Creates a port that refuses connections while it has no address. */
+        public Port(
+                String name,
+                List<Integer> stablePorts,
+                List<Address> addresses,
+                List<String> ingressVariables,
+                Boolean otherPorts) {
+            this(name, stablePorts, addresses, ingressVariables, otherPorts, Optional.empty());
+        }
+
         /** Creates a port that leads to no other ports. */
         public Port(String name, List<Integer> stablePorts, List<Address> addresses, List<String> ingressVariables) {
             this(name, stablePorts, addresses, ingressVariables, false);
@@ -131,6 +147,7 @@ public record ServiceAddresses(String name, Role role, List<Role> visibleTo, Lis
         public Port {
             ingressVariables = ingressVariables == null ? List.of() : List.copyOf(ingressVariables);
             otherPorts = Boolean.TRUE.equals(otherPorts);
+            queue = queue == null ? Optional.empty() : queue;
             stablePorts = List.copyOf(stablePorts);
             addresses = List.copyOf(addresses);
             if (!isValidName(name)) {
@@ -140,6 +157,26 @@ public record ServiceAddresses(String name, Role role, List<Role> visibleTo, Lis
             }
             checkCount("stable ports on one port", stablePorts.size(), STABLE_PORTS_MAX);
             stablePorts.forEach(ServiceAddresses::checkPort);
+        }
+
+        /**
+         * Returns a copy for a service that scales on demand. Connections to the service's name wait while the port has no
+         * address, and go to the instance with the fewest. The scheduler receives {@code SchedulerEvent.ConnectionsCounted},
+         * and a withdrawn address is in use for as long as a connection to it is open.
+         *
+         * @since 0.5
+         */
+        public Port withQueue(ConnectionQueue limits) {
+            return new Port(name, stablePorts, addresses, ingressVariables, otherPorts, Optional.of(limits));
+        }
+
+        /**
+         * Returns a copy with other addresses.
+         *
+         * @since 0.5
+         */
+        public Port withAddresses(List<Address> others) {
+            return new Port(name, stablePorts, others, ingressVariables, otherPorts, queue);
         }
 
         public static boolean isValidName(String name) {

@@ -12,6 +12,7 @@ import io.moorage.api.OfferId;
 import io.moorage.api.OperationStatus;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.demand.ReleaseRequest;
+import io.moorage.api.discovery.ServiceConnections;
 import io.moorage.api.format.Compatible;
 import io.moorage.api.format.TypeName;
 import io.moorage.api.machine.CapacitySurvey;
@@ -148,6 +149,24 @@ public sealed interface SchedulerEvent {
         public VolumesChanged {
             volumes = List.copyOf(volumes);
             removed = List.copyOf(removed);
+        }
+    }
+
+    /**
+     * An agent's connections to some of the framework's services, for ports that are published with a queue. A service is
+     * counted at once when its connections rise or one starts to wait, then every second until all its numbers are
+     * zero. A count can be lost, and none arrives while the agent is disconnected, so let them expire.
+     *
+     * @since 0.5
+     */
+    @TypeName("ConnectionsCounted")
+    @Compatible("Only sent to frameworks that publish a port with a queue.")
+    record ConnectionsCounted(AgentId agentId, List<ServiceConnections> services) implements SchedulerEvent {
+        /** The most services in one event. */
+        public static final int SERVICES_MAX = 500;
+
+        public ConnectionsCounted {
+            services = List.copyOf(services);
         }
     }
 

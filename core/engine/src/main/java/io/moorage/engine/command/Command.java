@@ -67,6 +67,10 @@ public sealed interface Command {
     /** An agent reported what can be reclaimed from its tasks. */
     record AgentEstimated(AgentId agentId, long session, ReclaimEstimate estimate) implements Command {}
 
+    /** An agent counted its tasks' connections to services. */
+    record AgentCountedConnections(AgentId agentId, long session, ToMaster.ConnectionReport report)
+            implements Command {}
+
     /** An agent reported its disk account. */
     record AgentMeasuredDisk(AgentId agentId, long session, DiskAccount account) implements Command {}
 

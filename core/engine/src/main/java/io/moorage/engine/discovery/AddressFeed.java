@@ -7,6 +7,7 @@ import io.moorage.api.scheduler.SchedulerCall.PublishAddresses;
 import io.moorage.engine.change.Change;
 import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.change.LiveChange;
+import io.moorage.engine.command.Command;
 import io.moorage.engine.command.Result;
 import io.moorage.engine.command.View;
 import io.moorage.engine.effect.Effect;
@@ -84,6 +85,14 @@ public final class AddressFeed {
             awaited.remove(id);
         }
         return problem.map(this::note).orElse(Result.Outcome.NOTHING);
+    }
+
+    /** Passes an agent's counts of connections to the publishers of the services. */
+    public Result.Outcome counted(View view, Command.AgentCountedConnections command) {
+        return view.agent(command.agentId(), command.session())
+                .map(agent -> new ConnectionCounts(view, table)
+                        .route(agent, command.report().services()))
+                .orElse(Result.Outcome.NOTHING);
     }
 
     public void follow(Change change) {

@@ -3,10 +3,13 @@ package io.moorage.engine.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Role;
+import io.moorage.api.discovery.ConnectionQueue;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.discovery.ServiceAddresses.Address;
+import io.moorage.api.discovery.ServiceConnections;
 import io.moorage.api.scheduler.SchedulerCall.Kill;
 import io.moorage.api.scheduler.SchedulerCall.PublishAddresses;
+import io.moorage.api.scheduler.SchedulerEvent.ConnectionsCounted;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.Effect;
 import io.moorage.engine.effect.Ticket;
@@ -16,9 +19,11 @@ import io.moorage.engine.scene.Scene;
 import io.moorage.link.AddressReceiver;
 import io.moorage.link.Capabilities;
 import io.moorage.link.ToAgent;
+import io.moorage.link.ToMaster;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class AddressFeedTest {
@@ -201,5 +206,53 @@ class AddressFeedTest {
                 .hasSize(121)
                 .contains("/other", "/s119")
                 .doesNotContain("/s120");
+    }
+
+    @Test
+    void shouldPassOnOnlyCountsThatThePublisherWantsFromAgentsThatMaySeeTheService() {
+        var bank = publisher("bank");
+        var idle = agent("host2");
+        publish(shop, true, queued("/model", "*"), service("/plain", "*", 1));
+        publish(bank, true, queued("/secret", "bank"));
+        shop.runs("caller", agent);
+
+        count(agent, agent.session(), "/model", "/plain", "/secret", "/unknown");
+        count(agent, agent.session() + 100, "/model");
+        count(idle, idle.session(), "/model");
+
+        assertThat(shop.heard(ConnectionsCounted.class))
+                .containsExactly(new ConnectionsCounted(agent.id(), List.of(waiting("/model"))));
+        assertThat(bank.heard(ConnectionsCounted.class)).isEmpty();
+    }
+
+    @Test
+    void shouldKeepAQueueWhenItSendsOnlyTheChangedAddresses() {
+        var asleep = queued("/model", "shop");
+        var awake = new ServiceAddresses(
+                "/model",
+                asleep.role(),
+                List.of(),
+                List.of(asleep.ports().getFirst().withAddresses(List.of(new Address("10.0.0.1", 1)))));
+        publish(shop, true, asleep);
+
+        publish(shop, false, awake);
+
+        assertKnown(awake);
+        assertThat(agent.heard(ToAgent.Addresses.class).getLast().edited()).hasSize(1);
+    }
+
+    private void count(FakeAgent from, long session, String... services) {
+        var report = new ToMaster.ConnectionReport(
+                Stream.of(services).map(AddressFeedTest::waiting).toList());
+        scene.submit(new Command.AgentCountedConnections(from.id(), session, report));
+    }
+
+    private static ServiceConnections waiting(String service) {
+        return new ServiceConnections(service, 0, 1, 1, 1, List.of());
+    }
+
+    private static ServiceAddresses queued(String name, String role) {
+        var port = new ServiceAddresses.Port("", List.of(80), List.of()).withQueue(new ConnectionQueue(60, 10));
+        return new ServiceAddresses(name, new Role(role), List.of(), List.of(port));
     }
 }

@@ -380,6 +380,8 @@ final class AgentSession implements FrameSender.Port<ToAgent> {
                         .ifPresent(agent -> links.usage().received(agent, report));
             case ToMaster.VolumeReport report ->
                 agentId.ifPresent(id -> submit(new Command.AgentReportedVolumes(id, number, report)));
+            case ToMaster.ConnectionReport report ->
+                agentId.ifPresent(id -> submit(new Command.AgentCountedConnections(id, number, report)));
             case ToMaster.DiskReport report ->
                 agentId.ifPresent(id -> submit(new Command.AgentMeasuredDisk(id, number, report.account())));
             case ToMaster.ReclaimReport report ->

@@ -116,6 +116,7 @@ record CommandPolicy(Authority authority, ClusterState state) {
             case Command.AgentAcceptedLaunch c -> never(command);
             case Command.ArchiveProgress c -> never(command);
             case Command.AgentReportedVolumes c -> never(command);
+            case Command.AgentCountedConnections c -> never(command);
             case Command.AgentMeasuredDisk c -> never(command);
             case Command.AgentEstimated c -> never(command);
             case Command.AgentIsAhead c -> never(command);

@@ -41,6 +41,7 @@ public enum Lane {
             case Command.AgentAcceptedLaunch c -> CALLS;
             case Command.AgentReportedVolumes c -> CALLS;
             case Command.ChangeVolume c -> CALLS;
+            case Command.AgentCountedConnections c -> CALLS;
             case Command.AgentMeasuredDisk c -> CALLS;
             case Command.AgentEstimated c -> CALLS;
             case Command.AgentIsAhead c -> CALLS;

@@ -68,6 +68,8 @@ final class EventText {
             case SchedulerEvent.VolumesChanged changed ->
                 "VolumesChanged: %d changed, %d removed"
                         .formatted(changed.volumes().size(), changed.removed().size());
+            case SchedulerEvent.ConnectionsCounted counted ->
+                "ConnectionsCounted: %d services".formatted(counted.services().size());
             case SchedulerEvent.AgentsChanged changed ->
                 "AgentsChanged: %d changed, %d removed"
                         .formatted(changed.agents().size(), changed.removed().size());

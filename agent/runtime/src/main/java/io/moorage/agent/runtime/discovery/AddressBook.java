@@ -2,6 +2,7 @@ package io.moorage.agent.runtime.discovery;
 
 import io.moorage.api.Role;
 import io.moorage.api.discovery.ServiceAddresses;
+import io.moorage.api.discovery.ServiceHostName;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -20,6 +21,12 @@ public final class AddressBook {
     private final List<Consumer<Set<String>>> listeners = new CopyOnWriteArrayList<>();
     private volatile Optional<Map<String, ServiceAddresses>> services = Optional.empty();
     private volatile boolean protectedPorts;
+    private volatile boolean names;
+
+    /** Notes that this agent's tasks can reach services by name. */
+    public void enableNames() {
+        names = true;
+    }
 
     /** Returns whether the agents' firewalls protect the ports of services. */
     public boolean protectedPorts() {
@@ -42,6 +49,31 @@ public final class AddressBook {
     /** Returns a service if it exists and tasks of the role may see it. */
     public Optional<ServiceAddresses> find(String name, Role reader) {
         return services.map(all -> all.get(name)).filter(service -> service.isVisibleTo(reader));
+    }
+
+    /**
+     * Returns a service as templates show it. Where names work, a port with a queue has the service's name as its only
+     * address. Its connections are then counted, and a file does not change when the service scales, sleeps or wakes.
+     */
+    public Optional<ServiceAddresses> findForTemplate(String name, Role reader) {
+        return find(name, reader)
+                .map(service -> ServiceHostName.of(name)
+                        .filter(host -> names)
+                        .map(host -> new ServiceAddresses(
+                                name,
+                                service.role(),
+                                service.visibleTo(),
+                                service.ports().stream()
+                                        .map(port -> byName(port, host))
+                                        .toList()))
+                        .orElse(service));
+    }
+
+    private static ServiceAddresses.Port byName(ServiceAddresses.Port port, String host) {
+        return port.queue().isEmpty() || port.stablePorts().isEmpty()
+                ? port
+                : port.withAddresses(List.of(
+                        new ServiceAddresses.Address(host, port.stablePorts().getFirst())));
     }
 
     /**

@@ -1,8 +1,10 @@
 package io.moorage.agent.runtime.files;
 
 import io.moorage.agent.runtime.discovery.AddressBook;
+import io.moorage.agent.runtime.names.NameService;
 import io.moorage.api.ContainerId;
 import io.moorage.api.Role;
+import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.discovery.ServiceAddresses;
 import java.io.IOException;
 import java.time.Duration;
@@ -54,10 +56,13 @@ public final class FileUpdates {
     }
 
     /** Waits until the agent has addresses, and returns the services that a container may see. */
-    public Function<String, Optional<ServiceAddresses>> awaitServices(ContainerId id) throws InterruptedException {
+    public Function<String, Optional<ServiceAddresses>> awaitServices(ContainerConfig container)
+            throws InterruptedException {
         ready.await();
-        var role = engine.join().roles().apply(id);
-        return name -> role.flatMap(reader -> addresses.find(name, reader));
+        var role = engine.join().roles().apply(container.containerId());
+        boolean names = !"false".equals(container.environment().get(NameService.VARIABLE));
+        return name ->
+                role.flatMap(reader -> names ? addresses.findForTemplate(name, reader) : addresses.find(name, reader));
     }
 
     public FileRefresher refresher() {

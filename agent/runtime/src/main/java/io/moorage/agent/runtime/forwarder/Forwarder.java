@@ -15,10 +15,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Serves a {@link ForwardingTable}. A new table affects only new connections. */
+/** Serves a {@link ForwardingTable}. A new table affects only new and waiting connections. */
 final class Forwarder {
     private static final User UNKNOWN_USER = new User(-1);
 
@@ -30,7 +32,9 @@ final class Forwarder {
     private final Map<Endpoint, Instances> instances = new ConcurrentHashMap<>();
     private final Set<Traffic> connections = ConcurrentHashMap.newKeySet();
     private final Consumer<String> log;
+    private final ConnectionLedger ledger = new ConnectionLedger(System.nanoTime());
     private volatile ForwardingTable table;
+    private volatile CountDownLatch replaced = new CountDownLatch(1);
 
     Forwarder(ForwardingTable first, Consumer<String> log) throws IOException {
         this.table = first;
@@ -49,10 +53,15 @@ final class Forwarder {
         return table;
     }
 
-    /** Returns the instances with a request in progress, one on each line. */
+    ConnectionLedger ledger() {
+        return ledger;
+    }
+
+    /** Returns the instances with a request in progress, or with any connection through a queue, one on each line. */
     String busy() {
-        return connections.stream()
-                .flatMap(traffic -> traffic.busyInstance().stream())
+        return Stream.concat(
+                        connections.stream().flatMap(traffic -> traffic.busyInstance().stream()),
+                        ledger.inUse().stream())
                 .distinct()
                 .map(Endpoint::toString)
                 .collect(Collectors.joining("\n"));
@@ -64,7 +73,10 @@ final class Forwarder {
                 .forEach((virtual, all) -> instances.compute(
                         virtual, (key, old) -> old != null && old.all().equals(all) ? old : new Instances(all)));
         table = next;
-        steering.update(next.routes());
+        var waiting = replaced;
+        replaced = new CountDownLatch(1);
+        waiting.countDown();
+        steering.update(next);
         instances.keySet().retainAll(next.routes().keySet());
 
         var wanted = new HashSet<Network>();
@@ -100,7 +112,7 @@ final class Forwarder {
                     : new User(owners.uid((InetSocketAddress) client.getRemoteAddress(), local)
                             .orElse(UNKNOWN_USER.uid()));
             var route = instances.containsKey(virtual) ? virtual : ForwardingTable.otherPortsOf(virtual.host());
-            var rejection = rejection(caller, route.equals(virtual) ? virtual.host() : route.toString());
+            var rejection = rejection(caller, route);
             if (rejection.isPresent()) {
                 reject(client, virtual, rejection.get());
             } else if (limits.acquire(caller)) {
@@ -114,7 +126,8 @@ final class Forwarder {
         }
     }
 
-    private Optional<String> rejection(Caller caller, String address) {
+    private Optional<String> rejection(Caller caller, Endpoint route) {
+        var address = route.port() == ForwardingTable.OTHER_PORTS ? route.toString() : route.host();
         if (caller.equals(UNKNOWN_USER)) {
             return table.allowsEveryUser(address)
                     ? Optional.empty()
@@ -126,17 +139,38 @@ final class Forwarder {
     private void forward(SocketChannel client, Caller caller, Endpoint virtual, Endpoint route) {
         var traffic = new Traffic();
         connections.add(traffic);
+        int otherPort = route.equals(virtual) ? 0 : virtual.port();
+        var queue = table.queues().get(route);
         try {
-            var instance = instances
-                    .getOrDefault(route, new Instances(List.of()))
-                    .connect(traffic, table.marked(), route.equals(virtual) ? 0 : virtual.port());
-            Relay.run(client, instance, traffic);
+            if (queue == null) {
+                Relay.run(client, instancesOf(route).connect(traffic, table.marked(), otherPort), traffic);
+            } else {
+                try (var entry = ledger.add(queue.service())) {
+                    var queued = new QueuedConnection(client, queue, entry, otherPort);
+                    Relay.run(client, queued.connect(() -> current(caller, route), traffic), traffic);
+                }
+            }
         } catch (IOException | InterruptedException e) {
             reject(client, virtual, String.valueOf(e.getMessage()));
         } finally {
             connections.remove(traffic);
             limits.release(caller);
         }
+    }
+
+    private Instances instancesOf(Endpoint route) {
+        return instances.getOrDefault(route, new Instances(List.of()));
+    }
+
+    /** The latch is read first, so that a waiting connection misses no table. */
+    private QueuedConnection.Route current(Caller caller, Endpoint route) throws IOException {
+        var latch = replaced;
+        var rejection =
+                table.isOpen(route) ? rejection(caller, route) : Optional.of("the service no longer has this port");
+        if (rejection.isPresent()) {
+            throw new IOException(rejection.get());
+        }
+        return new QueuedConnection.Route(instancesOf(route), table.marked(), latch);
     }
 
     private void reject(SocketChannel client, Endpoint virtual, String cause) {

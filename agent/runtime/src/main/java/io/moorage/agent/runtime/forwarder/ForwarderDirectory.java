@@ -31,6 +31,11 @@ public record ForwarderDirectory(Path path) {
         return path.resolve("busy.sock");
     }
 
+    /** The forwarder responds to a connection with the next {@link ConnectionCount}s, when they are due. */
+    Path countsSocket() {
+        return path.resolve("counts.sock");
+    }
+
     Path pidFile() {
         return path.resolve("forwarder.pid");
     }

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Properties;
 import java.util.function.Supplier;
 
@@ -40,6 +41,8 @@ public final class ForwarderMain {
         var forwarder = new Forwarder(readTable(), this::log);
         ForwarderDirectory.replace(directory.pidFile(), ProcessHandle.current().pid() + "\n");
         serve(directory.busySocket(), forwarder::busy);
+        var counts = listen(directory.countsSocket());
+        Thread.ofPlatform().daemon().start(() -> report(counts, forwarder.ledger()));
         serve(directory.socket(), () -> reload(forwarder));
         while (needed(forwarder.table())) {
             Thread.sleep(CHECK_INTERVAL);
@@ -51,9 +54,28 @@ public final class ForwarderMain {
     }
 
     private void serve(Path socket, Supplier<String> response) throws IOException {
-        Files.deleteIfExists(socket);
-        var control = ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(UnixDomainSocketAddress.of(socket));
+        var control = listen(socket);
         Thread.ofPlatform().daemon().start(() -> respond(control, response));
+    }
+
+    private static ServerSocketChannel listen(Path socket) throws IOException {
+        Files.deleteIfExists(socket);
+        return ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(UnixDomainSocketAddress.of(socket));
+    }
+
+    /** An agent that has exited while it waited leaves its counts to the next one. */
+    private void report(ServerSocketChannel control, ConnectionLedger ledger) {
+        while (control.isOpen()) {
+            var counts = List.<ConnectionCount>of();
+            try (var agent = control.accept()) {
+                counts = ledger.awaitCounts();
+                agent.write(StandardCharsets.UTF_8.encode(ConnectionCount.format(counts)));
+            } catch (IOException agentExited) {
+                ledger.restore(counts);
+            } catch (InterruptedException e) {
+                return;
+            }
+        }
     }
 
     private void respond(ServerSocketChannel control, Supplier<String> response) {

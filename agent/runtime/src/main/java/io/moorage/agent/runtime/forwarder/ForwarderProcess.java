@@ -121,6 +121,14 @@ public final class ForwarderProcess {
         }
     }
 
+    /** Waits for the next counts of connections, until the thread is interrupted. One thread of its own may call it. */
+    public List<ConnectionCount> awaitCounts() throws IOException {
+        try (var socket = SocketChannel.open(UnixDomainSocketAddress.of(directory.countsSocket()))) {
+            return ConnectionCount.parse(
+                    new String(Channels.newInputStream(socket).readAllBytes(), StandardCharsets.UTF_8));
+        }
+    }
+
     /** Stops the forwarder, which cuts its connections. */
     public void stop() throws IOException {
         Files.deleteIfExists(directory.table());

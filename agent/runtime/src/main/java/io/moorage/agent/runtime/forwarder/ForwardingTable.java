@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * @param routes the healthy instances behind each virtual address and port
  * @param views the virtual addresses that each role may use, and their {@link #otherPortsOf} if it may use those too
  * @param marked whether connections to instances are marked for the firewall
+ * @param queues the routes whose connections are counted, and wait while there is no instance
  */
 public record ForwardingTable(
         String listen,
@@ -28,13 +29,14 @@ public record ForwardingTable(
         Map<Endpoint, List<Endpoint>> routes,
         Map<String, Set<String>> views,
         Set<Grant> grants,
-        boolean marked) {
+        boolean marked,
+        Map<Endpoint, Queue> queues) {
     private static final String HEADER = "moorage-forwarding-table 1";
 
     /** A forwarder that cannot mark connections rejects this version, and is therefore replaced. */
     private static final String MARKED_HEADER = "moorage-forwarding-table 2";
 
-    /** The same for a forwarder that does not know {@link #OTHER_PORTS}. */
+    /** The same for a forwarder that does not know {@link #OTHER_PORTS} and {@link #queues}. */
     private static final String OTHER_PORTS_HEADER = "moorage-forwarding-table 3";
 
     /** In version 3, the entry for a table without {@link #marked}. */
@@ -73,6 +75,9 @@ public record ForwardingTable(
     /** Gives a caller the view of a role. */
     public record Grant(Caller caller, String role) {}
 
+    /** The limits for the waiting connections of a service. */
+    public record Queue(String service, int waitSeconds, int lengthMax) {}
+
     public ForwardingTable {
         // Neighboring endpoints have neighboring hash codes, for which Map.copyOf takes quadratic time.
         var usable = new HashMap<>(routes);
@@ -81,6 +86,14 @@ public record ForwardingTable(
                 : instances.stream()
                         .filter(instance -> LoopbackContainers.covers(instance.host()))
                         .toList());
+        // Waiting is of no use if the service has instances that this host cannot reach.
+        var useful = new HashMap<>(queues);
+        for (var virtual : queues.keySet()) {
+            if (usable.getOrDefault(virtual, List.of()).isEmpty() && !List.of().equals(routes.get(virtual))) {
+                useful.remove(virtual);
+            }
+        }
+        queues = Collections.unmodifiableMap(useful);
         routes = Collections.unmodifiableMap(usable);
         views = Map.copyOf(views);
         grants = Set.copyOf(grants);
@@ -93,6 +106,22 @@ public record ForwardingTable(
             Map<String, Set<String>> views,
             Set<Grant> grants) {
         this(listen, agentPid, routes, views, grants, false);
+    }
+
+    public ForwardingTable(
+            String listen,
+            long agentPid,
+            Map<Endpoint, List<Endpoint>> routes,
+            Map<String, Set<String>> views,
+            Set<Grant> grants,
+            boolean marked) {
+        this(listen, agentPid, routes, views, grants, marked, Map.of());
+    }
+
+    /** Returns whether a route accepts connections. */
+    boolean isOpen(Endpoint route) {
+        return queues.containsKey(route)
+                || !routes.getOrDefault(route, List.of()).isEmpty();
     }
 
     /** Returns the route for the undeclared ports of a virtual address. */
@@ -127,6 +156,8 @@ public record ForwardingTable(
             lines.add(UNMARKED);
         }
         routes.forEach((virtual, instances) -> lines.add(line("route " + virtual, instances)));
+        queues.forEach((virtual, queue) ->
+                lines.add(line("queue " + virtual, List.of(queue.service(), queue.waitSeconds(), queue.lengthMax()))));
         views.forEach((role, addresses) -> lines.add(line("view " + role, addresses)));
         for (var grant : grants) {
             lines.add(
@@ -140,7 +171,7 @@ public record ForwardingTable(
     }
 
     private String header() {
-        if (routes.keySet().stream().anyMatch(virtual -> virtual.port() == OTHER_PORTS)) {
+        if (!queues.isEmpty() || routes.keySet().stream().anyMatch(virtual -> virtual.port() == OTHER_PORTS)) {
             return OTHER_PORTS_HEADER;
         }
         return marked ? MARKED_HEADER : HEADER;
@@ -162,6 +193,7 @@ public record ForwardingTable(
         var routes = new HashMap<Endpoint, List<Endpoint>>();
         var views = new HashMap<String, Set<String>>();
         var grants = new HashSet<Grant>();
+        var queues = new HashMap<Endpoint, Queue>();
         for (var line : text.split("\n", -1)) {
             var words = List.of(line.split(" ", line.startsWith("network ") ? 4 : -1));
             try {
@@ -173,6 +205,11 @@ public record ForwardingTable(
                         routes.put(
                                 Endpoint.parse(words.get(1)),
                                 words.stream().skip(2).map(Endpoint::parse).toList());
+                    case "queue" ->
+                        queues.put(
+                                Endpoint.parse(words.get(1)),
+                                new Queue(
+                                        words.get(2), Integer.parseInt(words.get(3)), Integer.parseInt(words.get(4))));
                     case "view" -> views.put(words.get(1), Set.copyOf(words.subList(2, words.size())));
                     case "user" -> grants.add(new Grant(new User(Integer.parseInt(words.get(2))), words.get(1)));
                     case "network" ->
@@ -183,6 +220,6 @@ public record ForwardingTable(
                 throw new IOException("the forwarding table has a damaged line: " + line, e);
             }
         }
-        return new ForwardingTable(listen, agentPid, routes, views, grants, marked);
+        return new ForwardingTable(listen, agentPid, routes, views, grants, marked, queues);
     }
 }

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 
 /** Connects to the instances behind one virtual port, in round robin. Thread-safe. */
 final class Instances {
@@ -41,8 +42,18 @@ final class Instances {
 
     /** Connects to an instance. Unless {@code otherPort} is 0, the connection leads to that undeclared port of it. */
     SocketChannel connect(Traffic traffic, boolean marked, int otherPort) throws IOException {
+        return connect(traffic, marked, otherPort, List::getFirst);
+    }
+
+    /** @param choice picks one of some instances, which are in the order of the round robin */
+    SocketChannel connect(Traffic traffic, boolean marked, int otherPort, Function<List<Endpoint>, Endpoint> choice)
+            throws IOException {
         var failure = new IOException("the service has no healthy instance");
-        for (var instance : candidates()) {
+        var groups = candidates();
+        for (int attempt = 0; attempt < Math.min(ATTEMPTS_MAX, all.size()); attempt++) {
+            var group = groups.getFirst().isEmpty() ? groups.getLast() : groups.getFirst();
+            var instance = choice.apply(group);
+            group.remove(instance);
             traffic.connecting(instance);
             var socket = SocketChannel.open();
             try {
@@ -76,8 +87,8 @@ final class Instances {
                 "mark a socket");
     }
 
-    /** Instances that failed recently come last. */
-    private List<Endpoint> candidates() {
+    /** Returns two lists, of which the second has the instances that failed recently. */
+    private List<List<Endpoint>> candidates() {
         failedAtNanos.values().removeIf(at -> System.nanoTime() - at > AVOIDED.toNanos());
         var preferred = new ArrayList<Endpoint>();
         var avoided = new ArrayList<Endpoint>();
@@ -85,8 +96,7 @@ final class Instances {
         int turn = next.getAndIncrement();
         Collections.rotate(preferred, turn);
         Collections.rotate(avoided, turn);
-        preferred.addAll(avoided);
-        return preferred.subList(0, Math.min(ATTEMPTS_MAX, preferred.size()));
+        return List.of(preferred, avoided);
     }
 
     /** A connection to a virtual address would come back with the forwarder's own user, and bypass the caller's view. */

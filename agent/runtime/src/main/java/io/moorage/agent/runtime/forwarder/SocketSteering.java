@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /**
@@ -41,20 +40,20 @@ final class SocketSteering {
     }
 
     /**
-     * Opens the ports that have instances; connections to all others are refused. The address of a deleted service stays
+     * Opens the ports that have instances or a queue; connections to all others are refused. The address of a deleted service stays
      * virtual, so that a client that remembers it cannot reach whatever listens on all of the host's addresses.
      */
-    void update(Map<Endpoint, List<Endpoint>> routes) throws IOException {
+    void update(ForwardingTable table) throws IOException {
         for (var old : List.copyOf(entered)) {
-            if (old.port() != 0 && routes.getOrDefault(old, List.of()).isEmpty()) {
+            if (old.port() != 0 && !table.isOpen(old)) {
                 Bpf.delete(endpoints, key(old));
                 entered.remove(old);
             }
         }
-        for (var route : routes.entrySet()) {
-            enter(new Endpoint(route.getKey().host(), 0));
-            if (!route.getValue().isEmpty()) {
-                enter(route.getKey());
+        for (var route : table.routes().keySet()) {
+            enter(new Endpoint(route.host(), 0));
+            if (table.isOpen(route)) {
+                enter(route);
             }
         }
     }

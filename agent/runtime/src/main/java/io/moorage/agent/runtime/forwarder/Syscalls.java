@@ -4,6 +4,8 @@ import com.sun.jna.Native;
 import com.sun.jna.NativeLibrary;
 import com.sun.jna.Pointer;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.channels.Channel;
 
 /** The Linux system calls that the JDK lacks. Each returns -1 after an error. */
@@ -11,6 +13,8 @@ final class Syscalls {
     static {
         Native.register(Syscalls.class, NativeLibrary.getProcess());
     }
+
+    private static final short POLLRDHUP = 0x2000;
 
     private Syscalls() {}
 
@@ -37,6 +41,8 @@ final class Syscalls {
 
     static native long recv(int fd, byte[] buffer, long length, int flags);
 
+    static native int poll(byte[] descriptors, long count, int timeoutMillis);
+
     static native String strerror(int error);
 
     /** Returns the result of a call, or throws its error. */
@@ -46,6 +52,12 @@ final class Syscalls {
             throw new IOException("failed to " + action + " (" + strerror(error) + ")");
         }
         return (int) result;
+    }
+
+    /** Returns whether the peer of a socket has closed it or stopped sending, even if data is still unread. */
+    static boolean peerHasEnded(Channel socket) throws IOException {
+        var request = ByteBuffer.allocate(Long.BYTES).order(ByteOrder.nativeOrder());
+        return poll(request.putInt(descriptor(socket)).putShort(POLLRDHUP).array(), 1, 0) > 0;
     }
 
     /** Needs {@code --add-exports java.base/sun.nio.ch}. */

@@ -42,6 +42,10 @@ final class ForwarderControl {
         return failing && !running();
     }
 
+    boolean hasQueues() {
+        return served.filter(table -> !table.queues().isEmpty()).isPresent();
+    }
+
     boolean serves(Grant grant) {
         return served.filter(table -> table.grants().contains(grant)).isPresent();
     }

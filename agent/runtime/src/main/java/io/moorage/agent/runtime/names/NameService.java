@@ -14,6 +14,7 @@ import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.ContainerListener;
 import io.moorage.api.containerizer.Containerizer;
 import io.moorage.api.discovery.ServiceAddresses;
+import io.moorage.api.discovery.ServiceConnections;
 import io.moorage.api.discovery.ServiceHostName;
 import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.tenancy.ServiceProtection;
@@ -58,6 +59,7 @@ public final class NameService implements TaskNames.Source {
 
     private final NameState state;
     private final ForwarderControl forwarder;
+    private final ConnectionReporter connections;
     private final CompletableFuture<Function<ContainerId, Optional<Role>>> roles = new CompletableFuture<>();
     private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().daemon().name("service-names").factory(), new ThreadPoolExecutor.DiscardPolicy());
@@ -77,6 +79,8 @@ public final class NameService implements TaskNames.Source {
         var directory = ForwarderDirectory.of(agentData);
         this.state = new NameState(directory, TaskNames.HOSTS, book);
         this.forwarder = new ForwarderControl(new ForwarderProcess(directory), this::forwarderProblem);
+        this.connections = new ConnectionReporter(new ForwarderProcess(directory));
+        book.enableNames();
         book.listen(changed -> requestUpdate());
     }
 
@@ -93,6 +97,11 @@ public final class NameService implements TaskNames.Source {
     /** Sets the receiver of a warning for operators. It is empty when the problem is over. */
     public void reportTo(Consumer<String> listener) {
         warnings = listener;
+    }
+
+    /** Sets the receiver of the counts of connections to services with a queue. It must not block. */
+    public void reportConnectionsTo(Consumer<List<ServiceConnections>> receiver) {
+        connections.reportTo(receiver);
     }
 
     /** Returns the runtime with its containers tracked. Attach all runtimes before recovering any. */
@@ -143,10 +152,17 @@ public final class NameService implements TaskNames.Source {
         if (idle && !anyTasks) {
             return;
         }
-        forwarder.apply(state.table(), anyTasks);
+        applyTable(anyTasks);
         state.withdrawNames(forwarder.unavailable());
         state.refreshHostsFiles();
         idle = !anyTasks && !forwarder.running();
+    }
+
+    private void applyTable(boolean anyTasks) throws IOException {
+        forwarder.apply(state.table(), anyTasks);
+        if (forwarder.hasQueues()) {
+            connections.start();
+        }
     }
 
     private void post(Work work) {
@@ -257,7 +273,7 @@ public final class NameService implements TaskNames.Source {
             } else {
                 await(() -> {
                     idle = false;
-                    forwarder.apply(state.table(), true);
+                    applyTable(true);
                 });
             }
         }
@@ -316,6 +332,7 @@ public final class NameService implements TaskNames.Source {
                 }
             });
             thread.shutdown();
+            connections.stop();
         }
     }
 }

@@ -45,7 +45,7 @@ final class NameState {
     /** The version of the original that each shared hosts file begins with. */
     private final Map<Path, Object> copied = new HashMap<>();
 
-    private ServiceViews views = new ServiceViews(Map.of(), Map.of(), Map.of());
+    private ServiceViews views = new ServiceViews(Map.of(), Map.of(), Map.of(), Map.of());
     private Optional<Map<String, ServiceAddresses>> viewed = Optional.empty();
     private boolean withdrawn;
 
@@ -159,7 +159,8 @@ final class NameState {
                 views.routes(),
                 views.allowed(),
                 grants.collect(Collectors.toSet()),
-                book.protectedPorts()));
+                book.protectedPorts(),
+                views.queues()));
     }
 
     /** Brings all hosts files up to date, and deletes those that no task uses. */

@@ -6,6 +6,7 @@ import io.moorage.api.Role;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.discovery.ServiceHostName;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -22,11 +23,13 @@ import java.util.TreeMap;
  * @param addresses for each role, the virtual address of each host name
  * @param routes the instances behind the ports of those addresses
  * @param allowed the views of the {@link ForwardingTable}
+ * @param queues the routes whose connections may wait
  */
 record ServiceViews(
         Map<Role, SortedMap<String, String>> addresses,
         Map<Endpoint, List<Endpoint>> routes,
-        Map<String, Set<String>> allowed) {
+        Map<String, Set<String>> allowed,
+        Map<Endpoint, ForwardingTable.Queue> queues) {
     /** Together with the virtual addresses, these must fit the forwarder's BPF map. */
     static final int STABLE_PORTS_MAX = 65_536;
 
@@ -48,6 +51,7 @@ record ServiceViews(
         roles.forEach(role -> addresses.put(role, new TreeMap<>()));
         var allowed = new HashMap<String, Set<String>>();
         var routes = new HashMap<Endpoint, List<Endpoint>>();
+        var queues = new HashMap<Endpoint, ForwardingTable.Queue>();
         var assigned = virtual.assign(visible.keySet());
         visible.forEach((name, service) -> {
             var address = assigned.get(name);
@@ -62,10 +66,16 @@ record ServiceViews(
                         }
                     }
                 });
-                service.ports().forEach(port -> addRoutes(address, port, routes));
+                for (var port : service.ports()) {
+                    var added = addRoutes(address, port, routes);
+                    port.queue()
+                            .map(limits ->
+                                    new ForwardingTable.Queue(service.name(), limits.waitSeconds(), limits.lengthMax()))
+                            .ifPresent(queue -> added.forEach(route -> queues.put(route, queue)));
+                }
             }
         });
-        return new ServiceViews(addresses, routes, allowed);
+        return new ServiceViews(addresses, routes, allowed, queues);
     }
 
     /** A service that is visible to all shows strangers only its declared ports. */
@@ -93,13 +103,19 @@ record ServiceViews(
         return addresses.getOrDefault(role, new TreeMap<>());
     }
 
-    private static void addRoutes(String address, ServiceAddresses.Port port, Map<Endpoint, List<Endpoint>> routes) {
+    /** Returns the new routes. */
+    private static List<Endpoint> addRoutes(
+            String address, ServiceAddresses.Port port, Map<Endpoint, List<Endpoint>> routes) {
         var instances = port.addresses().stream()
                 .map(instance -> new Endpoint(instance.host(), instance.port()))
                 .toList();
-        port.stablePorts().forEach(stable -> routes.putIfAbsent(new Endpoint(address, stable), instances));
+        var added = new ArrayList<Endpoint>();
+        port.stablePorts().forEach(stable -> added.add(new Endpoint(address, stable)));
         if (port.otherPorts()) {
-            routes.putIfAbsent(ForwardingTable.otherPortsOf(address), instances);
+            added.add(ForwardingTable.otherPortsOf(address));
         }
+        added.removeIf(routes::containsKey);
+        added.forEach(route -> routes.put(route, instances));
+        return added;
     }
 }

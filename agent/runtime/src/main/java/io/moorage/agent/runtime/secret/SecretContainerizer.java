@@ -114,7 +114,7 @@ final class SecretContainerizer extends ForwardingContainerizer {
                 Thread.sleep(SIGNAL_GRACE);
             }
             var store = new ContainerFiles(config, files, updates);
-            var templates = store.templates(updates.awaitServices(config.containerId()));
+            var templates = store.templates(updates.awaitServices(config));
             updatable.computeIfPresent(config.containerId(), (id, running) -> {
                 updates.refresher().watch(id, templates);
                 poller.watch(config, values -> {
@@ -181,7 +181,7 @@ final class SecretContainerizer extends ForwardingContainerizer {
             report(new ContainerEvent.Progress(
                     config.containerId(), "Waiting for the master to send the addresses of services."));
         }
-        return updates.awaitServices(config.containerId());
+        return updates.awaitServices(config);
     }
 
     private List<Blob> awaitValues(ContainerConfig config) throws InterruptedException {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.sun.jna.NativeLibrary;
 import io.moorage.agent.runtime.forwarder.ForwardingTable.Endpoint;
 import io.moorage.agent.runtime.forwarder.ForwardingTable.Grant;
+import io.moorage.agent.runtime.forwarder.ForwardingTable.Queue;
 import io.moorage.agent.runtime.forwarder.ForwardingTable.User;
 import io.moorage.testing.Await;
 import java.io.IOException;
@@ -31,6 +32,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -205,6 +208,110 @@ class ForwarderTest {
         assertThat(readAll(connect(DB))).isEqualTo("again");
     }
 
+    @Test
+    void shouldHoldAConnectionUntilItsServiceWakesAndCountItUntilItCloses() throws Exception {
+        var queue = new Queue("/wakes", 600, 10);
+        serve(queue, "red");
+        var client = connect(DB);
+        client.getOutputStream().write("early".getBytes(UTF_8));
+        awaitCount(queue, count -> count.waiting() == 1);
+        var server = listen("127.0.0.1", 0);
+
+        serve(queue, "red", endpoint(server));
+
+        try (var accepted = server.accept()) {
+            assertThat(accepted.getInputStream().readNBytes(5)).asString(UTF_8).isEqualTo("early");
+            accepted.getOutputStream().write(1);
+            assertThat(client.getInputStream().read()).isOne();
+            serve(queue, "red");
+            // By the third count, the connection is too quiet to look like a request.
+            for (int i = 0; i < 3; i++) {
+                awaitCount(queue, count -> count.open() == 1 && count.inUse().equals(List.of(endpoint(server))));
+            }
+            assertThat(forwarder.busy()).contains(endpoint(server));
+        }
+        client.close();
+        awaitCount(queue, count -> count.peak() == 0);
+        assertThat(forwarder.busy()).doesNotContain(endpoint(server));
+    }
+
+    @Test
+    void shouldWaitForAListedInstanceToListenAndDeliverWhatClosedClientsSent() throws Exception {
+        var queue = new Queue("/late", 600, 10);
+        var late = new Endpoint("127.0.0.1", 7001);
+        serve(queue, "red");
+        for (int i = 0; i < 3; i++) {
+            sendAndClose(0);
+        }
+        var opened = new AtomicLong();
+        awaitCount(queue, count -> opened.addAndGet(count.opened()) == 3 && count.waiting() == 1);
+
+        serve(queue, "red", late);
+        awaitCount(queue, count -> count.peak() > 0);
+        var server = listen(late.host(), late.port());
+
+        for (int i = 0; i < 3; i++) {
+            try (var accepted = server.accept()) {
+                assertThat(readAll(accepted)).isEqualTo("from 0");
+            }
+        }
+    }
+
+    @Test
+    void shouldResetAConnectionThatWaitsTooLongOrFindsTheQueueFull() throws Exception {
+        serve(new Queue("/slow", 1, 10), "red");
+        assertThatThrownBy(() -> readAll(connect(DB))).hasMessageContaining("reset");
+
+        var queue = new Queue("/full", 600, 1);
+        serve(queue, "red");
+        var first = connect(DB);
+        awaitCount(queue, count -> count.waiting() == 1);
+
+        assertThatThrownBy(() -> readAll(connect(DB))).hasMessageContaining("reset");
+        serve(queue, "red", greeting("awake"));
+        assertThat(readAll(first)).isEqualTo("awake");
+    }
+
+    @Test
+    void shouldNeitherCountNorKeepACallerThatMayNotSeeTheService() throws Exception {
+        var queue = new Queue("/hidden", 600, 10);
+        serve(queue, "blue");
+        assertThatThrownBy(() -> readAll(connect(DB))).hasMessageContaining("reset");
+        serve(queue, "red");
+        var client = connect(DB);
+        assertThat(awaitCount(queue, any -> true).opened()).isOne();
+
+        serve(queue, "blue", greeting("secret"));
+
+        assertThatThrownBy(() -> readAll(client)).hasMessageContaining("reset");
+    }
+
+    @Test
+    void shouldResetAWaitingConnectionWhenItsServiceStopsWaking() throws Exception {
+        var queue = new Queue("/stopped", 600, 10);
+        serve(queue, "red");
+        var client = connect(DB);
+        awaitCount(queue, count -> count.waiting() == 1);
+
+        serve("red");
+
+        assertThatThrownBy(() -> readAll(client)).hasMessageContaining("reset");
+    }
+
+    private static ConnectionCount awaitCount(Queue queue, Predicate<ConnectionCount> wanted) throws IOException {
+        while (true) {
+            for (var count : forwarder.awaitCounts()) {
+                if (count.service().equals(queue.service()) && wanted.test(count)) {
+                    return count;
+                }
+            }
+        }
+    }
+
+    private static void serve(Queue queue, String role, Endpoint... instances) throws Exception {
+        serve(DB, Set.of(new Grant(new User(0), role)), Map.of(DB, queue), instances);
+    }
+
     /** Serves a database of role red, with the tasks of this user in the given role. */
     private static void serve(String role, Endpoint... instances) throws Exception {
         serve(Set.of(new Grant(new User(0), role)), instances);
@@ -215,12 +322,19 @@ class ForwarderTest {
     }
 
     private static void serve(Endpoint service, Set<Grant> grants, Endpoint... instances) throws Exception {
+        serve(service, grants, Map.of(), instances);
+    }
+
+    private static void serve(Endpoint service, Set<Grant> grants, Map<Endpoint, Queue> queues, Endpoint... instances)
+            throws Exception {
         var table = new ForwardingTable(
                 "127.200.0.0",
                 ProcessHandle.current().pid(),
                 Map.of(service, List.of(instances)),
                 Map.of("red", Set.of(service.host())),
-                grants);
+                grants,
+                false,
+                queues);
         inside(() -> {
             forwarder.serve(table);
             return true;

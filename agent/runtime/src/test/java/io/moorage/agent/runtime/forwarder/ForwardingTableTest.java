@@ -108,4 +108,22 @@ class ForwardingTableTest {
         limits.release(POD);
         assertThat(limits.acquire(user)).isTrue();
     }
+
+    @Test
+    void shouldKeepQueuesExceptForUnreachableInstancesAndReplaceAnOlderForwarderForThem() throws IOException {
+        var queue = new ForwardingTable.Queue("/shop/db", 120, 10);
+        var asleep = new Endpoint(DB, 5432);
+        var unreachable = ForwardingTable.otherPortsOf(SHARED);
+        var routes = Map.of(asleep, List.<Endpoint>of(), unreachable, List.of(new Endpoint("10.0.0.1", 31000)));
+        var queues = Map.of(asleep, queue, unreachable, queue);
+
+        var table = new ForwardingTable("127.200.0.0", 7, routes, Map.of(), Set.of(), false, queues);
+        var declared =
+                new ForwardingTable("127.200.0.0", 7, Map.of(asleep, List.of()), Map.of(), Set.of(), false, queues);
+
+        assertThat(table.queues()).containsOnlyKeys(asleep);
+        assertThat(ForwardingTable.parse(table.format())).isEqualTo(table);
+        assertThat(declared.format()).startsWith("moorage-forwarding-table 3\n");
+        assertThat(ForwardingTable.parse(declared.format())).isEqualTo(declared);
+    }
 }

@@ -149,6 +149,7 @@ public final class Handlers {
     private final Handler<Preempt> preempt;
     private final Handler<Explain> explain;
     private final Sharing sharing;
+    private final AddressFeed addresses;
     private final VolumeController volumes;
     private final RentedAgents rented;
     private final PendingUploads uploads;
@@ -164,6 +165,7 @@ public final class Handlers {
             VolumeController volumes) {
         this.volumes = volumes;
         this.sharing = sharing;
+        this.addresses = addresses;
         this.rented = rented;
         uploads = rented.uploads();
         schedulerCall = new SchedulerCallHandler(sharing, addresses, rented, volumes);
@@ -213,6 +215,7 @@ public final class Handlers {
             case Command.ExecutorMessage c -> accept(parts, ExecutorHandler.message(view, c));
             case Command.AgentReportedVolumes c -> volumes.reported(view, c, now);
             case Command.ChangeVolume c -> answer(parts, c.ticket(), volumes.handle(view, c.change(), now));
+            case Command.AgentCountedConnections c -> parts.accept(addresses.counted(view, c));
             case Command.AgentMeasuredDisk c -> accept(parts, new AgentMeasuredDiskHandler().handle(view, c, now));
             case Command.AgentEstimated c -> accept(parts, new AgentEstimatedHandler().handle(view, c, now));
             case Command.ArchiveProgress c -> uploads.report(c).forEach(agentId -> settleDrain(parts, agentId, now));

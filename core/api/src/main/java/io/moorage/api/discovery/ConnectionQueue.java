@@ -1,0 +1,23 @@
+package io.moorage.api.discovery;
+
+import io.moorage.api.Experimental;
+import io.moorage.api.format.Compatible;
+
+/**
+ * The limits for connections that wait for an instance of a service. A connection beyond them is reset.
+ *
+ * @param waitSeconds how long one connection may wait
+ * @param lengthMax how many connections to the service may wait on one agent
+ * @since 0.5
+ */
+@Experimental(since = "0.5")
+@Compatible("Only in a field that an older agent ignores.")
+public record ConnectionQueue(int waitSeconds, int lengthMax) {
+    public ConnectionQueue {
+        if (waitSeconds < 0 || lengthMax < 0) {
+            throw new IllegalArgumentException(
+                    "The limits of a connection queue must not be negative; got %d s and %d connections."
+                            .formatted(waitSeconds, lengthMax));
+        }
+    }
+}
