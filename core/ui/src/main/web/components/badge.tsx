@@ -7,6 +7,7 @@ const STATUSES: [Tone, string[]][] = [
   ['good', ['running', 'ready', 'healthy', 'succeeded', 'success', 'connected', 'active', 'busy', 'leader', 'ok']],
   ['bad', ['failed', 'failure', 'failing', 'error', 'lost', 'dropped', 'gone', 'unreachable', 'unhealthy', 'disconnected', 'crashing', 'stuck', 'critical']],
   ['warn', ['waiting', 'queued', 'delayed', 'degraded', 'paused', 'draining', 'maintenance', 'killing', 'restarting', 'unschedulable', 'limited', 'warning']],
+  ['good', ['asleep']],
   ['warn', ['awaiting promotion']],
   ['info', ['staging', 'starting', 'deploying', 'scaling', 'updating', 'loading', 'live', 'removing', 'stopping', 'terminating', 'moving', 'restoring']],
 ];

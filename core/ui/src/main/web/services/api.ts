@@ -22,7 +22,7 @@ export interface Service {
   lastExits: Exit[];
   deployment?: Deployment;
   failedDeployment?: { version: string; message: string };
-  autoscale?: { minInstances: number; maxInstances: number; cpuPercent?: number; memPercent?: number };
+  autoscale?: { minInstances: number; maxInstances: number; cpuPercent?: number; memPercent?: number; concurrency?: number; idleSeconds?: number };
 }
 
 export interface Deployment {

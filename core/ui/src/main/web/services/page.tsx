@@ -110,7 +110,7 @@ function tabs(service: Service, definition: AppOrPod): Tab[] {
     pastTasksTab('service', id),
     logSearchTab('service', id),
     { id: 'usage', title: 'Usage', render: () => <UsagePlots kind="service" workload={id} /> },
-    ...(autoscale ? [{ id: 'autoscaling', title: 'Autoscaling', render: () => <Autoscaling id={id} settings={autoscale} /> }] : []),
+    ...(autoscale ? [{ id: 'autoscaling', title: autoscale.concurrency ? 'Requests' : 'Autoscaling', render: () => <Autoscaling id={id} settings={autoscale} /> }] : []),
     ...(files.length > 0 ? [{ id: 'configuration', title: 'Configuration files', count: files.length, render: () => <ConfigFiles files={files} /> }] : []),
     { id: 'history', title: 'History', render: () => <VersionHistory service={service} /> },
     { id: 'definition', title: 'Definition', render: () => <ServiceDefinition key={service.version} service={service} /> },

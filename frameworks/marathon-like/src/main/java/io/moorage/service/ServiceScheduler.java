@@ -12,6 +12,7 @@ import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.Start;
 import io.moorage.framework.BundledScheduler;
 import io.moorage.service.autoscale.Autoscaler;
+import io.moorage.service.autoscale.RequestScaler;
 import io.moorage.service.discovery.AddressPublisher;
 import io.moorage.service.discovery.Discovery;
 import io.moorage.service.engine.AddressPolicy;
@@ -53,6 +54,7 @@ final class ServiceScheduler extends BundledScheduler {
     private final Discovery discovery;
     private final AddressPublisher addresses;
     private final Autoscaler autoscaler;
+    private final RequestScaler requestScaler;
     private final PodKind pods;
     private final EventBus events;
     private final Optional<String> leaderUrl;
@@ -66,13 +68,16 @@ final class ServiceScheduler extends BundledScheduler {
         stored.remove(EventBus.STATE_KEY);
         var proxies = take(stored, Discovery.KEY);
         var decisions = take(stored, Autoscaler.KEY);
+        var requests = take(stored, RequestScaler.KEY);
         engine = new ServiceEngine(
                 StateLoader.load(stored),
                 framework,
                 Optional.ofNullable(start.config().get("master_region")));
         engine.state().use(defaults);
         leaderUrl = Optional.ofNullable(start.config().get("leader_url"));
-        discovery = new Discovery(engine, proxies, start.config().containsKey(IoCall.AwaitWithdrawal.CONFIG_KEY));
+        requestScaler = new RequestScaler(engine, requests);
+        discovery = new Discovery(
+                engine, requestScaler, proxies, start.config().containsKey(IoCall.AwaitWithdrawal.CONFIG_KEY));
         addresses = new AddressPublisher(engine.state());
         autoscaler = new Autoscaler(engine, decisions);
         engine.state().listen(autoscaler);
@@ -82,7 +87,7 @@ final class ServiceScheduler extends BundledScheduler {
         addParticipant(engine.state()
                 .notifier()
                 .start(start, (turn, id) -> new AppObservation(engine, turn.now()).of(id)));
-        events = new EventBus(engine, start);
+        events = new EventBus(engine, start, requestScaler::metrics);
         logUnreadable(
                 engine.state().quarantine(),
                 "Skipping stored record ''{0}'', which cannot be read: {1}. Repair the record or delete its app.");
@@ -101,6 +106,13 @@ final class ServiceScheduler extends BundledScheduler {
         } else if (event instanceof SchedulerEvent.TimerFired timer
                 && timer.name().equals(AddressPublisher.TIMER)) {
             addresses.timerFired();
+        } else if (event instanceof SchedulerEvent.TimerFired timer
+                && timer.name().equals(RequestScaler.TIMER)) {
+            requestScaler.timerFired();
+            events.metricsChanged();
+        } else if (event instanceof SchedulerEvent.TimerFired timer
+                && timer.name().equals(Discovery.TIMER)) {
+            discovery.timerFired();
         } else {
             new BlockingAgents(engine.state()).on(turn, event);
             engine.on(turn, event);
@@ -109,7 +121,7 @@ final class ServiceScheduler extends BundledScheduler {
 
     @Override
     protected boolean takeRequest(Turn turn, SchedulerEvent.Requested requested) {
-        return events.take(turn, requested);
+        return events.take(turn, requested) || discovery.hold(turn, requested);
     }
 
     @Override
@@ -149,7 +161,8 @@ final class ServiceScheduler extends BundledScheduler {
             return discovery.handle(turn, Call.of(request).from(2));
         }
         if (path.startsWith("/v2/autoscale/")) {
-            return autoscaler.handle(turn, Call.of(request).from(2));
+            var call = Call.of(request).from(2);
+            return requestScaler.handle(turn, call).orElseGet(() -> autoscaler.handle(turn, call));
         }
         if (request.path().equals(RebalanceRoutes.VACATE_PATH)
                 && request.method().equals("POST")) {
@@ -216,6 +229,7 @@ final class ServiceScheduler extends BundledScheduler {
     protected void settle(Turn turn) {
         discovery.settle(turn);
         autoscaler.settle(turn);
+        requestScaler.settle(turn);
         engine.settle(turn);
         addresses.settle(turn);
         discovery.flush(turn);

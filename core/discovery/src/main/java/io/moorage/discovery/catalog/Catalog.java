@@ -23,7 +23,7 @@ public final class Catalog<T> {
     private final String view;
     private final Class<T> type;
     private SortedMap<String, T> services = new TreeMap<>();
-    private String cursor = "";
+    private volatile String cursor = "";
     private boolean registered;
     private boolean needsDescription;
 
@@ -63,6 +63,11 @@ public final class Catalog<T> {
         services = next;
         cursor = page.cursor();
         return true;
+    }
+
+    /** Returns when there is a change to poll, or after a fraction of a second. */
+    public void awaitChange() throws IOException {
+        masters.send("GET", PATH + "?await=" + cursor);
     }
 
     /** Returns the services, sorted by ID. */

@@ -3,8 +3,10 @@ package io.moorage.discovery.catalog;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,7 +16,9 @@ public final class Poller implements AutoCloseable {
 
     private final ScheduledExecutorService thread;
     private final String subject;
-    private boolean failing;
+    private final AtomicBoolean woken = new AtomicBoolean();
+    private volatile Step step = () -> {};
+    private volatile boolean failing;
 
     /** One request and the use of its result. */
     @FunctionalInterface
@@ -29,10 +33,25 @@ public final class Poller implements AutoCloseable {
     }
 
     public void start(Duration pause, Step step) {
-        var unused = thread.scheduleWithFixedDelay(() -> attempt(step), 0, pause.toMillis(), TimeUnit.MILLISECONDS);
+        this.step = step;
+        var unused = thread.scheduleWithFixedDelay(this::attempt, 0, pause.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private void attempt(Step step) {
+    /** Runs the step once more as soon as possible. During an outage, the pause stays. Any thread may call it. */
+    public void wake() {
+        try {
+            if (!failing && woken.compareAndSet(false, true)) {
+                thread.execute(() -> {
+                    woken.set(false);
+                    attempt();
+                });
+            }
+        } catch (RejectedExecutionException closed) {
+            // There is nothing left to update.
+        }
+    }
+
+    private void attempt() {
         try {
             step.run();
             if (failing) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.Collection;
+import java.util.List;
 import java.util.UUID;
 import java.util.function.IntPredicate;
 import org.slf4j.Logger;
@@ -30,8 +31,11 @@ public final class Registration {
     /** Returns what the masters need to print public URLs and ports. An HTTPS port of 0 stands for none. */
     public static ObjectNode description(
             int httpPort, int httpsPort, Collection<String> groups, IntPredicate servicePorts) {
-        var json =
-                JsonNodeFactory.instance.objectNode().put("httpPort", httpPort).put("httpsPort", httpsPort);
+        var json = JsonNodeFactory.instance
+                .objectNode()
+                .put("httpPort", httpPort)
+                .put("httpsPort", httpsPort)
+                .put("reportsLoad", true);
         groups.stream().sorted().forEach(json.putArray("groups")::add);
         var ranges = json.putArray("servicePorts");
         int first = 1;
@@ -50,9 +54,26 @@ public final class Registration {
         masters.send("PUT", path);
     }
 
-    /** Returns the query parameters with which a poll reports the withdrawn instances that are still in use. */
-    public String report(Collection<String> busy) {
-        return "&proxy=" + id + "&busy=" + (busy.size() > BUSY_KEYS_MAX ? "all" : String.join(",", busy));
+    /**
+     * Returns the query parameters with which a poll reports the withdrawn instances that are still in use.
+     *
+     * @param lingering those of services that follow their requests, also beyond the drain timeout
+     */
+    public String report(Collection<String> busy, Collection<String> lingering) {
+        var late = lingering.stream().filter(key -> !busy.contains(key)).toList();
+        return "&proxy=" + id + "&busy=" + keys(busy, BUSY_KEYS_MAX)
+                + (late.isEmpty() ? "" : "&lingering=" + keys(late, BUSY_KEYS_MAX - busy.size()));
+    }
+
+    private static String keys(Collection<String> keys, int max) {
+        return keys.size() > max ? "all" : String.join(",", keys);
+    }
+
+    /** Reports the requests of services that follow them. Any thread may call it, with a client of its own. */
+    public void reportLoad(MasterApi client, List<ObjectNode> services) throws IOException {
+        var json = JsonNodeFactory.instance.objectNode();
+        json.putArray("services").addAll(services);
+        client.put(path + "/load", json);
     }
 
     /** Call it after each poll. Sends what the leader lacks, and the description if it has changed. */

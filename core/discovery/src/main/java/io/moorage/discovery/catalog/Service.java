@@ -17,7 +17,13 @@ public record Service(
         List<Port> ports,
         List<DiscoveredTask> tasks,
         long createdAt,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Port> udpPorts) {
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Port> udpPorts,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) Scale scale) {
+
+    public Service(String id, List<Port> ports, List<DiscoveredTask> tasks, long createdAt, List<Port> udpPorts) {
+        this(id, ports, tasks, createdAt, udpPorts, Scale.NONE);
+    }
+
     public Service(String id, List<Port> ports, List<DiscoveredTask> tasks, long createdAt) {
         this(id, ports, tasks, createdAt, List.of());
     }

@@ -1,24 +1,37 @@
 package io.moorage.discovery.proxy;
 
+import io.moorage.discovery.catalog.Catalog;
+import io.moorage.discovery.catalog.MasterApi;
+import io.moorage.discovery.catalog.Poller;
+import io.moorage.discovery.catalog.Registration;
 import io.moorage.discovery.catalog.Service;
+import io.netty.channel.EventLoop;
+import io.netty.handler.codec.http.HttpMethod;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Chooses instances, and counts the requests and connections in progress on each. Thread-safe: once an update
  * has returned, every use of a withdrawn instance is counted. */
-final class Balancer {
+final class Balancer implements AutoCloseable {
     private static final int ATTEMPTS_MAX = 5;
+    private static final long REVIEW_MILLIS = 100;
     private static final Duration AVOID_FAILED = Duration.ofSeconds(5);
 
     private final Map<String, Integer> active = new HashMap<>();
     private final Map<String, Long> withdrawnAt = new HashMap<>();
     private final Map<Service.Backend, Long> failedAt = new HashMap<>();
+    private final RequestQueues queues = new RequestQueues();
     private volatile Routes routes = Routes.NONE;
 
     Routes routes() {
@@ -26,11 +39,25 @@ final class Balancer {
     }
 
     synchronized void update(Routes changed) {
-        routes = changed;
+        if (changed != routes) {
+            routes = changed;
+            queues.review();
+            queues.retain(changed.scaledServices());
+        }
     }
 
-    /** The use of one instance at a time by a request or connection. The route is looked up again for each attempt. */
-    final class Lease {
+    /** Begins to report the load of queues, and to apply their time limits on the loop. */
+    void start(EventLoop loop, Registration registration, MasterApi masters, Poller routesPoller) {
+        queues.start(registration, masters, routesPoller);
+        var unused = loop.scheduleWithFixedDelay(queues::review, REVIEW_MILLIS, REVIEW_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    void awaitInstances(Catalog<?> catalog) throws IOException {
+        queues.awaitInstances(catalog);
+    }
+
+    /** Takes instances in turn. The route is looked up again for each attempt. */
+    private final class RoundRobin implements Lease {
         private final Function<Routes, Optional<Routes.Route>> lookup;
         private Service.@Nullable Backend current;
         private int attempts;
@@ -38,34 +65,37 @@ final class Balancer {
         /** The instance that received the request and did not respond. */
         private Service.@Nullable Backend unresponsive;
 
-        private Lease(Function<Routes, Optional<Routes.Route>> lookup) {
+        private RoundRobin(Function<Routes, Optional<Routes.Route>> lookup) {
             this.lookup = lookup;
         }
 
-        /** Moves on to the next instance. Returns empty if there is none, or after the last attempt. */
-        Optional<Service.Backend> next() {
+        @Override
+        public void next(Executor loop, Consumer<Service.Backend> use, Consumer<Rejection> giveUp) {
             release();
-            if (attempts++ == ATTEMPTS_MAX) {
-                return Optional.empty();
+            current = attempts++ == ATTEMPTS_MAX
+                    ? null
+                    : acquire(lookup, unresponsive).orElse(null);
+            if (current == null) {
+                giveUp.accept(new Rejection(502, "The service did not respond."));
+            } else {
+                use.accept(current);
             }
-            var chosen = acquire(lookup, unresponsive);
-            current = chosen.orElse(null);
-            return chosen;
         }
 
-        /** Keeps further attempts from a service's last instance, because the request may have crashed the current one. */
-        void spareLastInstance() {
+        @Override
+        public void spareLastInstance() {
             unresponsive = current;
         }
 
-        /** Makes all requests avoid the current instance for a while. */
-        void failed() {
+        @Override
+        public void failed() {
             if (current != null) {
                 avoid(current);
             }
         }
 
-        void release() {
+        @Override
+        public void release() {
             if (current != null) {
                 Balancer.this.release(current);
                 current = null;
@@ -73,8 +103,40 @@ final class Balancer {
         }
     }
 
-    Lease lease(Function<Routes, Optional<Routes.Route>> lookup) {
-        return new Lease(lookup);
+    /**
+     * Returns the lease of a request that has been rewritten for its service.
+     *
+     * @param lookup finds the same route after a change
+     */
+    Lease request(Routes.Route route, RequestHead head, Function<Routes, Optional<Routes.Route>> lookup)
+            throws Rejection {
+        if (route.scale.followsRequests() && !isProbe(route, head)) {
+            return queues.of(route.service).lease(() -> lookup.apply(routes), RequestQueue.Kind.REQUEST);
+        }
+        if (!route.port.backends().isEmpty()) {
+            return new RoundRobin(lookup);
+        }
+        // A line that starts with '#' is also valid as Prometheus' metrics.
+        throw route.scale.sleeps() && route.scale.retryAfterSeconds() == 0
+                ? new Rejection(200, "# The service is asleep or starting. Requests for other paths wake it.")
+                : new Rejection(503, "The service has no healthy instance.");
+    }
+
+    private static boolean isProbe(Routes.Route route, RequestHead head) {
+        var message = head.message();
+        return (head.isHead() || message.method().equals(HttpMethod.GET))
+                && route.scale.ignore().contains(message.uri().split("\\?", 2)[0]);
+    }
+
+    /** Returns the lease of a TCP connection. */
+    Lease connection(Function<Routes, Optional<Routes.Route>> lookup) {
+        return lookup.apply(routes)
+                .filter(route -> route.scale.followsRequests())
+                .map(route -> queues.of(route.service)
+                        .lease(
+                                () -> lookup.apply(routes).filter(current -> current.service.equals(route.service)),
+                                RequestQueue.Kind.CONNECTION))
+                .orElseGet(() -> new RoundRobin(lookup));
     }
 
     private synchronized Optional<Service.Backend> acquire(
@@ -113,12 +175,24 @@ final class Balancer {
     synchronized List<String> draining(Duration timeout) {
         long now = System.nanoTime();
         failedAt.keySet().removeIf(this::trusted);
-        var withdrawn = active.keySet().stream()
+        var withdrawn = Stream.concat(active.keySet().stream(), queues.inUse().stream())
                 .filter(key -> !routes.keys().contains(key))
                 .collect(Collectors.toSet());
         withdrawnAt.keySet().retainAll(withdrawn);
         return withdrawn.stream()
                 .filter(key -> now - withdrawnAt.computeIfAbsent(key, first -> now) < timeout.toNanos())
                 .toList();
+    }
+
+    /** Returns the keys of withdrawn instances that are in use by queues, however long that has lasted. */
+    List<String> lingering() {
+        return queues.inUse().stream()
+                .filter(key -> !routes.keys().contains(key))
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        queues.close();
     }
 }

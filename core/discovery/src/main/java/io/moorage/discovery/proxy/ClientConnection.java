@@ -14,6 +14,7 @@ import io.netty.handler.codec.http.HttpResponse;
 import io.netty.util.ReferenceCountUtil;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +32,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     /** A busy client learns from its next response that the connection closes, so no request is lost. */
     private static final long DRAIN_IDLE_MILLIS = 1_000;
+
+    /** A client that has closed its half has usually left, and must not keep its place in a queue. */
+    private static final long HALF_CLOSED_WAIT_MILLIS = 500;
 
     private final Channel channel;
     private final ForwardedHeaders.Client client;
@@ -182,7 +186,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         if (!inputClosed || !queue.isEmpty()) {
-            channel.config().setAutoRead(queue.isEmpty());
+            // Reading on reveals a client that leaves while its request waits.
+            channel.config().setAutoRead(queue.isEmpty() || (isWaiting() && !inputClosed && queue.size() < QUEUED_MAX));
         } else if (exchange == null) {
             exchangeEnded(false);
         } else if (!exchange.requestSent()) {
@@ -222,6 +227,11 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             if (idleMillis > timeouts.client().toMillis()) {
                 reset();
             }
+        } else if (isWaiting()) {
+            idleMillis = inputClosed ? idleMillis : 0;
+            if (idleMillis > HALF_CLOSED_WAIT_MILLIS) {
+                reset();
+            }
         } else if (exchange != null) {
             exchange.tick(idleMillis, timeouts, inputClosed && queue.isEmpty());
         } else if (decoder.inMessage()) {
@@ -237,6 +247,18 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             Sockets.closeAfterFlush(channel);
             leave(State.ENDED);
         }
+    }
+
+    private boolean isWaiting() {
+        return exchange != null && exchange.waiting();
+    }
+
+    Executor loop() {
+        return channel.eventLoop();
+    }
+
+    void restartTimeouts() {
+        idleMillis = 0;
     }
 
     boolean isWritable() {
@@ -298,7 +320,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     }
 
     /** Continues as a WebSocket, beginning with the bytes that the client sent early. */
-    void upgrade(Channel instance, Balancer.Lease lease) {
+    void upgrade(Channel instance, Lease lease) {
         exchange = null;
         state = State.ENDED;
         if (logged != null) {

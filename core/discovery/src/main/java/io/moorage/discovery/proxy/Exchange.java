@@ -27,7 +27,7 @@ final class Exchange {
 
     private final ClientConnection client;
     private final RequestHead request;
-    private final Balancer.Lease lease;
+    private final Lease lease;
     private final ConnectionPool pool;
     private @Nullable InstanceConnection instance;
 
@@ -40,6 +40,9 @@ final class Exchange {
     private String failure = "No instance was left.";
 
     private Body body = Body.NOT_STARTED;
+    /** Whether the lease has yet to name an instance. */
+    private boolean waiting;
+
     private boolean requestSent;
     private boolean repeated;
     private boolean unflushed;
@@ -57,7 +60,7 @@ final class Exchange {
         UNTIL_CLOSE
     }
 
-    Exchange(ClientConnection client, RequestHead request, Balancer.Lease lease, ConnectionPool pool) {
+    Exchange(ClientConnection client, RequestHead request, Lease lease, ConnectionPool pool) {
         this.client = client;
         this.request = request;
         this.lease = lease;
@@ -73,11 +76,16 @@ final class Exchange {
     }
 
     private void connect(boolean mayReuse) {
-        var backend = lease.next().orElse(null);
-        if (backend == null) {
-            fail(502, "The service did not respond.");
-            return;
-        }
+        waiting = true;
+        lease.next(client.loop(), backend -> connect(backend, mayReuse), rejection -> {
+            failure = rejection.status() == 503 ? String.valueOf(rejection.getMessage()) : failure;
+            fail(rejection);
+        });
+    }
+
+    private void connect(Service.Backend backend, boolean mayReuse) {
+        waiting = false;
+        client.restartTimeouts();
         target = backend;
         if (request.authority().isEmpty()) {
             request.message().headers().set(HttpHeaderNames.HOST, address(backend));
@@ -117,6 +125,10 @@ final class Exchange {
         }
         unflushed = true;
         client.progress();
+    }
+
+    boolean waiting() {
+        return waiting;
     }
 
     boolean requestSent() {
@@ -205,6 +217,7 @@ final class Exchange {
         var response = new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, head.status());
         ForwardedHeaders.removeHopByHop(response.headers().set(head.headers()));
         if (head.status().code() == 101) {
+            lease.responded(101);
             ForwardedHeaders.upgrade(response.headers());
             client.write(response);
             var channel = Objects.requireNonNull(instance).upgrade();
@@ -218,6 +231,7 @@ final class Exchange {
     }
 
     private void respond(HttpResponse head) {
+        lease.responded(head.status().code());
         var headers = head.headers();
         boolean sized =
                 request.isHead() || HttpCodecs.isBodiless(head) || headers.contains(HttpHeaderNames.CONTENT_LENGTH);
@@ -296,12 +310,17 @@ final class Exchange {
 
     /** Responds with an error, or cuts the response short in a way that the client notices. */
     void fail(int status, String message) {
-        if (status >= 500) {
+        fail(new Rejection(status, message));
+    }
+
+    private void fail(Rejection rejection) {
+        lease.responded(rejection.status());
+        if (rejection.status() >= 500) {
             client.logFailure(failure);
         }
         abort();
         switch (body) {
-            case NOT_STARTED -> client.reject(new Rejection(status, message), false, request.http11());
+            case NOT_STARTED -> client.reject(rejection, false, request.http11());
             case SIZED, CHUNKED -> client.exchangeEnded(false);
             case UNTIL_CLOSE -> client.reset();
         }

@@ -34,6 +34,7 @@ final class ForwardedHeaders {
     /**
      * A client of the proxy.
      *
+     * @param address empty for a load balancer whose relay this is, and whose headers need no addition
      * @param trusted whether it is a load balancer, whose statements about a request's origin are kept
      * @param origins finds a request's origin from the values of {@code X-Forwarded-For}
      */
@@ -78,6 +79,9 @@ final class ForwardedHeaders {
         } else if (trailers) {
             headers.set(HttpHeaderNames.CONNECTION, HttpHeaderNames.TE)
                     .set(HttpHeaderNames.TE, HttpHeaderValues.TRAILERS);
+        }
+        if (client.address().isEmpty()) {
+            return;
         }
         var earlier = headers.contains(FOR) ? String.join(", ", headers.getAll(FOR)) + ", " : "";
         headers.set(FOR, earlier.isEmpty() ? client.address() : earlier + client.address());

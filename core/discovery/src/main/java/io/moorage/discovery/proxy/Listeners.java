@@ -159,7 +159,8 @@ final class Listeners {
                 serveHttp(channel, false, new Router.ByPort(balancer, lookup));
             } else {
                 var client = Optional.of(((InetSocketAddress) channel.remoteAddress()).getAddress());
-                var lease = balancer.lease(lookup.andThen(found -> found.filter(route -> route.allows(() -> client))));
+                var lease =
+                        balancer.connection(lookup.andThen(found -> found.filter(route -> route.allows(() -> client))));
                 Tunnel.connect(channel, outbound(channel).connector(), lease, config.timeouts());
             }
         });

@@ -14,15 +14,29 @@ final class Rejection extends Exception {
 
     private final int status;
     private final String location;
+    private final int retryAfterSeconds;
 
     Rejection(int status, String message) {
         this(status, message, "");
     }
 
     Rejection(int status, String message, String location) {
+        this(status, message, location, 0);
+    }
+
+    private Rejection(int status, String message, String location, int retryAfterSeconds) {
         super(message, null, false, false);
         this.status = status;
         this.location = location;
+        this.retryAfterSeconds = retryAfterSeconds;
+    }
+
+    static Rejection unavailable(String message, int retryAfterSeconds) {
+        return new Rejection(503, message, "", retryAfterSeconds);
+    }
+
+    int status() {
+        return status;
     }
 
     FullHttpResponse response() {
@@ -33,6 +47,9 @@ final class Rejection extends Exception {
                 .setInt(HttpHeaderNames.CONTENT_LENGTH, body.readableBytes());
         if (!location.isEmpty()) {
             response.headers().set(HttpHeaderNames.LOCATION, location);
+        }
+        if (retryAfterSeconds > 0) {
+            response.headers().setInt(HttpHeaderNames.RETRY_AFTER, retryAfterSeconds);
         }
         return response;
     }

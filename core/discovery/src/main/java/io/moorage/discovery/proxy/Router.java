@@ -6,7 +6,7 @@ import java.util.function.Function;
 /** Finds the service for the requests of one connection. */
 interface Router {
     /** Rewrites the request for its service, and returns the lease that chooses instances. Logs the service. */
-    Balancer.Lease route(RequestHead head, ForwardedHeaders.Client client, RequestLog.Entry logged) throws Rejection;
+    Lease route(RequestHead head, ForwardedHeaders.Client client, RequestLog.Entry logged) throws Rejection;
 
     private static void checkAllowed(Routes.Route route, RequestHead head, ForwardedHeaders.Client client)
             throws Rejection {
@@ -15,24 +15,18 @@ interface Router {
         }
     }
 
-    private static void checkHealthy(Routes.Route route) throws Rejection {
-        if (route.port.backends().isEmpty()) {
-            throw new Rejection(503, "The service has no healthy instance.");
-        }
-    }
-
     /** A service port, which sends all requests to one service. */
     record ByPort(Balancer balancer, Function<Routes, Optional<Routes.Route>> lookup) implements Router {
         @Override
-        public Balancer.Lease route(RequestHead head, ForwardedHeaders.Client client, RequestLog.Entry logged)
-                throws Rejection {
+        public Lease route(RequestHead head, ForwardedHeaders.Client client, RequestLog.Entry logged) throws Rejection {
             var route =
                     lookup.apply(balancer.routes()).orElseThrow(() -> new Rejection(404, "No service has this port."));
             logged.app = route.service;
             checkAllowed(route, head, client);
-            checkHealthy(route);
             ForwardedHeaders.rewrite(head, client, head.uri(), "");
-            return balancer.lease(
+            return balancer.request(
+                    route,
+                    head,
                     lookup.andThen(found -> found.filter(current -> current.service.equals(route.service))));
         }
     }
@@ -51,8 +45,7 @@ interface Router {
             ChallengeFeed challenges)
             implements Router {
         @Override
-        public Balancer.Lease route(RequestHead head, ForwardedHeaders.Client client, RequestLog.Entry logged)
-                throws Rejection {
+        public Lease route(RequestHead head, ForwardedHeaders.Client client, RequestLog.Entry logged) throws Rejection {
             var host = head.host();
             if (tls.isPresent() && !tls.get().serverName().equals(host)) {
                 throw new Rejection(421, "The Host header differs from the server name of the TLS connection.");
@@ -82,12 +75,14 @@ interface Router {
             var service = match.entry().route().service;
             logged.app = service;
             checkAllowed(match.entry().route(), head, client);
-            checkHealthy(match.entry().route());
             ForwardedHeaders.rewrite(head, client, match.uri(), match.stripped());
-            return balancer.lease(routes -> Optional.ofNullable(routes.byHost().get(host))
-                    .flatMap(current -> current.entry(rule.path()))
-                    .map(Site.Entry::route)
-                    .filter(route -> route.service.equals(service)));
+            return balancer.request(
+                    match.entry().route(),
+                    head,
+                    routes -> Optional.ofNullable(routes.byHost().get(host))
+                            .flatMap(current -> current.entry(rule.path()))
+                            .map(Site.Entry::route)
+                            .filter(route -> route.service.equals(service)));
         }
 
         /** A client that named no port used 80, perhaps through a port mapping, and so can use 443. */

@@ -1,5 +1,6 @@
 package io.moorage.discovery.proxy;
 
+import io.moorage.discovery.catalog.Scale;
 import io.moorage.discovery.catalog.Service;
 import java.net.InetAddress;
 import java.util.Collections;
@@ -13,6 +14,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The service behind each host name, path and service port. Of several claims, the first wins.
@@ -32,11 +34,17 @@ record Routes(
     static final class Route {
         final String service;
         final Service.Port port;
+        final Scale scale;
         private final Networks allowed;
         // Routes are rebuilt at every change, which must not favour the first instance.
         private int next = ThreadLocalRandom.current().nextInt();
 
         Route(String service, Service.Port port) {
+            this(service, port, Scale.NONE);
+        }
+
+        Route(String service, Service.Port port, Scale scale) {
+            this.scale = scale;
             this.service = service;
             this.port = port;
             allowed = allowed(port);
@@ -74,7 +82,7 @@ record Routes(
         for (var service : services) {
             for (var port : service.ports()) {
                 if (isInGroups(port, config)) {
-                    var route = new Route(service.id(), port);
+                    var route = new Route(service.id(), port, service.scale());
                     port.backends().forEach(backend -> routes.keys.add(backend.key()));
                     port.allRoutes().forEach(rule -> routes.claim(rule, route));
                     if (port.servicePort() != 0 && config.servicePorts().test(port.servicePort())) {
@@ -93,6 +101,14 @@ record Routes(
 
     private static boolean isInGroups(Service.Port port, ProxyConfig config) {
         return config.groups().isEmpty() || !Collections.disjoint(config.groups(), port.groups());
+    }
+
+    /** Returns the IDs of the services that follow their requests. */
+    Set<String> scaledServices() {
+        return Stream.concat(byPort.values().stream(), byHost.values().stream().flatMap(Site::routes))
+                .filter(route -> route.scale.followsRequests())
+                .map(route -> route.service)
+                .collect(Collectors.toSet());
     }
 
     /** Returns the host names for which an app names a certificate. */

@@ -79,7 +79,7 @@ public final class ServiceProxy implements AutoCloseable {
     /**
      * Returns once the proxy is registered and serves the current routes.
      *
-     * @param clients creates a client each for routes, certificates and challenges, so that none delays another
+     * @param clients creates a client each for routes, load, certificates and challenges, so that none delays another
      */
     public static ServiceProxy start(ProxyConfig config, Supplier<MasterApi> clients, RequestLog log)
             throws IOException {
@@ -92,7 +92,11 @@ public final class ServiceProxy implements AutoCloseable {
                 .next();
         try {
             var proxy = new ServiceProxy(loop, config, clients, log);
-            proxy.poller.start(POLL_PAUSE, proxy::poll);
+            proxy.balancer.start(loop, proxy.registration, clients.get(), proxy.poller);
+            proxy.poller.start(POLL_PAUSE, () -> {
+                proxy.poll();
+                proxy.awaitInstances();
+            });
             proxy.certificatePoller.start(CERTIFICATE_PAUSE, proxy::pollCertificates);
             proxy.challengePoller.start(CERTIFICATE_PAUSE, proxy::pollChallenges);
             return proxy;
@@ -142,9 +146,13 @@ public final class ServiceProxy implements AutoCloseable {
                         .put("automaticCertificates", challenges.current().automatic()));
     }
 
+    private void awaitInstances() throws IOException {
+        balancer.awaitInstances(catalog);
+    }
+
     private void fetchRoutes() throws IOException {
         var busy = balancer.draining(config.timeouts().drain());
-        if (catalog.poll(registration.report(busy))) {
+        if (catalog.poll(registration.report(busy, balancer.lingering()))) {
             var known = routes.conflicts();
             routes = Routes.of(catalog.services(), config);
             routes.conflicts().stream()
@@ -178,7 +186,8 @@ public final class ServiceProxy implements AutoCloseable {
     /** Lets requests in progress finish, up to the drain timeout. */
     @Override
     public void close() throws IOException {
-        try (poller;
+        try (balancer;
+                poller;
                 certificatePoller;
                 challengePoller) {
             call(listeners::shutdown);

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The routes of one host name, by path. It does not change once its {@link Routes} are built. */
 final class Site {
@@ -34,6 +35,10 @@ final class Site {
         }
         tls |= !rule.tlsSecret().isEmpty();
         return Optional.ofNullable(holder);
+    }
+
+    Stream<Routes.Route> routes() {
+        return byPrefix.values().stream().map(Entry::route);
     }
 
     boolean hasTls() {

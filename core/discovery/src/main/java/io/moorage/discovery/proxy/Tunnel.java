@@ -1,12 +1,14 @@
 package io.moorage.discovery.proxy;
 
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.ChannelOutputShutdownEvent;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,25 +26,32 @@ final class Tunnel {
     }
 
     /** Joins a client to the first instance that accepts a connection. */
-    static void connect(Channel client, Connector connector, Balancer.Lease lease, ProxyConfig.Timeouts timeouts) {
+    static void connect(Channel client, Connector connector, Lease lease, ProxyConfig.Timeouts timeouts) {
         client.config().setAutoRead(false);
-        lease.next()
-                .ifPresentOrElse(
-                        backend -> connector.connect(
-                                backend, instance -> join(client, instance, lease, timeouts, false), cause -> {
-                                    lease.failed();
-                                    connect(client, connector, lease, timeouts);
-                                }),
-                        client::close);
+        ChannelFutureListener left = closed -> lease.release();
+        client.closeFuture().addListener(left);
+        attempt(client, connector, lease, instance -> {
+            client.closeFuture().removeListener(left);
+            lease.responded(0);
+            join(client, instance, lease, timeouts, false);
+        });
+    }
+
+    private static void attempt(Channel client, Connector connector, Lease lease, Consumer<Channel> connected) {
+        lease.next(
+                client.eventLoop(),
+                backend -> connector.connect(backend, connected, cause -> {
+                    lease.failed();
+                    if (client.isOpen()) {
+                        attempt(client, connector, lease, connected);
+                    }
+                }),
+                rejection -> client.close());
     }
 
     /** @param clientFinished whether the client has already closed its half */
     static void join(
-            Channel client,
-            Channel instance,
-            Balancer.Lease lease,
-            ProxyConfig.Timeouts timeouts,
-            boolean clientFinished) {
+            Channel client, Channel instance, Lease lease, ProxyConfig.Timeouts timeouts, boolean clientFinished) {
         var tunnel = new Tunnel(timeouts);
         var clientEnd = tunnel.new End(client, instance);
         instance.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);

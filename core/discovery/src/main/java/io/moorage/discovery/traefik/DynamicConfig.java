@@ -55,12 +55,10 @@ record DynamicConfig(
         writeApi(http, version, key);
         for (var target : routes.targets()) {
             var name = name(target);
-            if (!target.routes().isEmpty() || target.port().http()) {
+            if (target.servesHttp()) {
                 writeHttp(http, name, target);
             }
-            if (target.servicePort() != 0
-                    && !target.port().http()
-                    && !target.port().backends().isEmpty()) {
+            if (target.servesTcp() && !target.port().backends().isEmpty()) {
                 writeTcp(json.withObjectProperty("tcp"), name, target);
             }
         }

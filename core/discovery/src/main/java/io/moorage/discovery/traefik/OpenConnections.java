@@ -20,11 +20,13 @@ import org.jspecify.annotations.Nullable;
  * requests by server. It reads the tables once, at the first question; see proc_net(5).
  */
 final class OpenConnections implements Predicate<PublishedService.Backend> {
+    private static final int LOCAL_COLUMN = 1;
     private static final int REMOTE_COLUMN = 2;
     private static final int INODE_COLUMN = 9;
 
     private final Path process;
     private @Nullable Set<InetSocketAddress> peers;
+    private @Nullable Set<InetSocketAddress> own;
 
     OpenConnections(long pid) {
         process = Path.of("/proc", Long.toString(pid));
@@ -35,7 +37,7 @@ final class OpenConnections implements Predicate<PublishedService.Backend> {
     public boolean test(PublishedService.Backend backend) {
         try {
             if (peers == null) {
-                peers = Files.exists(process) ? read() : Set.of();
+                peers = Files.exists(process) ? read(REMOTE_COLUMN) : Set.of();
             }
             for (var address : InetAddress.getAllByName(backend.host())) {
                 if (peers.contains(new InetSocketAddress(address, backend.port()))) {
@@ -48,7 +50,19 @@ final class OpenConnections implements Predicate<PublishedService.Backend> {
         }
     }
 
-    private Set<InetSocketAddress> read() throws IOException {
+    /** Returns whether a connection from an address is the process's own. Other systems than Linux cannot tell. */
+    boolean owns(InetSocketAddress source) {
+        try {
+            if (own == null) {
+                own = read(LOCAL_COLUMN);
+            }
+            return own.contains(source);
+        } catch (IOException | DirectoryIteratorException e) {
+            return !Files.exists(Path.of("/proc/self/fd"));
+        }
+    }
+
+    private Set<InetSocketAddress> read(int column) throws IOException {
         var sockets = new HashSet<String>();
         try (var descriptors = Files.newDirectoryStream(process.resolve("fd"))) {
             for (var descriptor : descriptors) {
@@ -65,7 +79,7 @@ final class OpenConnections implements Predicate<PublishedService.Backend> {
             for (var line : Files.exists(table) ? Files.readAllLines(table) : List.<String>of()) {
                 var columns = line.strip().split(" +", -1);
                 if (columns.length > INODE_COLUMN && sockets.contains("socket:[" + columns[INODE_COLUMN] + "]")) {
-                    found.add(address(columns[REMOTE_COLUMN]));
+                    found.add(address(columns[column]));
                 }
             }
         }

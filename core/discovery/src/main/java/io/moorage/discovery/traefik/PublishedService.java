@@ -1,5 +1,8 @@
 package io.moorage.discovery.traefik;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import io.moorage.discovery.catalog.Scale;
 import io.moorage.discovery.catalog.Service;
 import java.util.List;
 
@@ -8,7 +11,12 @@ import java.util.List;
  *
  * @param grantedHosts the role's {@code proxy_hosts} if the app names a certificate, otherwise empty
  */
-record PublishedService(String id, String role, List<String> grantedHosts, List<Port> ports) {
+record PublishedService(
+        String id,
+        String role,
+        List<String> grantedHosts,
+        List<Port> ports,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) Scale scale) {
     /**
      * A port with its validated labels.
      *
@@ -29,7 +37,12 @@ record PublishedService(String id, String role, List<String> grantedHosts, List<
             List<String> allowed,
             List<String> groups,
             List<Service.HostRoute> routes,
-            List<Backend> backends) {}
+            List<Backend> backends) {
+
+        Port withBackends(List<Backend> changed) {
+            return new Port(index, servicePort, http, http2, sticky, acme, login, allowed, groups, routes, changed);
+        }
+    }
 
     /** The address of one instance's port. The key identifies the instance in reports to the master. */
     record Backend(String key, String host, int port, long weight) {}

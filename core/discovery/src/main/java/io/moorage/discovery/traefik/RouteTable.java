@@ -25,7 +25,15 @@ record RouteTable(List<Target> targets, Map<String, TlsClaim> tls) {
     private static final Pattern PATH = Pattern.compile("(/[\\w.~:@+=/-]*)?");
 
     /** One port, with the routes that it won. The service port is 0 unless it won that and the ingress opens it. */
-    record Target(String app, PublishedService.Port port, List<HostRoute> routes, int servicePort) {}
+    record Target(String app, PublishedService.Port port, List<HostRoute> routes, int servicePort) {
+        boolean servesHttp() {
+            return !routes.isEmpty() || port.http();
+        }
+
+        boolean servesTcp() {
+            return servicePort != 0 && !port.http();
+        }
+    }
 
     record TlsClaim(String app, String role, List<String> grantedHosts, boolean acme) {}
 

@@ -7,14 +7,17 @@ import io.moorage.discovery.catalog.Poller;
 import io.moorage.discovery.catalog.Registration;
 import io.moorage.discovery.proxy.ChallengeFeed;
 import io.moorage.discovery.proxy.HostCertificates;
+import io.moorage.discovery.proxy.QueueRelay;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -54,12 +58,14 @@ public final class TraefikIngress implements AutoCloseable {
     private final HostCertificates secrets;
     private final ChallengeFeed challenges;
     private final Withdrawals withdrawals;
+    private final QueueRelay relay;
     private final ConfigEndpoint endpoint;
     private final TraefikProcess traefik;
     private volatile RouteTable routes = RouteTable.NONE;
     private Map<String, HostCertificates.Loaded> loaded = Map.of();
     private SecretCertificates certificates = SecretCertificates.NONE;
     private Optional<DynamicConfig> config = Optional.empty();
+    private boolean outdated;
     private long version;
     private long applied;
     private int acmePolls;
@@ -82,9 +88,10 @@ public final class TraefikIngress implements AutoCloseable {
         withdrawals = new Withdrawals(settings.drain());
         registration.register();
         endpoint = new ConfigEndpoint(key, challenges);
+        relay = new QueueRelay(settings.drain(), this::ownConnections);
         try {
-            catalog.poll(registration.report(Set.of()));
-            routes = RouteTable.of(catalog.services(), settings);
+            catalog.poll(registration.report(Set.of(), Set.of()));
+            updateRoutes();
             pollChallenges();
             loadCertificates();
             publish(true);
@@ -92,6 +99,7 @@ public final class TraefikIngress implements AutoCloseable {
                     settings, endpoint.url(), key, log, (host, cause) -> acme.failed(host, cause, Instant.now()));
         } catch (IOException e) {
             endpoint.close();
+            relay.close();
             registration.remove();
             throw e;
         }
@@ -100,12 +108,13 @@ public final class TraefikIngress implements AutoCloseable {
     /**
      * Returns once Traefik has been started with the current routes.
      *
-     * @param clients creates a client each for routes, certificates and challenges, so that none delays another
+     * @param clients creates a client each for routes, load, certificates and challenges, so that none delays another
      * @param log receives Traefik's output
      */
     public static TraefikIngress start(IngressSettings settings, Supplier<MasterApi> clients, PrintStream log)
             throws IOException {
         var ingress = new TraefikIngress(settings, clients, log);
+        ingress.relay.start(ingress.registration, clients.get(), ingress.poller);
         ingress.poller.start(POLL_PAUSE, ingress::poll);
         ingress.certificatePoller.start(CERTIFICATE_PAUSE, ingress::pollSecrets);
         ingress.acmePoller.start(CERTIFICATE_PAUSE, ingress::pollAcme);
@@ -160,15 +169,28 @@ public final class TraefikIngress implements AutoCloseable {
         }
         boolean changed = false;
         try {
-            var busy = withdrawals.busy(applied, new OpenConnections(traefik.pid()), System.nanoTime());
-            changed = catalog.poll(registration.report(busy));
-            if (changed) {
-                routes = RouteTable.of(catalog.services(), settings);
+            var busy = new HashSet<>(withdrawals.busy(applied, new OpenConnections(traefik.pid()), System.nanoTime()));
+            busy.addAll(relay.draining());
+            outdated |= catalog.poll(registration.report(busy, relay.lingering()));
+            if (outdated) {
+                updateRoutes();
+                changed = true;
+                outdated = false;
             }
         } finally {
             publish(changed); // ACME orders are repeated without the masters too.
         }
         registration.renew(catalog, description());
+        relay.awaitInstances(catalog);
+    }
+
+    private void updateRoutes() throws IOException {
+        var services = catalog.services();
+        routes = RelayedRoutes.of(RouteTable.of(services, settings), services, relay);
+    }
+
+    private Predicate<InetSocketAddress> ownConnections() {
+        return new OpenConnections(traefik.pid())::owns;
     }
 
     private void publish(boolean routesChanged) throws IOException {
@@ -235,6 +257,7 @@ public final class TraefikIngress implements AutoCloseable {
     public void close() throws IOException {
         acmePoller.close();
         try (endpoint;
+                relay;
                 poller;
                 certificatePoller;
                 challengePoller;

@@ -7,6 +7,8 @@ import io.moorage.protocol.api.DiscoveryApi.DiscoveredTask;
 import io.moorage.protocol.api.DiscoveryApi.Discovery;
 import io.moorage.protocol.api.DiscoveryApi.HostAndPort;
 import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -16,6 +18,7 @@ public final class FakeMasters implements MasterApi {
 
     private List<Service> services = List.of();
     private List<DiscoveredTask> tasks = List.of();
+    private final List<JsonNode> loads = new ArrayList<>();
     private int revision;
     private boolean down;
     private String lastRequest = "";
@@ -23,6 +26,7 @@ public final class FakeMasters implements MasterApi {
     public synchronized void serve(Service... changed) {
         services = List.of(changed);
         revision++;
+        notifyAll();
     }
 
     public synchronized void run(DiscoveredTask... ofOtherFrameworks) {
@@ -31,6 +35,41 @@ public final class FakeMasters implements MasterApi {
 
     public synchronized void stop() {
         down = true;
+    }
+
+    public synchronized void start() {
+        down = false;
+    }
+
+    /** Returns the latest report of a service's load. */
+    public synchronized JsonNode load() {
+        return loads.isEmpty() ? JSON.createObjectNode() : loads.getLast();
+    }
+
+    /** Returns the sum of a field over all reports of load. */
+    public synchronized int total(String field) {
+        return loads.stream().mapToInt(load -> load.path(field).asInt()).sum();
+    }
+
+    @Override
+    public synchronized JsonNode put(String path, JsonNode body) throws IOException {
+        if (down) {
+            throw new IOException("No master responds.");
+        }
+        body.path("services").forEach(loads::add);
+        return JSON.createObjectNode();
+    }
+
+    @SuppressWarnings("WaitNotInLoop") // An early response only causes another poll.
+    private JsonNode awaitChange(String cursor) throws IOException {
+        try {
+            if (cursor.equals("e." + revision)) {
+                wait(200);
+            }
+            return JSON.createObjectNode();
+        } catch (InterruptedException e) {
+            throw new InterruptedIOException();
+        }
     }
 
     public synchronized String lastRequest() {
@@ -44,6 +83,9 @@ public final class FakeMasters implements MasterApi {
         }
         if (path.startsWith("/moorage/v1/acme")) {
             throw new IOException("Release 0.4 has no such route.");
+        }
+        if (path.contains("?await=")) {
+            return awaitChange(path.substring(path.indexOf('=') + 1));
         }
         lastRequest = method + " " + path;
         var master = new HostAndPort("127.0.0.1", 5050);

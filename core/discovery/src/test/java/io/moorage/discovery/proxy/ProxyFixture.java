@@ -3,6 +3,7 @@ package io.moorage.discovery.proxy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.moorage.discovery.catalog.FakeMasters;
+import io.moorage.discovery.catalog.MasterApi;
 import io.moorage.discovery.catalog.Service;
 import io.moorage.testing.Ports;
 import io.moorage.testing.TestCertificate;
@@ -57,8 +58,20 @@ final class ProxyFixture implements AutoCloseable {
 
     ProxyFixture(TrustedClients trusted, ProxyConfig.Timeouts timeouts) throws IOException {
         instance.setSoTimeout(READ_MILLIS);
-        proxy = ServiceProxy.start(config(Set.of(), trusted, timeouts), () -> this::send, log);
+        proxy = ServiceProxy.start(config(Set.of(), trusted, timeouts), Client::new, log);
         serve();
+    }
+
+    private final class Client implements MasterApi {
+        @Override
+        public JsonNode send(String method, String path) throws IOException {
+            return ProxyFixture.this.send(method, path);
+        }
+
+        @Override
+        public JsonNode put(String path, JsonNode body) throws IOException {
+            return masters.put(path, body);
+        }
     }
 
     static ProxyConfig config(Set<String> groups, TrustedClients trusted, ProxyConfig.Timeouts timeouts) {

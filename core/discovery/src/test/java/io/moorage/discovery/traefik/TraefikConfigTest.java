@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.moorage.discovery.catalog.Catalog;
 import io.moorage.discovery.catalog.FakeMasters;
+import io.moorage.discovery.catalog.Scale;
 import io.moorage.discovery.catalog.Service.HostRoute;
 import io.moorage.discovery.proxy.ChallengeFeed;
 import io.moorage.discovery.proxy.HostCertificates.Loaded;
@@ -113,7 +114,7 @@ class TraefikConfigTest {
                 .build();
         var loaded = Map.of("a.test", new Loaded("/a", "1", List.of(own.certificate()), own.key(), context, false));
         var first = new PublishedService(
-                "/a", "/a", List.of(grant), service("/a", route("a.test"), 0).ports());
+                "/a", "/a", List.of(grant), service("/a", route("a.test"), 0).ports(), Scale.NONE);
 
         for (var routes : List.of(table(first), table(first, service("/b", route("b.test"), 0)))) {
             var certificates =
@@ -205,7 +206,7 @@ class TraefikConfigTest {
     private static PublishedService service(String id, HostRoute route, int servicePort, Backend... backends) {
         var port = new PublishedService.Port(
                 0, servicePort, false, false, false, true, "", List.of(), List.of(), List.of(route), List.of(backends));
-        return new PublishedService(id, id, List.of(), List.of(port));
+        return new PublishedService(id, id, List.of(), List.of(port), Scale.NONE);
     }
 
     private static RouteTable table(PublishedService... services) {

@@ -13,6 +13,7 @@ final class ScopedRequests {
     private static final Pattern INGRESS = anyOf(
             "GET /v2/discovery",
             "(PUT|DELETE) /v2/discovery/proxies" + SEGMENT,
+            "PUT /v2/discovery/proxies" + SEGMENT + "/load",
             "GET /moorage/v1/(masters|discovery|certificates)",
             "POST /moorage/v1/certificates/key",
             "GET /moorage/v1/acme/challenges");

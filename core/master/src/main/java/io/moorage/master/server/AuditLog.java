@@ -16,6 +16,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,6 +50,9 @@ public final class AuditLog implements AutoCloseable {
     private static final String ASKED = "audit.asked";
     private static final String MESSAGE = "audit.message";
     private static final Set<HttpMethod> READING = Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
+    /** A proxy reports its requests several times a second, which would push out all other lines. */
+    private static final Pattern LOAD_REPORT = Pattern.compile("/v2/discovery/proxies/[\\w-]+/load");
+
     private static final Logger LOG = LoggerFactory.getLogger(AuditLog.class);
 
     private final InstantSource clock;
@@ -81,7 +85,10 @@ public final class AuditLog implements AutoCloseable {
     }
 
     public void oweIfChanging(RoutingContext context) {
-        if (!READING.contains(context.request().method())) {
+        if (!READING.contains(context.request().method())
+                && !LOAD_REPORT
+                        .matcher(String.valueOf(context.request().path()))
+                        .matches()) {
             owe(context);
         }
     }

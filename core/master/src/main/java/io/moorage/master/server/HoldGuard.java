@@ -12,7 +12,7 @@ public final class HoldGuard {
     private static final Set<HttpMethod> READS = Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
 
     /** A proxy's registration changes no workload, and without it the proxy cannot start. */
-    private static final Pattern PROXY_REGISTRATION = Pattern.compile("/v2/discovery/proxies/[\\w-]+");
+    private static final Pattern PROXY_REGISTRATION = Pattern.compile("/v2/discovery/proxies/[\\w-]+(/load)?");
 
     private HoldGuard() {}
 

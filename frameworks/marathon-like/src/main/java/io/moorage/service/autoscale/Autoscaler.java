@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
 public final class Autoscaler implements EngineListener {
     public static final String TIMER = "autoscale";
     /** The prefix of the stored keys. */
-    public static final String KEY = DecisionLog.KEY;
+    public static final String KEY = "autoscale:";
 
     private static final Duration INTERVAL = Duration.ofSeconds(5);
     /** One step may double the count, or add this many. */
@@ -57,20 +57,23 @@ public final class Autoscaler implements EngineListener {
 
     public Autoscaler(ServiceEngine engine, Map<String, Blob> stored) {
         this.engine = engine;
-        decisions = new DecisionLog(stored);
-        engine.state().apps().stream()
-                .filter(app -> app.definition().autoscale().isPresent())
-                .forEach(app -> apps.put(app.id(), new Tracked()));
+        decisions = new DecisionLog(KEY, stored);
+        engine.state().apps().stream().filter(Autoscaler::followsUse).forEach(app -> apps.put(app.id(), new Tracked()));
     }
 
     @Override
     public void appChanged(Optional<App> before, Optional<App> after) {
         var id = after.or(() -> before).orElseThrow().id();
-        if (after.flatMap(app -> app.definition().autoscale()).isPresent()) {
+        if (after.filter(Autoscaler::followsUse).isPresent()) {
             apps.put(id, new Tracked());
         } else if (apps.remove(id) != null) {
             decisions.remove(id);
         }
+    }
+
+    private static boolean followsUse(App app) {
+        return app.definition().autoscale().isPresent()
+                && app.definition().requestScale().isEmpty();
     }
 
     /** Continues the current round, or starts one. With too many instances, it reads a sample of each app. */

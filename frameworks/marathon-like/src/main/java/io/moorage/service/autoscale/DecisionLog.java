@@ -18,14 +18,15 @@ import java.util.stream.Stream;
 
 /** The stored scaling decisions of each app, newest first. */
 final class DecisionLog {
-    static final String KEY = "autoscale:";
     private static final int DECISIONS_MAX = 20;
     private static final Logger LOG = System.getLogger(DecisionLog.class.getName());
 
+    private final String prefix;
     private final Map<String, List<JsonNode>> byKey = new HashMap<>();
     private final StateWriter writer = new StateWriter();
 
-    DecisionLog(Map<String, Blob> stored) {
+    DecisionLog(String prefix, Map<String, Blob> stored) {
+        this.prefix = prefix;
         new StateReader(1, (key, why) -> LOG.log(Level.WARNING, "Skipping stored record ''{0}'': {1}.", key, why))
                 .readJson(
                         stored,
@@ -34,7 +35,7 @@ final class DecisionLog {
     }
 
     List<JsonNode> of(AppId id) {
-        return byKey.getOrDefault(KEY + id, List.of());
+        return byKey.getOrDefault(prefix + id, List.of());
     }
 
     void add(AppId id, Instant at, int from, int to, String reason) {
@@ -44,18 +45,18 @@ final class DecisionLog {
                 .put("to", to)
                 .put("reason", reason);
         byKey.put(
-                KEY + id,
+                prefix + id,
                 Stream.concat(Stream.of(decision), of(id).stream())
                         .limit(DECISIONS_MAX)
                         .toList());
         var json = JsonText.object().put("v", 1);
         json.putArray("decisions").addAll(of(id));
-        writer.put(KEY + id, json);
+        writer.put(prefix + id, json);
     }
 
     void remove(AppId id) {
-        if (byKey.remove(KEY + id) != null) {
-            writer.delete(KEY + id);
+        if (byKey.remove(prefix + id) != null) {
+            writer.delete(prefix + id);
         }
     }
 

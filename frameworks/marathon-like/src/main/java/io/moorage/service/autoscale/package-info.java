@@ -1,4 +1,4 @@
-/** Scales apps on their measured CPU and memory use. */
+/** Scales apps on their requests, or on their measured CPU and memory use. */
 @NullMarked
 package io.moorage.service.autoscale;
 

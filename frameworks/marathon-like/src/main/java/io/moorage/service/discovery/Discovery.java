@@ -4,6 +4,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Blob;
 import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.Response;
+import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.service.autoscale.RequestScaler;
+import io.moorage.service.engine.ScaledDownInstances;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.engine.TenantView;
 import io.moorage.service.engine.stored.App;
@@ -27,6 +30,8 @@ public final class Discovery {
     /** The prefix of the stored keys. */
     public static final String KEY = Proxies.KEY;
 
+    public static final String TIMER = HeldPolls.TIMER;
+
     /** A page ends after the app with which it reaches this many apps and instances. */
     private static final int PAGE_ENTRIES = 1_000;
 
@@ -35,6 +40,8 @@ public final class Discovery {
     private static final Pattern CURSOR = Pattern.compile("(.+)\\.(\\d{1,18})");
 
     private final ServiceEngine engine;
+    private final RequestScaler scaler;
+    private final HeldPolls heldPolls = new HeldPolls();
     private final Revisions revisions;
     private final Proxies proxies;
     private final Withdrawals withdrawals;
@@ -42,11 +49,14 @@ public final class Discovery {
     /** Distinguishes this scheduler's revisions from those of earlier ones. */
     private String epoch = "";
 
-    public Discovery(ServiceEngine engine, Map<String, Blob> stored, boolean masterAwaitsWithdrawals) {
+    public Discovery(
+            ServiceEngine engine, RequestScaler scaler, Map<String, Blob> stored, boolean masterAwaitsWithdrawals) {
         this.engine = engine;
         revisions = new Revisions(engine.state().apps(), engine.state().routes());
         proxies = new Proxies(stored);
         engine.state().listen(revisions);
+        this.scaler = scaler;
+        scaler.connect(revisions::changed, proxies::allReportLoad);
         withdrawals = new Withdrawals(engine);
         engine.holdKills(
                 (instance, now) -> (masterAwaitsWithdrawals && instance.running() && withdrawals.pending(instance, now))
@@ -57,6 +67,11 @@ public final class Discovery {
     public Response handle(Turn turn, Call call) {
         if (call.resource().equals("proxies") && call.rest().size() == 1) {
             return registration(turn, call, call.rest().getFirst());
+        }
+        if (call.resource().equals("proxies")
+                && call.rest().size() == 2
+                && call.rest().getLast().equals("load")) {
+            return load(turn, call, call.rest().getFirst());
         }
         if (!call.method().equals("GET")) {
             return Answer.message(405, "Use GET for this path.");
@@ -94,6 +109,26 @@ public final class Discovery {
                 .orElseGet(() -> Answer.message(404, "No such app or endpoint: " + call.path()));
     }
 
+    /** Takes a request for {@code /v2/discovery?await=CURSOR}, whose response tells a proxy to poll. */
+    public boolean hold(Turn turn, SchedulerEvent.Requested requested) {
+        var request = requested.request();
+        var awaited = request.method().equals("GET") && request.path().equals("/v2/discovery")
+                ? Call.of(request).parameter("await")
+                : Optional.<String>empty();
+        awaited.map(CURSOR::matcher)
+                .ifPresent(cursor -> heldPolls.add(
+                        requested.requestId(),
+                        cursor.matches() && cursor.group(1).startsWith(epoch)
+                                ? Long.parseLong(cursor.group(2))
+                                : Revisions.NONE,
+                        turn.now()));
+        return awaited.isPresent();
+    }
+
+    public void timerFired() {
+        heldPolls.timerFired();
+    }
+
     public void settle(Turn turn) {
         proxies.settle(turn);
     }
@@ -105,6 +140,7 @@ public final class Discovery {
     /** Call it after the turn's addresses are published. */
     public void flush(Turn turn) {
         withdrawals.flush(turn);
+        heldPolls.flush(turn, revisions.latest());
     }
 
     private boolean inUse(Instance instance) {
@@ -112,11 +148,32 @@ public final class Discovery {
                 && proxies.mayUse(
                         InstanceAddress.key(instance),
                         engine.state().lastRole(instance.appId()),
-                        revisions.withdrawal(instance));
+                        revisions.withdrawal(instance),
+                        new ScaledDownInstances(engine.state()).includes(instance));
         if (used) {
             held.add(instance.appId());
         }
         return used;
+    }
+
+    private Response load(Turn turn, Call call, String proxy) {
+        if (!call.method().equals("PUT")) {
+            return Answer.message(405, "Use PUT for this path.");
+        }
+        if (!proxies.belongsTo(proxy, turn.caller())) {
+            return Answer.message(404, "Proxy '%.64s' is not registered.".formatted(proxy));
+        }
+        if (!(call.body() instanceof Parsed.Document(var json))
+                || !json.path("services").isArray()) {
+            return Answer.message(400, "The body must be a JSON object with the list 'services'.");
+        }
+        var view = engine.view(turn);
+        for (var service : json.path("services")) {
+            AppId.parse(service.path("id").asText())
+                    .flatMap(view::app)
+                    .ifPresent(app -> scaler.reportRequests(turn, KEY + proxy, app.id(), service));
+        }
+        return Answer.empty(204);
     }
 
     private Response registration(Turn turn, Call call, String id) {
@@ -165,9 +222,8 @@ public final class Discovery {
         long known =
                 cursor.matches() && cursor.group(1).equals(series) ? Long.parseLong(cursor.group(2)) : Revisions.NONE;
         var proxy = call.parameter("proxy").orElse("");
-        var busy = Set.copyOf(List.of(call.parameter("busy").orElse("").split(",", -1)));
         boolean registered = proxies.belongsTo(proxy, turn.caller());
-        if (registered && proxies.report(proxy, known, busy, turn.now())) {
+        if (registered && proxies.report(proxy, known, keys(call, "busy"), keys(call, "lingering"), turn.now())) {
             replanHeld();
         }
         Function<App, ObjectNode> writer = ingress
@@ -175,9 +231,13 @@ public final class Discovery {
                 : app -> CatalogJson.write(engine.state(), app, enforcesAddressLists(call));
         return Answer.json(
                 200,
-                page(engine.view(turn), series, known, writer)
+                page(engine.view(turn), series, known, app -> scaler.addTo(writer.apply(app), app, turn.now()))
                         .put("registered", registered)
                         .put("needsDescription", registered && !proxies.described(proxy)));
+    }
+
+    private static Set<String> keys(Call call, String name) {
+        return Set.copyOf(List.of(call.parameter(name).orElse("").split(",", -1)));
     }
 
     private ObjectNode page(TenantView view, String series, long known, Function<App, ObjectNode> writer) {

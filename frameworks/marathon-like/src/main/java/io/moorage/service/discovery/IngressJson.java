@@ -160,6 +160,10 @@ final class IngressJson {
         var warnings = new ArrayList<>(options.others().warnings());
         warnings.addAll(problems);
         warnings.addAll(options.problems());
+        if (options.canaryPercent().isPresent()
+                && app.definition().requestScale().isPresent()) {
+            warnings.add("The canaries' percentage has no effect: each request goes to the least busy instance.");
+        }
         for (int index : published()) {
             options(index)
                     .problems()

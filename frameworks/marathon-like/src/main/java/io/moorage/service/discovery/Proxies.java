@@ -36,6 +36,7 @@ final class Proxies {
         Optional<Instant> seenAt = Optional.empty();
         long revision = Revisions.NONE;
         Set<String> busy = Set.of();
+        Set<String> lingering = Set.of();
         Optional<Frontend> frontend = Optional.empty();
 
         Registration(List<Role> roles) {
@@ -55,6 +56,7 @@ final class Proxies {
             boolean traefik,
             boolean addressLists,
             boolean automaticCertificates,
+            boolean reportsLoad,
             int httpPort,
             int httpsPort,
             List<String> groups,
@@ -65,6 +67,7 @@ final class Proxies {
                     json.path("traefik").asBoolean(),
                     json.path("addressLists").asBoolean(),
                     json.path("automaticCertificates").asBoolean(),
+                    json.path("reportsLoad").asBoolean(),
                     json.path("httpPort").asInt(),
                     json.path("httpsPort").asInt(),
                     json.path("groups").valueStream().map(JsonNode::asText).toList(),
@@ -144,6 +147,13 @@ final class Proxies {
                 .toList();
     }
 
+    /** Returns whether every proxy that sees a role's apps is known to report their requests. */
+    boolean allReportLoad(Role role) {
+        return byId.values().stream()
+                .filter(proxy -> proxy.owner.owns(role))
+                .allMatch(proxy -> proxy.frontend.filter(Frontend::reportsLoad).isPresent());
+    }
+
     void remove(String id) {
         if (byId.remove(id) != null) {
             writer.delete(KEY + id);
@@ -163,25 +173,35 @@ final class Proxies {
         return !wider.confined() || (other.confined() && other.roles().stream().allMatch(wider::owns));
     }
 
-    /** Records what a proxy has applied and still uses. Returns whether that differs from its last report. */
-    boolean report(String id, long revision, Set<String> busy, Instant now) {
+    /**
+     * Records what a proxy has applied and still uses. Returns whether that differs from its last report.
+     *
+     * @param lingering the withdrawn instances of services that follow requests, also beyond the drain timeout
+     */
+    boolean report(String id, long revision, Set<String> busy, Set<String> lingering, Instant now) {
         var proxy = byId.get(id);
         if (proxy == null) {
             return false;
         }
-        boolean changed = proxy.revision != revision || !proxy.busy.equals(busy);
+        boolean changed = proxy.revision != revision || !proxy.busy.equals(busy) || !proxy.lingering.equals(lingering);
         proxy.seenAt = Optional.of(now);
         proxy.revision = revision;
         proxy.busy = busy;
+        proxy.lingering = lingering;
         return changed;
     }
 
     /** Returns whether a proxy may still send traffic to an instance that was withdrawn in the given revision. */
-    boolean mayUse(String key, Optional<Role> role, long withdrawal) {
+    boolean mayUse(String key, Optional<Role> role, long withdrawal, boolean scaledDown) {
         return byId.values().stream()
                 .filter(proxy -> role.map(proxy.owner::owns).orElse(true))
-                .anyMatch(
-                        proxy -> proxy.revision < withdrawal || proxy.busy.contains(key) || proxy.busy.contains("all"));
+                .anyMatch(proxy -> proxy.revision < withdrawal
+                        || lists(proxy.busy, key)
+                        || (scaledDown && lists(proxy.lingering, key)));
+    }
+
+    private static boolean lists(Set<String> keys, String key) {
+        return keys.contains(key) || keys.contains("all");
     }
 
     /** Removes silent proxies and stores the changes. Silence counts from this scheduler's start at the earliest. */

@@ -87,7 +87,7 @@ final class Revisions implements EngineListener {
         return withdrawals.getOrDefault(instance.taskId(), 0L);
     }
 
-    private void changed(AppId id) {
+    void changed(AppId id) {
         Optional.ofNullable(revisionsByApp.put(id, ++latest)).ifPresent(appsByRevision::remove);
         appsByRevision.put(latest, id);
     }

@@ -59,7 +59,8 @@ final class Withdrawals implements EngineListener {
 
     @Override
     public void instanceChanged(Optional<Instance> before, Optional<Instance> after) {
-        before.filter(removed -> after.isEmpty()).ifPresent(removed -> waitUntil.remove(removed.taskId()));
+        before.filter(any -> after.filter(Instance::stopping).isEmpty())
+                .ifPresent(one -> waitUntil.remove(one.taskId()));
     }
 
     void flush(Turn turn) {

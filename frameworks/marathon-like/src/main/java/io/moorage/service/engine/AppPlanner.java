@@ -39,6 +39,9 @@ final class AppPlanner {
     private final Instant observedSince;
     private final int wanted;
     private final int stopping;
+    /** The stopping instances that finish their requests without a time limit. No deployment waits for them. */
+    private final int scaledDown;
+
     private final int hidden;
     private final List<Instance> stop = new ArrayList<>();
     private boolean failedRecently;
@@ -72,6 +75,8 @@ final class AppPlanner {
         live = select(instances, instance -> !instance.stopping());
         counted = select(live, inactive.or(this::beyondCount).negate());
         stopping = select(instances, instance -> instance.stopping() && !instance.unreachable())
+                .size();
+        scaledDown = select(instances, instance -> instance.serving().scaledDown() && !instance.unreachable())
                 .size();
     }
 
@@ -108,18 +113,19 @@ final class AppPlanner {
         stop.addAll(select(live, this::beyondCount));
         int missing = converge(counted, app::matches, wanted);
         boolean updated = counted.stream().allMatch(app::matches);
+        int goal = updated ? app.definition().instancesToProve() : wanted;
         // Moving instances do not delay completion, because there may be no room elsewhere.
         boolean complete = updated
                 && stop.isEmpty()
-                && stopping == 0
+                && stopping == scaledDown
                 && select(counted, completeWhenWorking ? Instance::works : this::available)
                                 .size()
-                        >= wanted;
+                        >= goal;
         int most = ceiling(wanted);
         if (updated && counted.stream().noneMatch(moving)) {
             most = replacing() ? Math.min(most, wanted + budget(wanted).step()) : wanted;
         }
-        return plan(Math.min(missing, room(most)), Optional.empty(), wanted, complete);
+        return plan(Math.min(missing, room(most)), Optional.empty(), goal, complete);
     }
 
     /** Keeps the earlier version running, if there is one, while the app waits for its dependencies. */
@@ -273,7 +279,15 @@ final class AppPlanner {
 
     /** Stopping instances keep their place until they are gone, so that two of a singleton never run together. */
     private int room(int ceiling) {
-        return ceiling - counted.size() - stopping - hidden;
+        return ceiling + besideStopping() - counted.size() - stopping - hidden;
+    }
+
+    /** Waiting requests need not wait for a slow exit, as long as the service stays within its maximum. */
+    private int besideStopping() {
+        var definition = app.definition();
+        return definition.requestScale().isEmpty() || definition.indexed() || definition.resident()
+                ? 0
+                : Math.clamp(definition.autoscale().orElseThrow().maxInstances() - wanted, 0, stopping);
     }
 
     private int canaries() {

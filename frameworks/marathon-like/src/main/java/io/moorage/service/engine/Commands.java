@@ -46,7 +46,11 @@ public final class Commands {
 
     /** Changes an app, or makes it. {@code partial}: fields that are absent stay as they are. */
     public Result<Change> update(Turn turn, AppId id, JsonNode body, boolean partial, boolean force) {
-        return readUpdate(view(turn), id, body, partial).flatMap(given -> put(turn, given, force));
+        var result = readUpdate(view(turn), id, body, partial).flatMap(given -> put(turn, given, force));
+        if (result instanceof Result.Ok<Change> && body.size() == 1 && body.has("instances")) {
+            new Sleep(state).end(id); // A sleeping service already has the count that it wakes with.
+        }
+        return result;
     }
 
     /** Returns the definition that {@link #update} would store, or its rejection. Changes nothing. */
@@ -152,16 +156,18 @@ public final class Commands {
     /**
      * Stores a new count. It starts no deployment: in a full cluster, that would never end, and would block both updates
      * and scaling down. While a deployment is on hold, it creates no version either: the recorded failure belongs to the
-     * current one, and new versions would push out the one that a rollback needs.
+     * current one, and new versions would push out the one that a rollback needs. Nor does a count that follows
+     * requests, which changes too often.
      */
     public void autoscale(Turn turn, AppId id, int count) {
         var app = state.app(id).orElseThrow();
-        boolean onHold = state.deploymentOf(id).isPresent();
-        if (!onHold) {
+        boolean sameVersion = state.deploymentOf(id).isPresent()
+                || app.definition().requestScale().isPresent();
+        if (!sameVersion) {
             new VersionHistory(state).beforeChange(app, turn.now());
         }
         var at = turn.now().isAfter(app.version()) ? turn.now() : app.version().plusMillis(1);
-        var version = onHold ? app.version() : at;
+        var version = sameVersion ? app.version() : at;
         state.put(new App(
                 app.definition().withInstances(count),
                 version,

@@ -68,10 +68,13 @@ final class DeploymentRunner {
     /** Plans an app as far as its deployment allows, and records its progress. */
     Plan plan(AppId id, Optional<AppPlanner> planner, boolean recovered, Instant now) {
         var deployment = state.deploymentOf(id).orElse(null);
+        var asleep = state.app(id)
+                .flatMap(new Sleep(state)::of)
+                .map(sleep -> Plan.asleep(state.instances(id), sleep.proven()));
         if (deployment == null) {
             tracked.remove(id);
             deadlines.set(id, Optional.empty());
-            return planner.map(AppPlanner::rolling).orElseGet(() -> Plan.removal(state.instances(id)));
+            return asleep.or(() -> planner.map(AppPlanner::rolling)).orElseGet(() -> Plan.removal(state.instances(id)));
         }
         var step = state.stepOf(id).orElseThrow();
         var known = Optional.ofNullable(tracked.get(id))
@@ -83,9 +86,9 @@ final class DeploymentRunner {
                         state.history(id).exits()));
         var serving = known.serving.map(new FinishedInstances(state)::remaining);
         boolean held = awaited(id).isPresent();
-        var plan = planner.map(app -> held
+        var plan = asleep.or(() -> planner.map(app -> held
                         ? app.reviewedAt(now.plus(DEPENDENCY_POLL)).waiting(serving)
-                        : plan(app, deployment, step, serving))
+                        : plan(app, deployment, step, serving)))
                 .orElseGet(() -> Plan.removal(state.instances(id)));
         int seconds = recovered && !held && step.stage() == deployment.stage() && !deployment.halted()
                 ? rollout(id).progressDeadlineSeconds()

@@ -54,7 +54,9 @@ final class EveryAgentApps {
     int desired(App app) {
         var definition = app.definition();
         if (!definition.everyAgent()) {
-            return definition.instances() - new FinishedInstances(state).count(app);
+            return new Sleep(state).of(app).isPresent()
+                    ? 0
+                    : definition.instances() - new FinishedInstances(state).count(app);
         }
         long kept = state.instances(app.id()).stream()
                 .filter(one -> one.works() && !agents.active(one.agentId(), definition))

@@ -462,7 +462,8 @@ final class JointChange {
                 && !rollback
                 && app.instances() > 0
                 && app.lifecycle().rollout().canaries() > 0
-                && state.instances(app.id()).stream().anyMatch(Instance::works);
+                && (state.instances(app.id()).stream().anyMatch(Instance::works)
+                        || (app.canSleep() && history.lastHealthy(app.id()).isPresent()));
         changes.add(
                 new Step(app.id(), action, app.isPod(), 0, state.app(app.id()).map(App::version), canary), inVersion);
     }

@@ -24,6 +24,11 @@ record Plan(
         int goal,
         boolean complete,
         Instant reviewAt) {
+    /** Stops all instances. The deployment completes only if the version has been proven. */
+    static Plan asleep(List<Instance> instances, boolean proven) {
+        return new Plan(removal(instances).stop(), 0, Optional.empty(), 0, 0, proven, Instant.MAX);
+    }
+
     static Plan removal(List<Instance> instances) {
         var live = instances.stream().filter(instance -> !instance.stopping()).toList();
         return new Plan(live, 0, Optional.empty(), 0, 0, instances.isEmpty(), Instant.MAX);

@@ -1,5 +1,6 @@
 package io.moorage.service.engine;
 
+import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.scheduler.AgentFate;
@@ -162,6 +163,16 @@ public final class ServiceEngine {
         return planner.ledger(id);
     }
 
+    /** Returns since when the app could have launched an instance, but got no suitable offer. */
+    public Optional<Instant> unplacedSince(App app, Instant now) {
+        return planner.unplacedSince(app, now);
+    }
+
+    /** Returns whether an agent is active and meets the app's constraints. */
+    public boolean mayRunOn(App app, AgentId agent) {
+        return demands.everyAgent().agents().active(agent, app.definition());
+    }
+
     public Optional<LaunchDelay> delay(App app, Instant now) {
         return planner.delay(app, now);
     }
@@ -234,6 +245,7 @@ public final class ServiceEngine {
                         state.history(app.id()),
                         now)
                 .plus(new FinishedInstances(state).explain(app))
+                .plus(new Sleep(state).of(app).map(asleep -> "Asleep. The next request wakes it."))
                 .plus(runner.awaited(app.id()).map("Waiting for its dependency '%s' to start."::formatted))
                 .plus(planner.pause(app, now))
                 .plus(new BlockingAgents(state).namedVolumes(app))

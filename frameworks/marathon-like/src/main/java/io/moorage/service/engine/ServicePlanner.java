@@ -128,11 +128,35 @@ final class ServicePlanner implements EventDispatcher.Planner {
         queue.ripen(turn.now());
         var wanted = queue.ready().stream()
                 .map(ready -> delay(ready.key(), turn.now()).isPresent() ? new Launchable<>(ready.key(), 1) : ready)
+                .sorted(Comparator.comparing(ready -> wakingSince(ready.key())))
                 .toList();
         new InstancePlacement(
                         state, ledgers, demands, moves, turn, state.volumes().cleanUp(turn, offers))
                 .run(wanted);
         resizes.offered();
+    }
+
+    /** Services whose requests have no instance at all get room first, in the order in which they woke. */
+    private Instant wakingSince(AppId id) {
+        return state.app(id)
+                .filter(app -> app.definition().requestScale().isPresent()
+                        && state.instances(id).stream().allMatch(Instance::stopping))
+                .flatMap(app -> ledgers.of(id))
+                .map(OfferLedger::since)
+                .orElse(Instant.MAX);
+    }
+
+    /** Returns since when the app could have launched an instance, but got no suitable offer. */
+    Optional<Instant> unplacedSince(App app, Instant now) {
+        return ledgers.of(app.id())
+                .filter(ledger -> recoveredAt.isPresent())
+                .flatMap(ledger -> Stream.of(
+                                Optional.of(ledger.since()),
+                                ledger.lastUsedAt(),
+                                delay(app, now).map(LaunchDelay::notBefore),
+                                recoveredAt)
+                        .flatMap(Optional::stream)
+                        .max(Comparator.naturalOrder()));
     }
 
     /** Returns why the app's unreachable instances are not replaced yet. */
@@ -245,7 +269,11 @@ final class ServicePlanner implements EventDispatcher.Planner {
                         && app.filter(known -> known.definition().replacesUnreachableAtOnce()
                                         && known.definition().instances() > 0)
                                 .isPresent()))
-                .forEach(instance -> stopAt(turn, instance, stopFrom));
+                .forEach(instance -> stopAt(
+                        turn,
+                        instance,
+                        stopFrom,
+                        !agents.leaving(instance.agentId(), now) && !moves.leaving(instance)));
         var launched = state.launchVersion(id).map(App::version);
         // After an adoption, an earlier version would start with new, empty persistent volumes.
         state.launchAs(
@@ -269,7 +297,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
                 .orElse(plan.launch());
         wait(turn, id, launches, notBefore.orElse(now));
         demands.planned(turn, id, launches, notBefore);
-        evacuate(turn, id, notBefore);
+        evacuate(turn, id);
         wakeAt(plan.reviewAt());
         app.ifPresent(known -> recordHealth(known, now));
         reviews.set(id, Optional.of(reviewAt).filter(Instant.MAX::isAfter));
@@ -337,7 +365,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
     }
 
     /** Stops the instances on draining agents that cannot move, or whose time is up. */
-    private void evacuate(Turn turn, AppId id, Optional<Instant> notBefore) {
+    private void evacuate(Turn turn, AppId id) {
         var instances = state.instances(id);
         var draining = instances.stream()
                 .filter(one -> agents.draining(one) && !one.stopping() && !one.unreachable())
@@ -345,12 +373,9 @@ final class ServicePlanner implements EventDispatcher.Planner {
         if (draining.isEmpty()) {
             return;
         }
-        var unplacedSince = ledgers.of(id)
-                .filter(ledger ->
-                        recoveredAt.isPresent() && instances.stream().allMatch(one -> one.works() || one.unreachable()))
-                .flatMap(ledger -> Stream.of(Optional.of(ledger.since()), ledger.lastUsedAt(), notBefore, recoveredAt)
-                        .flatMap(Optional::stream)
-                        .max(Comparator.naturalOrder()));
+        var unplacedSince = state.app(id)
+                .filter(app -> instances.stream().allMatch(one -> one.works() || one.unreachable()))
+                .flatMap(app -> unplacedSince(app, turn.now()));
         var due = new ArrayList<Instance>();
         for (var instance : draining) {
             var at = instance.details().bindingId().isPresent() ? turn.now() : agents.stopAt(instance, unplacedSince);
@@ -368,11 +393,15 @@ final class ServicePlanner implements EventDispatcher.Planner {
 
     /** Stops an instance if that is due and the batch has room, or else plans its app again then. Returns whether it did. */
     private boolean stopAt(Turn turn, Instance instance, Instant at) {
+        return stopAt(turn, instance, at, false);
+    }
+
+    private boolean stopAt(Turn turn, Instance instance, Instant at, boolean surplus) {
         if (at.isAfter(turn.now()) || shutdowns.exhausted()) {
             wakeAt(at.isAfter(turn.now()) ? at : turn.now());
             return false;
         }
-        shutdowns.stop(turn, instance);
+        shutdowns.stop(turn, instance, surplus);
         return true;
     }
 

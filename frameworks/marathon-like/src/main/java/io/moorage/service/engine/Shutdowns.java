@@ -12,7 +12,7 @@ import java.util.function.BiPredicate;
 final class Shutdowns {
     /** The instances that one turn stops, because the size of a batch is limited. The next turn follows at once. */
     static final int STOPS_MAX = 500;
-    /** How long requests in flight may postpone a kill. */
+    /** How long requests in flight may postpone a kill, unless the instance was scaled down. */
     static final Duration HOLD_MAX = Duration.ofMinutes(5);
 
     private static final Duration RECHECK = Duration.ofSeconds(1);
@@ -40,6 +40,11 @@ final class Shutdowns {
     }
 
     void stop(Turn turn, Instance instance) {
+        stop(turn, instance, false);
+    }
+
+    /** @param surplus whether the instance is stopped only because the service needs fewer */
+    void stop(Turn turn, Instance instance, boolean surplus) {
         stops += instance.taskIds().size();
         if (instance.stopping() || !instance.running() || instance.details().failed()) {
             kill(turn, instance);
@@ -47,8 +52,11 @@ final class Shutdowns {
         }
         var serving = instance.serving();
         int delay = serving.workingSince().isPresent() ? serving.shutdownDelaySeconds() : 0;
-        var withdrawn =
-                instance.withServing(serving.stopped(Optional.of(turn.now().plusSeconds(delay))));
+        var stopped = serving.stopped(Optional.of(turn.now().plusSeconds(delay)));
+        var withdrawn = instance.withServing(
+                surplus && instance.works() && new ScaledDownInstances(state).mayStay(instance)
+                        ? stopped.withScaledDown(true)
+                        : stopped);
         state.put(withdrawn);
         if (delay == 0 && !inUse.test(withdrawn, turn.now())) {
             kill(turn, withdrawn);
@@ -58,7 +66,9 @@ final class Shutdowns {
     /** Returns when to send a pending kill, or to ask again; {@link Instant#MAX} if none is pending. */
     Instant killAt(Instance instance, Instant now) {
         var at = instance.serving().killAt().orElse(Instant.MAX);
-        return !at.isAfter(now) && now.isBefore(at.plus(HOLD_MAX)) && inUse.test(instance, now)
+        return !at.isAfter(now)
+                        && (now.isBefore(at.plus(HOLD_MAX)) || new ScaledDownInstances(state).includes(instance))
+                        && inUse.test(instance, now)
                 ? now.plus(RECHECK)
                 : at;
     }

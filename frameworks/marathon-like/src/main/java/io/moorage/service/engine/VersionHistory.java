@@ -47,10 +47,13 @@ record VersionHistory(ServiceState state) {
                         .isPresent()) {
             return Instant.MAX;
         }
+        if (new Sleep(state).of(app).filter(AppHistory.Asleep::proven).isPresent()) {
+            return Instant.EPOCH;
+        }
         var working = state.instances(app.id()).stream()
                 .filter(instance -> app.matches(instance) && instance.works())
                 .toList();
-        if (working.size() < app.definition().instances()) {
+        if (working.size() < app.definition().instancesToProve()) {
             return Instant.MAX;
         }
         return Collections.max(

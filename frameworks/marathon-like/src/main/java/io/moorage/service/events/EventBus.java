@@ -3,6 +3,7 @@ package io.moorage.service.events;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoEvent;
+import io.moorage.api.scheduler.Metric;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerEvent;
@@ -12,7 +13,10 @@ import io.moorage.workload.Turn;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /** The scheduler's entry to events and metrics. Call one {@code take} method at the start of a turn, and {@link #flush} at its end. */
 public final class EventBus {
@@ -30,10 +34,14 @@ public final class EventBus {
     private final EventCallbacks callbacks;
     private final ChangeEvents changes;
     private final String master;
+    private final Function<Instant, List<Metric>> furtherMetrics;
+    private boolean metricsChanged;
     private boolean registered;
     private boolean metricsDue;
 
-    public EventBus(ServiceEngine engine, Start start) {
+    /** @param furtherMetrics returns the series of other components at a time */
+    public EventBus(ServiceEngine engine, Start start, Function<Instant, List<Metric>> furtherMetrics) {
+        this.furtherMetrics = furtherMetrics;
         this.engine = engine;
         streams = new EventStreams(log, start.entropy());
         callbacks = new EventCallbacks(log, start.state());
@@ -55,7 +63,10 @@ public final class EventBus {
             case SchedulerEvent.TimerFired(var name) -> {
                 if (name.equals(METRICS_TIMER)) {
                     metricsDue = false;
-                    turn.io(new IoCall.PublishMetrics(metrics.collect(engine, streams.count())));
+                    metricsChanged = false;
+                    var all = new ArrayList<>(metrics.collect(engine, streams.count()));
+                    all.addAll(furtherMetrics.apply(turn.now()));
+                    turn.io(new IoCall.PublishMetrics(all));
                 }
                 return name.equals(METRICS_TIMER) || name.equals(EVENTS_TIMER);
             }
@@ -91,10 +102,15 @@ public final class EventBus {
         if (more) {
             turn.call(new SchedulerCall.SetTimer(EVENTS_TIMER, turn.now()));
         }
-        if (log.published() > before && !metricsDue) {
+        if ((log.published() > before || metricsChanged) && !metricsDue) {
             metricsDue = true;
             turn.call(new SchedulerCall.SetTimer(METRICS_TIMER, turn.now().plus(METRICS_DELAY)));
         }
+    }
+
+    /** Publishes the metrics soon, although there has been no event. */
+    public void metricsChanged() {
+        metricsChanged = true;
     }
 
     static String clientAddress(Request request) {

@@ -7,7 +7,6 @@ import io.moorage.service.model.AppDefinition.KillSelection;
 import io.moorage.service.model.AppDefinition.Lifecycle;
 import io.moorage.service.model.AppDefinition.UnreachableStrategy;
 import io.moorage.service.model.AppDefinition.UpgradeStrategy;
-import io.moorage.service.model.Autoscale;
 import io.moorage.service.model.ReadinessCheck;
 import io.moorage.service.model.Rollout;
 import io.moorage.workload.format.Units;
@@ -16,7 +15,6 @@ import io.moorage.workload.offer.Sizes;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
@@ -55,7 +53,7 @@ final class Policies {
                         ? new UnreachableStrategy.Disabled()
                         : new UnreachableStrategy.After(service.seconds("lostAfter"), service.seconds("lostAfter")),
                 rollout,
-                service.object("scale").map(scale -> autoscale(scale, sizes)));
+                service.object("scale").map(scale -> ScaleField.read(scale, sizes)));
     }
 
     static BackoffSeconds backoff(Values service) {
@@ -64,25 +62,6 @@ final class Policies {
                 name -> backoff.optionalDuration(name).orElse(Duration.ZERO).toMillis() / 1000.0;
         return new BackoffSeconds(
                 seconds.applyAsDouble("first"), backoff.number("factor"), seconds.applyAsDouble("max"));
-    }
-
-    private static Autoscale autoscale(Values scale, Sizes sizes) {
-        Function<String, Optional<Integer>> target =
-                name -> scale.optionalText(name).map(any -> (int) Math.round(scale.fraction(name) * 100));
-        var policy = new Autoscale(
-                scale.integer("min"),
-                scale.integer("max"),
-                target.apply("cpus"),
-                target.apply("mem"),
-                scale.seconds("downAfter"),
-                scale.seconds("upAfter"));
-        if (policy.maxInstances() < policy.minInstances()) {
-            scale.invalid("max", "Must be at least 'min', which is %d.", policy.minInstances());
-        }
-        if ((!scale.has("cpus") && !scale.has("mem")) || !policy.appliesTo(sizes)) {
-            scale.invalid("", "Needs a target such as 'cpus: 70%%', for a resource that the service reserves.");
-        }
-        return policy;
     }
 
     /** Rejects the settings that persistent volumes, {@code everyAgent} and {@code scale} exclude. */
@@ -115,6 +94,7 @@ final class Policies {
                     "everyAgent",
                     "Cannot be combined with persistent volumes, canaries, or a constraint that depends on other instances.");
         }
+        ScaleField.check(service, app);
         if (app.isPod() && service.has("scale")) {
             service.invalid("scale", "A service with containers cannot scale by itself. Use 'instances'.");
         }
@@ -146,15 +126,7 @@ final class Policies {
 
     static void write(ObjectNode json, AppDefinition app, Consumer<String> lost) {
         json.put("everyAgent", app.everyAgent());
-        app.autoscale().ifPresent(policy -> {
-            var scale = json.putObject("scale")
-                    .put("min", policy.minInstances())
-                    .put("max", policy.maxInstances())
-                    .put("upAfter", Units.seconds(policy.scaleUpSeconds()))
-                    .put("downAfter", Units.seconds(policy.stabilizationSeconds()));
-            policy.cpuPercent().ifPresent(percent -> scale.put("cpus", percent + "%"));
-            policy.memPercent().ifPresent(percent -> scale.put("mem", percent + "%"));
-        });
+        app.autoscale().ifPresent(policy -> ScaleField.write(json, policy));
         if (!app.everyAgent() && app.autoscale().isEmpty()) {
             json.put("instances", app.instances());
         }

@@ -263,7 +263,7 @@ public final class ServiceReader {
             AppOptions options) {
         var role = Optional.of(spec.claim().role()).filter(named -> !named.equals(Role.DEFAULT));
         int instances = service.optionalInteger("instances")
-                .or(() -> lifecycle.autoscale().map(Autoscale::minInstances))
+                .or(() -> lifecycle.autoscale().map(Autoscale::minAwake))
                 .orElse(1);
         var group = id.value().substring(0, id.value().lastIndexOf('/') + 1);
         var after = service.texts("after").stream()

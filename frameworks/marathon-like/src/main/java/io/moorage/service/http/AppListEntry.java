@@ -3,6 +3,7 @@ package io.moorage.service.http;
 import io.moorage.api.TaskState;
 import io.moorage.service.engine.FinishedInstances;
 import io.moorage.service.engine.ServiceEngine;
+import io.moorage.service.engine.Sleep;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Deployment;
 import io.moorage.service.engine.stored.Exit;
@@ -91,6 +92,9 @@ record AppListEntry(ServiceEngine engine, App app, Instant now) {
                             .status(Status.PAUSED, "The canaries are ready for promotion.")
                     : entry.status(Status.DEPLOYING, failures());
         }
+        if (asleep()) {
+            return entry.column("phase", "asleep").status(Status.READY, "");
+        }
         if (ready >= desired()) {
             var idle = new FinishedInstances(engine.state()).count(app) > 0 ? Status.SUCCEEDED : Status.SUSPENDED;
             return entry.status(desired() == 0 ? idle : Status.READY, "");
@@ -110,7 +114,11 @@ record AppListEntry(ServiceEngine engine, App app, Instant now) {
                 .filter(exit ->
                         exit.state() != TaskState.TASK_FINISHED || !FinishedInstances.staysFinished(app.definition()))
                 .toList();
-        if (exits.size() < CRASH_LOOP_EXITS || desired() == 0) {
+        boolean sleptAfterFailure = new Sleep(engine.state())
+                .of(app)
+                .filter(sleep -> !sleep.proven())
+                .isPresent();
+        if (exits.size() < CRASH_LOOP_EXITS || (desired() == 0 && !sleptAfterFailure)) {
             return Optional.empty();
         }
         var latest = exits.getFirst();
@@ -168,6 +176,10 @@ record AppListEntry(ServiceEngine engine, App app, Instant now) {
 
     private Optional<Deployment> deployment() {
         return engine.state().deploymentOf(app.id());
+    }
+
+    private boolean asleep() {
+        return new Sleep(engine.state()).of(app).isPresent();
     }
 
     private int desired() {

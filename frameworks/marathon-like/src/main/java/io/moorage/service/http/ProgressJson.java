@@ -3,6 +3,7 @@ package io.moorage.service.http;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.framework.model.Timestamps;
 import io.moorage.service.engine.ServiceEngine;
+import io.moorage.service.engine.Sleep;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Deployment;
 import io.moorage.workload.json.JsonText;
@@ -37,6 +38,8 @@ final class ProgressJson {
 
             json.set("deployment", own);
         }
+        app.definition().requestScale().ifPresent(any -> json.put("followsRequests", true));
+        new Sleep(engine.state()).of(app).ifPresent(sleep -> json.put("asleepSince", Timestamps.print(sleep.since())));
         engine.failingChecks(app).forEach(json.putArray("failingChecks")::add);
         var outdated = json.putArray("outdatedTasks");
         engine.state().instances(app.id()).stream()

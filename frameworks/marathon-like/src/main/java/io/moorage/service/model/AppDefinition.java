@@ -117,6 +117,22 @@ public record AppDefinition(
         return lifecycle.autoscale();
     }
 
+    /** Returns the settings of a service whose count follows its requests. */
+    public Optional<RequestScale> requestScale() {
+        return autoscale().flatMap(Autoscale::requests);
+    }
+
+    public boolean canSleep() {
+        return autoscale().filter(policy -> policy.minInstances() == 0).isPresent();
+    }
+
+    /** Returns how many instances must work to prove a version. Requests may ask for more than the cluster has room for. */
+    public int instancesToProve() {
+        return requestScale().isPresent()
+                ? Math.min(instances, autoscale().orElseThrow().minAwake())
+                : instances;
+    }
+
     /** Returns a copy with another specification, whose role it adopts. */
     public AppDefinition withSpec(TaskSpec changed) {
         var role = changed.claim().role();

@@ -54,7 +54,9 @@ public final class AppWriter {
         } else {
             json.put("instances", app.instances());
         }
-        app.autoscale().ifPresent(autoscale -> autoscale.write(json));
+        app.autoscale()
+                .filter(autoscale -> autoscale.requests().isEmpty())
+                .ifPresent(autoscale -> autoscale.write(json));
         textByName(json.putObject("labels"), app.proxyLabels());
         SpecWriter.network(
                 json, app.networking().mode() == NetworkSpec.Mode.BRIDGE ? NetworkSpec.BRIDGE : spec.network());

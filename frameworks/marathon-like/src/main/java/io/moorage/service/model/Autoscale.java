@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param memPercent the target of the mean resident memory, as a percentage of the app's {@code mem}
  * @param stabilizationSeconds how long the use must stay low before instances are removed
  * @param scaleUpSeconds how long the use must stay high before instances are added
+ * @param requests present if the count follows requests instead of a target of use
  */
 public record Autoscale(
         int minInstances,
@@ -21,7 +22,8 @@ public record Autoscale(
         Optional<Integer> cpuPercent,
         Optional<Integer> memPercent,
         int stabilizationSeconds,
-        int scaleUpSeconds) {
+        int scaleUpSeconds,
+        Optional<RequestScale> requests) {
     private static final String FIELD = "autoscale";
     private static final List<String> KEYS = List.of(
             "minInstances", "maxInstances", "cpuPercent", "memPercent", "stabilizationSeconds", "scaleUpSeconds");
@@ -49,7 +51,7 @@ public record Autoscale(
             if (!json.has("cpuPercent") && !json.has("memPercent")) {
                 json.invalid("Specify cpuPercent, memPercent or both.");
             }
-            var policy = new Autoscale(min, max, cpu, mem, down, up);
+            var policy = new Autoscale(min, max, cpu, mem, down, up, Optional.empty());
             if (!policy.appliesTo(sizes)) {
                 json.invalid("A target is a percentage of the app's cpus or mem, which must not be 0.");
             }
@@ -62,10 +64,16 @@ public record Autoscale(
         return (cpuPercent.isEmpty() || sizes.cpus() != 0) && (memPercent.isEmpty() || sizes.mem() != 0);
     }
 
+    /** Returns the smallest count of a service that is awake. */
+    public int minAwake() {
+        return Math.max(1, minInstances);
+    }
+
     public void write(ObjectNode app) {
         var json = app.putObject(FIELD).put("minInstances", minInstances).put("maxInstances", maxInstances);
         cpuPercent.ifPresent(percent -> json.put("cpuPercent", percent));
         memPercent.ifPresent(percent -> json.put("memPercent", percent));
         json.put("stabilizationSeconds", stabilizationSeconds).put("scaleUpSeconds", scaleUpSeconds);
+        requests.ifPresent(own -> json.put("concurrency", own.concurrency()).put("idleSeconds", own.idleSeconds()));
     }
 }

@@ -24,7 +24,13 @@ public record App(JsonNode json) {
 
     /** Returns how many instances have exited with code 0 and are not replaced. */
     int finished() {
-        return json.path("everyAgent").asBoolean() ? 0 : json.path("instances").asInt(1) - instances();
+        return json.path("everyAgent").asBoolean() || asleep()
+                ? 0
+                : json.path("instances").asInt(1) - instances();
+    }
+
+    boolean asleep() {
+        return explanation().json().has("asleepSince");
     }
 
     public int running() {
@@ -69,6 +75,9 @@ public record App(JsonNode json) {
 
     /** One word for where it stands. */
     public String state() {
+        if (asleep()) {
+            return "asleep";
+        }
         if (instances() == 0 && running() + staged() == 0) {
             return finished() > 0 ? "finished" : "suspended";
         }
@@ -129,7 +138,7 @@ public record App(JsonNode json) {
             verb.say(notRunning.get());
             return;
         }
-        verb.say(runningLine() + (checked() && (instances() > 0 || finished() == 0) ? ", healthy." : "."));
+        verb.say(runningLine() + (checked() && !asleep() && (instances() > 0 || finished() == 0) ? ", healthy." : "."));
         printRoutes.run();
         tasks().stream()
                 .filter(Task::running)
@@ -140,6 +149,9 @@ public record App(JsonNode json) {
     }
 
     String runningLine() {
+        if (asleep()) {
+            return "%s is asleep; a request wakes it".formatted(id());
+        }
         if (instances() == 0 && finished() > 0) {
             return "%1$s has finished with exit code 0; 'moor restart %1$s' runs it again".formatted(id());
         }

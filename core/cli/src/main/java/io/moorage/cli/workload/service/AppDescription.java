@@ -24,7 +24,10 @@ record AppDescription(Verb verb, Services services, App app) {
         List<String> stderr =
                 exits.isEmpty() ? List.of() : services.sandbox(exits.getFirst()).errorLines();
         var discovery = services.discovery(app.id());
-        var autoscale = app.json().has("autoscale") ? services.autoscaling(app.id()) : Optional.<JsonNode>empty();
+        var autoscale = app.json().has("autoscale")
+                        || explanation.json().path("followsRequests").asBoolean()
+                ? services.autoscaling(app.id())
+                : Optional.<JsonNode>empty();
         var causes = Causes.of(services.master(), Services.KIND, app.id());
 
         var json = Json.object().<ObjectNode>set("app", app.json()).put("state", app.state());
@@ -53,7 +56,7 @@ record AppDescription(Verb verb, Services services, App app) {
                 .forEach(sentence -> field("reason", sentence));
         explanation.nextTryAt().ifPresent(at -> field("next retry", Words.relative(at, verb.now())));
         discovery.ifPresent(this::addresses);
-        autoscale.ifPresent(this::autoscaling);
+        autoscale.ifPresent(state -> new ScalingDescription(verb, this::field).print(app, state));
         tasks();
         exits(exits, stderr);
     }
@@ -94,24 +97,6 @@ record AppDescription(Verb verb, Services services, App app) {
         names.warnings().forEach(verb::warn);
         PublishedAddresses.print(service, this::field);
         ProxyRoutes.print(services.master(), service, this::field);
-    }
-
-    private void autoscaling(JsonNode state) {
-        var policy = app.json().path("autoscale");
-        var status = state.path("status").asText();
-        field(
-                "autoscale",
-                "%s to %s instances. %s".formatted(policy.path("minInstances"), policy.path("maxInstances"), status));
-        for (var decision : state.path("decisions")) {
-            field(
-                    "scaled",
-                    "from %s to %s, %s. %s"
-                            .formatted(
-                                    decision.path("from"),
-                                    decision.path("to"),
-                                    verb.ago(decision.path("at")),
-                                    decision.path("reason").asText()));
-        }
     }
 
     private void tasks() {

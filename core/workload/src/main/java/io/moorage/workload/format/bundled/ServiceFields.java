@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /** The fields of services. */
 final class ServiceFields {
-    private static final int INSTANCES_MAX = 50_000;
+    static final int INSTANCES_MAX = 50_000;
     private static final Duration HOUR = Duration.ofHours(1);
 
     private static final Field VOLUMES = Field.object(
@@ -83,33 +83,6 @@ final class ServiceFields {
                     .filter(field -> !Set.of("command", "user").contains(field.name()))
                     .toList());
 
-    private static final Field SCALE = Field.object(
-                    "scale",
-                    "Adjusts the number of instances to keep their mean use near a target, instead of 'instances'.",
-                    Field.integer("min", 1, INSTANCES_MAX, "The smallest count.")
-                            .byDefault(1)
-                            .formerly("minInstances"),
-                    Field.integer("max", 1, INSTANCES_MAX, "The largest count.")
-                            .required()
-                            .formerly("maxInstances"),
-                    Field.percent("cpus", 0.01, 100, "The target of the CPU use, as a whole percentage of cpus.")
-                            .formerly("cpuPercent"),
-                    Field.percent("mem", 0.01, 1, "The target of the resident memory, as a whole percentage of mem.")
-                            .formerly("memPercent"),
-                    Field.duration(
-                                    "upAfter",
-                                    Duration.ZERO,
-                                    HOUR,
-                                    "How long use must stay high before instances are added.")
-                            .byDefault("30s"),
-                    Field.duration(
-                                    "downAfter",
-                                    Duration.ZERO,
-                                    HOUR,
-                                    "How long use must stay low before instances are removed.")
-                            .byDefault("5m"))
-            .formerly("autoscale");
-
     private static final Field UPDATE = Field.object(
                     "update",
                     "How a new version replaces the instances.",
@@ -165,7 +138,7 @@ final class ServiceFields {
             Field.flag(
                     "everyAgent",
                     "Whether one instance runs on each agent that meets the constraints. It cannot be changed later."),
-            SCALE,
+            ScaleFields.FIELD,
             Field.integer("instances", 0, INSTANCES_MAX, "The number of instances.")
                     .byDefault(
                             "1",

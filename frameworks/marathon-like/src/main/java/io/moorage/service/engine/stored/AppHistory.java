@@ -13,20 +13,29 @@ import java.util.stream.Stream;
  * @param exits the newest first, at most {@link #EXITS_MAX}
  * @param outcomes the newest version first
  * @param finished the instances that are not replaced
+ * @param asleep has no effect on other versions than its own
  */
 public record AppHistory(
-        Optional<LaunchDelay> delay, List<Exit> exits, List<Outcome> outcomes, Optional<Finished> finished) {
+        Optional<LaunchDelay> delay,
+        List<Exit> exits,
+        List<Outcome> outcomes,
+        Optional<Finished> finished,
+        Optional<Asleep> asleep) {
     /** The number of versions of an app that are kept. */
     public static final int VERSIONS_MAX = 50;
 
     public static final int EXITS_MAX = 10;
-    public static final AppHistory NONE = new AppHistory(Optional.empty(), List.of(), List.of(), Optional.empty());
+    public static final AppHistory NONE =
+            new AppHistory(Optional.empty(), List.of(), List.of(), Optional.empty(), Optional.empty());
 
     /** The result of deploying a version. Without a failure, the version became healthy. */
     public record Outcome(Instant version, Optional<String> failure) {}
 
     /** The number of a version's instances that exited with code 0. */
     public record Finished(Instant version, int count) {}
+
+    /** The sleep of a version. {@code proven} is whether its deployment may complete meanwhile. */
+    public record Asleep(Instant version, Instant since, boolean proven) {}
 
     public AppHistory {
         exits = List.copyOf(exits);
@@ -37,15 +46,19 @@ public record AppHistory(
         var kept = new ArrayList<Exit>();
         kept.add(exit);
         exits.stream().limit(EXITS_MAX - 1).forEach(kept::add);
-        return new AppHistory(delay, kept, outcomes, finished);
+        return new AppHistory(delay, kept, outcomes, finished, asleep);
     }
 
     public AppHistory with(Optional<LaunchDelay> changed) {
-        return new AppHistory(changed, exits, outcomes, finished);
+        return new AppHistory(changed, exits, outcomes, finished, asleep);
+    }
+
+    public AppHistory withSleep(Optional<Asleep> changed) {
+        return new AppHistory(delay, exits, outcomes, finished, changed);
     }
 
     public AppHistory with(Finished changed) {
-        return new AppHistory(delay, exits, outcomes, Optional.of(changed));
+        return new AppHistory(delay, exits, outcomes, Optional.of(changed), asleep);
     }
 
     public AppHistory with(Outcome outcome) {
@@ -56,7 +69,7 @@ public record AppHistory(
                 kept.add(earlier);
             }
         }
-        return new AppHistory(delay, exits, kept, finished);
+        return new AppHistory(delay, exits, kept, finished, asleep);
     }
 
     public Optional<Outcome> outcome(Instant version) {

@@ -19,9 +19,10 @@ import java.util.Optional;
  * @param lastStatus the latest response to the readiness check
  * @param lastBody the body of that response, with {@code preserveLastResponse}
  * @param workingSince when the instance last began to work
- * @param stopping whether the instance has left discovery in order to be killed; never undone
+ * @param stopping whether the instance has left discovery in order to be killed; undone only if it was scaled down
  * @param killAt the earliest time of the kill, until the kill is sent
  * @param warmingSince present while the instance passes its checks but gets no traffic yet
+ * @param scaledDown whether it is stopping only because demand fell, and has not been killed yet
  */
 public record Serving(
         List<Integer> awaitedStatuses,
@@ -32,7 +33,8 @@ public record Serving(
         int shutdownDelaySeconds,
         boolean stopping,
         Optional<Instant> killAt,
-        Optional<Instant> warmingSince) {
+        Optional<Instant> warmingSince,
+        boolean scaledDown) {
     public Serving {
         awaitedStatuses = List.copyOf(awaitedStatuses);
         continuousStatuses = List.copyOf(continuousStatuses);
@@ -53,7 +55,8 @@ public record Serving(
                 rollout.shutdownDelaySeconds(),
                 false,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                false);
     }
 
     public boolean ready() {
@@ -83,7 +86,8 @@ public record Serving(
                 shutdownDelaySeconds,
                 stopping,
                 killAt,
-                warmingSince);
+                warmingSince,
+                scaledDown);
     }
 
     public Serving working(Instant since) {
@@ -96,7 +100,8 @@ public record Serving(
                 shutdownDelaySeconds,
                 stopping,
                 killAt,
-                warmingSince);
+                warmingSince,
+                scaledDown);
     }
 
     public Serving warming(Optional<Instant> since) {
@@ -109,7 +114,8 @@ public record Serving(
                 shutdownDelaySeconds,
                 stopping,
                 killAt,
-                since);
+                since,
+                scaledDown);
     }
 
     public Serving stopped(Optional<Instant> pendingKill) {
@@ -122,7 +128,23 @@ public record Serving(
                 shutdownDelaySeconds,
                 true,
                 pendingKill,
-                Optional.empty());
+                Optional.empty(),
+                false);
+    }
+
+    /** Marks a pending kill as caused by low demand, or cancels such a kill. */
+    public Serving withScaledDown(boolean down) {
+        return new Serving(
+                awaitedStatuses,
+                continuousStatuses,
+                lastStatus,
+                lastBody,
+                workingSince,
+                shutdownDelaySeconds,
+                down,
+                killAt.filter(any -> down),
+                warmingSince,
+                down);
     }
 
     void write(ObjectNode json) {
@@ -137,6 +159,9 @@ public record Serving(
         workingSince.ifPresent(at -> StoredJson.time(json, "workingSince", at));
         warmingSince.ifPresent(at -> StoredJson.time(json, "warmingSince", at));
         killAt.ifPresent(at -> StoredJson.time(json, "killAt", at));
+        if (scaledDown) {
+            json.put("scaledDown", true);
+        }
         if (shutdownDelaySeconds != 0) {
             json.put("shutdownDelaySeconds", shutdownDelaySeconds);
         }
@@ -160,6 +185,7 @@ public record Serving(
                 json.path("shutdownDelaySeconds").intValue(),
                 json.get("stopping").booleanValue(),
                 StoredJson.optionalTime(json, "killAt"),
-                StoredJson.optionalTime(json, "warmingSince"));
+                StoredJson.optionalTime(json, "warmingSince"),
+                json.path("scaledDown").booleanValue());
     }
 }

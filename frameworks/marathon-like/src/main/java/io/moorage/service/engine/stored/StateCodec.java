@@ -226,6 +226,11 @@ public final class StateCodec {
         history.finished()
                 .ifPresent(finished ->
                         time(json.putObject("finished").put("count", finished.count()), "version", finished.version()));
+        history.asleep().ifPresent(asleep -> {
+            var written = json.putObject("asleep").put("proven", asleep.proven());
+            time(written, "version", asleep.version());
+            time(written, "since", asleep.since());
+        });
         return json;
     }
 
@@ -258,7 +263,12 @@ public final class StateCodec {
         var finished = json.optional("finished")
                 .map(at -> new AppHistory.Finished(
                         time(at, "version"), at.path("count").intValue()));
-        return new AppHistory(delay, exits, outcomes, finished);
+        var asleep = json.optional("asleep")
+                .map(at -> new AppHistory.Asleep(
+                        time(at, "version"),
+                        time(at, "since"),
+                        at.path("proven").booleanValue()));
+        return new AppHistory(delay, exits, outcomes, finished, asleep);
     }
 
     private static Exit readExit(JsonNode json) {

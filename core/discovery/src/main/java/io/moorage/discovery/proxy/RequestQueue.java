@@ -1,0 +1,277 @@
+package io.moorage.discovery.proxy;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.discovery.catalog.Scale;
+import io.moorage.discovery.catalog.Service;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The requests and connections of one service that follows its requests. Each goes to the least busy instance, or waits
+ * in order of arrival. Thread-safe.
+ */
+final class RequestQueue {
+    /** Other instances are preferred for this long after a failure. */
+    private static final long AVOID_NANOS = Duration.ofSeconds(5).toNanos();
+    /** No instance is tried again sooner. It may still be starting. */
+    private static final long RETRY_NANOS = Duration.ofMillis(100).toNanos();
+
+    private final Map<String, Integer> active = new HashMap<>();
+    private final Map<Service.Backend, Long> failedAt = new HashMap<>();
+    private final Deque<Ticket> waiting = new ArrayDeque<>();
+    private final RequestCounts counts = new RequestCounts();
+    private final Runnable demandRose;
+    private int running;
+    private int peak;
+    private int reportedPeak;
+    private int rotation;
+
+    /** What a lease is for. */
+    enum Kind {
+        REQUEST,
+        /** It is not limited by {@code concurrency}, because a client's pool may hold it open without using it. */
+        CONNECTION
+    }
+
+    /** @param demandRose called when the masters should get a report at once */
+    RequestQueue(Runnable demandRose) {
+        this.demandRose = demandRose;
+    }
+
+    /** @param route looks up the current route */
+    Lease lease(Supplier<Optional<Routes.Route>> route, Kind kind) {
+        return new Ticket(route, kind);
+    }
+
+    private final class Ticket implements Lease {
+        private final Supplier<Optional<Routes.Route>> route;
+        private final Kind kind;
+        private final long arrivedAt = System.nanoTime();
+        private Service.@Nullable Backend current;
+        private @Nullable Callbacks callbacks;
+        private long waitingSince;
+        private boolean attempted;
+        private boolean counted;
+        /** Only the client's loop writes it. */
+        private boolean released;
+
+        Ticket(Supplier<Optional<Routes.Route>> route, Kind kind) {
+            this.route = route;
+            this.kind = kind;
+        }
+
+        @Override
+        public void next(Executor loop, Consumer<Service.Backend> use, Consumer<Rejection> giveUp) {
+            if (!released) {
+                enter(this, new Callbacks(loop, use, giveUp));
+            }
+        }
+
+        @Override
+        public void failed() {
+            avoid(this);
+        }
+
+        /** The repeated request waits for a replacement instead. */
+        @Override
+        public void spareLastInstance() {}
+
+        @Override
+        public void responded(int status) {
+            count(this, status);
+        }
+
+        @Override
+        public void release() {
+            if (!released) {
+                released = true;
+                leave(this);
+            }
+        }
+
+        /** Passes a decision to the client's loop, so that no callback runs under the lock. */
+        void deliver(Consumer<Callbacks> decision) {
+            var own = callbacks;
+            try {
+                if (own != null) {
+                    own.loop().execute(() -> {
+                        if (!released) {
+                            decision.accept(own);
+                        }
+                    });
+                }
+            } catch (RejectedExecutionException stopped) {
+                // The proxy is closing its connections.
+            }
+        }
+    }
+
+    private record Callbacks(Executor loop, Consumer<Service.Backend> use, Consumer<Rejection> giveUp) {}
+
+    private synchronized void enter(Ticket ticket, Callbacks callbacks) {
+        vacate(ticket);
+        ticket.callbacks = callbacks;
+        if (ticket.attempted) {
+            waiting.addFirst(ticket);
+        } else {
+            ticket.attempted = true;
+            ticket.waitingSince = System.nanoTime();
+            waiting.addLast(ticket);
+        }
+        dispatch();
+        int limit = ticket.route.get().map(route -> route.scale.queue()).orElse(0);
+        if (waiting.size() > limit && waiting.peekLast() == ticket) {
+            waiting.removeLast();
+            reject(ticket, "queue", "Too many requests are waiting for the service.", 1);
+        }
+        peak = Math.max(peak, running + waiting.size());
+        if (peak > reportedPeak && (reportedPeak == 0 || !waiting.isEmpty())) {
+            demandRose.run();
+        }
+    }
+
+    private synchronized void leave(Ticket ticket) {
+        if (ticket.current == null) {
+            waiting.remove(ticket);
+        }
+        vacate(ticket);
+        if (!ticket.counted && ticket.attempted) {
+            ticket.counted = true;
+            counts.abandoned();
+        }
+        dispatch();
+    }
+
+    private void vacate(Ticket ticket) {
+        if (ticket.current != null) {
+            active.computeIfPresent(ticket.current.key(), (key, count) -> count == 1 ? null : count - 1);
+            running--;
+            ticket.current = null;
+        }
+    }
+
+    private synchronized void avoid(Ticket ticket) {
+        if (ticket.current != null) {
+            failedAt.put(ticket.current, System.nanoTime());
+        }
+    }
+
+    private synchronized void count(Ticket ticket, int status) {
+        if (!ticket.counted) {
+            ticket.counted = true;
+            counts.responded(status, System.nanoTime() - ticket.arrivedAt);
+        }
+    }
+
+    /** Serves or rejects waiting requests. Call it when routes have changed, and periodically. */
+    synchronized void review() {
+        long now = System.nanoTime();
+        failedAt.values().removeIf(at -> now - at > AVOID_NANOS);
+        for (var ticket : new ArrayList<>(waiting)) {
+            if (decide(ticket, now)) {
+                waiting.remove(ticket);
+            }
+        }
+    }
+
+    /** Leaves requests for another port, which may have other instances, to {@link #review}. */
+    private void dispatch() {
+        long now = System.nanoTime();
+        while (!waiting.isEmpty() && decide(waiting.getFirst(), now)) {
+            waiting.removeFirst();
+        }
+        if (waiting.size() > 1 && waiting.getLast().kind == Kind.CONNECTION && decide(waiting.getLast(), now)) {
+            waiting.removeLast();
+        }
+    }
+
+    /** Returns false if the ticket must continue to wait. */
+    private boolean decide(Ticket ticket, long now) {
+        var route = ticket.route.get().orElse(null);
+        var scale = route == null ? Scale.NONE : route.scale;
+        int limit = ticket.kind == Kind.REQUEST && scale.followsRequests() ? scale.concurrency() : Integer.MAX_VALUE;
+        var chosen = leastBusy(route == null ? List.of() : route.port.backends(), limit, now);
+        if (chosen != null) {
+            ticket.current = chosen;
+            active.merge(chosen.key(), 1, Integer::sum);
+            running++;
+            ticket.deliver(callbacks -> callbacks.use().accept(chosen));
+        } else if (!scale.followsRequests()) {
+            reject(ticket, "stopped", "The service has no healthy instance.", 1);
+        } else if (scale.retryAfterSeconds() > 0) {
+            reject(ticket, "start", "The service failed to start.", scale.retryAfterSeconds());
+        } else if (now - ticket.waitingSince > TimeUnit.SECONDS.toNanos(scale.waitSeconds())) {
+            reject(ticket, "wait", "No instance of the service became available in time.", 1);
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    /** Equally busy instances take turns, so that a canary gets its share of a light load. */
+    private Service.@Nullable Backend leastBusy(List<Service.Backend> backends, int limit, long now) {
+        Service.Backend best = null;
+        long bestRank = Long.MAX_VALUE;
+        for (int i = 0; i < backends.size(); i++) {
+            var backend = backends.get(Math.floorMod(rotation + i, backends.size()));
+            int busy = active.getOrDefault(backend.key(), 0);
+            var failed = failedAt.get(backend);
+            long rank = busy + (failed == null ? 0L : Integer.MAX_VALUE);
+            if (busy < limit && rank < bestRank && (failed == null || now - failed >= RETRY_NANOS)) {
+                best = backend;
+                bestRank = rank;
+            }
+        }
+        rotation += best == null ? 0 : 1;
+        return best;
+    }
+
+    private void reject(Ticket ticket, String cause, String message, int retryAfterSeconds) {
+        ticket.counted = true;
+        counts.rejected(cause);
+        ticket.deliver(callbacks -> callbacks.giveUp().accept(Rejection.unavailable(message, retryAfterSeconds)));
+    }
+
+    synchronized boolean hasWaiting() {
+        return !waiting.isEmpty();
+    }
+
+    /** Returns the keys of the instances that are in use. */
+    synchronized Set<String> inUse() {
+        return new HashSet<>(active.keySet());
+    }
+
+    /** Returns what has happened since the last report, or empty if the masters already know that nothing does. */
+    synchronized Optional<ObjectNode> report() {
+        if (peak == 0 && reportedPeak == 0 && counts.isEmpty()) {
+            return Optional.empty();
+        }
+        var json = counts.take()
+                .put("running", running)
+                .put("waiting", waiting.size())
+                .put("peak", peak);
+        reportedPeak = peak;
+        peak = running + waiting.size();
+        return Optional.of(json);
+    }
+
+    /** Makes the next report include one that the masters did not get. */
+    synchronized void unreported(ObjectNode report) {
+        counts.restore(report);
+        reportedPeak = Math.max(1, reportedPeak);
+    }
+}

@@ -1,0 +1,68 @@
+package io.moorage.discovery.traefik;
+
+import io.moorage.discovery.catalog.Scale;
+import io.moorage.discovery.catalog.Service;
+import io.moorage.discovery.proxy.QueueRelay;
+import io.moorage.discovery.traefik.RouteTable.Target;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Sends Traefik's traffic for services that follow their requests through the relay. Their instances then come and go
+ * without a change of Traefik's configuration.
+ */
+final class RelayedRoutes {
+    private RelayedRoutes() {}
+
+    static RouteTable of(RouteTable table, List<PublishedService> services, QueueRelay relay) throws IOException {
+        var scales = new HashMap<String, Scale>();
+        services.forEach(service -> scales.put(service.id(), service.scale()));
+        var relayed = new HashMap<QueueRelay.Name, QueueRelay.Target>();
+        for (var target : table.targets()) {
+            var scale = scales.getOrDefault(target.app(), Scale.NONE);
+            var backends = target.port().backends().stream()
+                    .map(backend -> new Service.Backend(backend.key(), backend.host(), backend.port()))
+                    .toList();
+            for (boolean http : List.of(true, false)) {
+                var name = name(target, http);
+                if ((http ? target.servesHttp() : target.servesTcp())
+                        && (scale.followsRequests() || relay.serves(name))) {
+                    relayed.put(name, new QueueRelay.Target(scale, backends));
+                }
+            }
+        }
+        var ports = relay.update(relayed);
+        var targets = new ArrayList<Target>();
+        for (var target : table.targets()) {
+            if (!scales.getOrDefault(target.app(), Scale.NONE).followsRequests()) {
+                targets.add(target);
+                continue;
+            }
+            if (target.servesHttp()) {
+                targets.add(new Target(
+                        target.app(),
+                        through(target, true, ports),
+                        target.routes(),
+                        target.servesTcp() ? 0 : target.servicePort()));
+            }
+            if (target.servesTcp()) {
+                targets.add(new Target(target.app(), through(target, false, ports), List.of(), target.servicePort()));
+            }
+        }
+        return new RouteTable(targets, table.tls());
+    }
+
+    private static QueueRelay.Name name(Target target, boolean http) {
+        return new QueueRelay.Name(target.app(), target.port().index(), http);
+    }
+
+    private static PublishedService.Port through(Target target, boolean http, Map<QueueRelay.Name, Integer> ports) {
+        var host = InetAddress.getLoopbackAddress().getHostAddress();
+        int number = ports.getOrDefault(name(target, http), 0);
+        return target.port().withBackends(List.of(new PublishedService.Backend("relay-" + number, host, number, 1)));
+    }
+}

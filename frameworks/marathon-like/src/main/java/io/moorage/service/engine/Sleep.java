@@ -1,0 +1,36 @@
+package io.moorage.service.engine;
+
+import io.moorage.service.engine.stored.App;
+import io.moorage.service.engine.stored.AppHistory;
+import io.moorage.service.model.AppId;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Puts services to sleep and wakes them. A sleeping service keeps its count and is planned with none. The sleep belongs to
+ * one version, so any change or restart wakes the service, and its deployment proves the new version.
+ */
+public record Sleep(ServiceState state) {
+
+    public Optional<AppHistory.Asleep> of(App app) {
+        return state.history(app.id())
+                .asleep()
+                .filter(asleep -> asleep.version().equals(app.version()));
+    }
+
+    /** @param proven whether the version needs no further instance to complete its deployment */
+    public void begin(App app, boolean proven, Instant now) {
+        if (proven && state.deploymentOf(app.id()).isEmpty()) {
+            new VersionHistory(state).markHealthy(app);
+        }
+        state.put(
+                app.id(),
+                state.history(app.id()).withSleep(Optional.of(new AppHistory.Asleep(app.version(), now, proven))));
+    }
+
+    public void end(AppId id) {
+        if (state.history(id).asleep().isPresent()) {
+            state.put(id, state.history(id).withSleep(Optional.empty()));
+        }
+    }
+}
