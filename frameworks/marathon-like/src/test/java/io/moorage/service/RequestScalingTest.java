@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Role;
 import io.moorage.api.TaskState;
-import io.moorage.api.scheduler.LaunchPolicy;
-import io.moorage.api.scheduler.Requester;
+import io.moorage.api.tenancy.LaunchPolicy;
+import io.moorage.api.tenancy.Requester;
 import io.moorage.testkit.SchedulerHost;
 import java.time.Duration;
 import java.util.List;
@@ -131,9 +131,11 @@ class RequestScalingTest extends RequestScenario {
         load("web", 2, 0);
         pass(15);
         assertThat(keys("web")).hasSize(1);
-        pass(200);
         host.restart();
-        pass(200);
+        for (int i = 0; i < 20; i++) {
+            pass(1);
+            host.advance(Duration.ofSeconds(20));
+        }
         assertThat(running("web")).hasSize(2);
 
         lingering = "";

@@ -68,7 +68,8 @@ class SleepingDeploymentTest extends RequestScenario {
         assertThat(running("web")).hasSize(1);
         assertThat(running("next")).hasSize(1);
 
-        pass(32);
+        pass(36);
+        assertThat(host.live()).isEmpty();
         host.restart();
         pass(3);
         assertThat(host.live()).isEmpty();
@@ -150,7 +151,7 @@ class SleepingDeploymentTest extends RequestScenario {
         load("y", 0, 1);
         load("a", 4, 4);
         pass(10);
-        assertThat(running()).hasSize(3).doesNotContainAnyElementsOf(running("z"));
+        assertThat(running()).containsExactlyInAnyOrder(only("a"), only("b"), only("c"));
 
         load("b", 0, 0);
         pass(5);

@@ -31,9 +31,9 @@ final class Completion {
     private record Scope(ObjectNode complete, Optional<ObjectNode> inherited) {}
 
     /** Returns the complete form of a field's default. */
-    static Optional<JsonNode> defaultOf(Field field, ObjectNode scope) {
+    static Optional<JsonNode> defaultOf(Field field, ObjectNode scope, JsonNode siblings) {
         var completion = new Completion(new Problems(Dialect.NATIVE));
-        return field.defaultIn(scope)
+        return field.defaultIn(scope, siblings)
                 .flatMap(value -> completion.value(field.type(), value, "", new Scope(scope, Optional.empty())));
     }
 
@@ -129,7 +129,7 @@ final class Completion {
                 problems.value(at, "Is required. %s", field.description());
             }
             value.ifPresent(valid -> specified.set(field.name(), valid));
-            value.or(() -> defaultOf(field, scope))
+            value.or(() -> defaultOf(field, scope, complete))
                     .filter(valid -> !isEmptyAsByDefault(field, valid))
                     .ifPresent(valid -> complete.set(field.name(), valid));
             if (complete.has(field.name())) {

@@ -51,7 +51,8 @@ public final class Field {
 
         record Constant(JsonNode value) implements Presence {}
 
-        record Computed(String description, Function<JsonNode, Optional<?>> rule) implements Presence {}
+        record Computed(String description, Function<JsonNode, Optional<?>> rule, boolean fromSiblings)
+                implements Presence {}
     }
 
     private Field(
@@ -199,7 +200,12 @@ public final class Field {
      * @param rule gets the definition, or the element that inherits from it. The fields before this one are complete there.
      */
     public Field byDefault(String text, Function<JsonNode, Optional<?>> rule) {
-        return with(new Presence.Computed(text, rule));
+        return with(new Presence.Computed(text, rule, false));
+    }
+
+    /** Sets a default like {@link #byDefault(String, Function)}, whose rule gets the object that has this field. */
+    public Field byDefaultFromSiblings(String text, Function<JsonNode, Optional<?>> rule) {
+        return with(new Presence.Computed(text, rule, true));
     }
 
     /** Names the other spellings of this idea, for which an error suggests this field. */
@@ -264,9 +270,11 @@ public final class Field {
         return !(presence instanceof Presence.Rejected);
     }
 
-    Optional<JsonNode> defaultIn(JsonNode scope) {
+    Optional<JsonNode> defaultIn(JsonNode scope, JsonNode siblings) {
         if (presence instanceof Presence.Computed computed) {
-            return computed.rule().apply(scope).map(Field::json);
+            return computed.rule()
+                    .apply(computed.fromSiblings() ? siblings : scope)
+                    .map(Field::json);
         }
         return presence instanceof Presence.Constant(var value) ? Optional.of(value) : Optional.empty();
     }

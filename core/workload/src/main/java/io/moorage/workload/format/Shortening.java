@@ -14,7 +14,8 @@ final class Shortening {
         var brief = JsonText.object();
         for (var field : fields) {
             var value = complete.path(field.name());
-            if (!value.isMissingNode() && !Completion.defaultOf(field, scope).equals(Optional.of(value))) {
+            if (!value.isMissingNode()
+                    && !Completion.defaultOf(field, scope, complete).equals(Optional.of(value))) {
                 brief.set(
                         field.name(),
                         value(

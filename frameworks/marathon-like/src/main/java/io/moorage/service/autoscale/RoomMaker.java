@@ -29,6 +29,8 @@ final class RoomMaker {
 
     /** An offer that exists arrives well within this time. */
     private static final Duration PATIENCE = Duration.ofMillis(300);
+    /** Freed resources may go to another role, and then no offer shows that they were too few. */
+    private static final Duration FREED_OFFER_TIMEOUT = Duration.ofSeconds(2);
     /** A further instance is less urgent than a first one. */
     private static final Duration IDLE_MIN_FOR_GROWTH = Duration.ofSeconds(30);
     /** A service that fits nowhere must not keep its whole team asleep. */
@@ -44,8 +46,13 @@ final class RoomMaker {
      * The latest attempt for a service since it last launched an instance.
      *
      * @param at when the victim was last seen to hold the resources
+     * @param offers how many offers the waiting service had got by then
      */
-    private record Attempt(AppId victim, AgentId agent, int number, Instant at) {}
+    private record Attempt(AppId victim, AgentId agent, int number, Instant at, int offers) {
+        boolean failed(int offersNow, Instant now) {
+            return !now.isBefore(at.plus(offersNow > offers ? PATIENCE : FREED_OFFER_TIMEOUT));
+        }
+    }
 
     private record Candidate(ScaledService service, AgentId agent) {}
 
@@ -61,11 +68,13 @@ final class RoomMaker {
     /** Acts for a service with instances to launch, given the services of its team. Returns whether it stopped anything. */
     boolean review(ScaleActions actions, ScaledService waiting, Collection<ScaledService> team) {
         var now = actions.turn().now();
-        var last = Optional.ofNullable(attempts.computeIfPresent(waiting.id, (id, attempt) -> update(attempt, now)));
+        int offers = engine.ledger(waiting.id).orElseThrow().processed();
+        var last = Optional.ofNullable(
+                attempts.computeIfPresent(waiting.id, (id, attempt) -> update(attempt, offers, now)));
         if (engine.unplacedSince(waiting.app(), now)
-                        .filter(at -> isPast(at, now))
+                        .filter(at -> !now.isBefore(at.plus(PATIENCE)))
                         .isEmpty()
-                || last.filter(attempt -> !isPast(attempt.at(), now) || attempt.number() >= ATTEMPTS_MAX)
+                || last.filter(attempt -> !attempt.failed(offers, now) || attempt.number() >= ATTEMPTS_MAX)
                         .isPresent()) {
             return false;
         }
@@ -94,24 +103,21 @@ final class RoomMaker {
                         victim.service().id,
                         victim.agent(),
                         last.map(Attempt::number).orElse(0) + 1,
-                        now)));
+                        now,
+                        offers)));
         return stopped.isPresent();
     }
 
     /** An instance that is finishing requests may stay for hours, so only one that is about to exit is waited for. */
-    private @Nullable Attempt update(Attempt attempt, Instant now) {
+    private @Nullable Attempt update(Attempt attempt, int offers, Instant now) {
         boolean exiting = engine.state().instances(attempt.victim()).stream()
                 .anyMatch(one -> one.stopping()
                         && !one.unreachable()
                         && one.serving().killAt().orElse(now).plus(IDLE_MIN).isAfter(now));
         if (exiting) {
-            return new Attempt(attempt.victim(), attempt.agent(), attempt.number(), now);
+            return new Attempt(attempt.victim(), attempt.agent(), attempt.number(), now, offers);
         }
         return Duration.between(attempt.at(), now).abs().compareTo(ATTEMPTS_PERIOD) > 0 ? null : attempt;
-    }
-
-    private static boolean isPast(Instant since, Instant now) {
-        return !now.isBefore(since.plus(PATIENCE));
     }
 
     /** A service that needs a GPU gains from an instance without one only where its offers lacked something else. */

@@ -41,6 +41,7 @@ record ScaleActions(
         service.yieldsTo = service.yieldsTo.filter(starved::contains);
         var load = service.demand.load(now);
         if (service.asleep().isPresent()) {
+            service.demand.active(now); // A user may wake it too.
             if (service.proving()) {
                 wake(service, service.policy().minAwake(), "Woken to prove a new version.");
             } else if (load.current() > 0 && service.pausedUntil.isEmpty()) {
@@ -134,7 +135,6 @@ record ScaleActions(
 
     private void wake(ScaledService service, int count, String reason) {
         new Sleep(engine.state()).end(service.id);
-        service.demand.active(turn.now());
         decisions.add(service.id, turn.now(), 0, count, reason);
         setCount(service, count);
         new ScaledDownInstances(engine.state()).resume(service.app());

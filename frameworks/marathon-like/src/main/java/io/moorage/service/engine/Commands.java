@@ -47,7 +47,7 @@ public final class Commands {
     /** Changes an app, or makes it. {@code partial}: fields that are absent stay as they are. */
     public Result<Change> update(Turn turn, AppId id, JsonNode body, boolean partial, boolean force) {
         var result = readUpdate(view(turn), id, body, partial).flatMap(given -> put(turn, given, force));
-        if (result instanceof Result.Ok<Change> && body.size() == 1 && body.has("instances")) {
+        if (result instanceof Result.Ok<Change> && body.has("instances") && body.size() == (body.has("id") ? 2 : 1)) {
             new Sleep(state).end(id); // A sleeping service already has the count that it wakes with.
         }
         return result;

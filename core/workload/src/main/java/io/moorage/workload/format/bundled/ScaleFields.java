@@ -31,7 +31,7 @@ final class ScaleFields {
                                     1,
                                     100_000,
                                     "The requests or connections for each instance. A proxy sends an instance no more HTTP requests at a time.")
-                            .byDefault(
+                            .byDefaultFromSiblings(
                                     "100 with 'min: 0'",
                                     scale -> Optional.of(100)
                                             .filter(any -> sleeps(scale) && !scale.has("cpus") && !scale.has("mem")))
@@ -41,7 +41,7 @@ final class ScaleFields {
                                     Duration.ZERO,
                                     HOUR,
                                     "How long use must stay high before instances are added.")
-                            .byDefault(
+                            .byDefaultFromSiblings(
                                     "30s without concurrency",
                                     scale -> Optional.of("30s").filter(any -> !followsRequests(scale))),
                     Field.duration(
@@ -49,11 +49,11 @@ final class ScaleFields {
                                     Duration.ZERO,
                                     HOUR,
                                     "How long use or demand must stay low before instances are removed.")
-                            .byDefault(
+                            .byDefaultFromSiblings(
                                     "5m, or 1m with concurrency",
                                     scale -> Optional.of(followsRequests(scale) ? "1m" : "5m")),
                     Field.duration("idle", 1, "The time without a request after which the service sleeps.")
-                            .byDefault(
+                            .byDefaultFromSiblings(
                                     "5m with 'min: 0'",
                                     scale -> Optional.of("5m").filter(any -> sleeps(scale))),
                     Field.duration(
@@ -61,7 +61,7 @@ final class ScaleFields {
                                     Duration.ofSeconds(1),
                                     HOUR,
                                     "How long a request or connection waits for an instance.")
-                            .byDefault(
+                            .byDefaultFromSiblings(
                                     "2m with concurrency",
                                     scale -> Optional.of("2m").filter(any -> followsRequests(scale))),
                     Field.integer(
@@ -69,15 +69,17 @@ final class ScaleFields {
                                     1,
                                     10_000,
                                     "How many requests or connections may wait at one proxy or agent.")
-                            .byDefault(
+                            .byDefaultFromSiblings(
                                     "1000 with concurrency",
                                     scale -> Optional.of(1000).filter(any -> followsRequests(scale))),
                     Field.text(
                                     "ignore",
                                     256,
-                                    "The paths whose GET and HEAD requests neither wake the service nor keep it awake. If omitted, they are /metrics and those of 'health' and 'ready', except '/'.")
+                                    "The paths whose GET and HEAD requests neither wake the service nor keep it awake.")
                             .list(16)
-                            .withoutDefault())
+                            .byDefaultFromSiblings(
+                                    "/metrics, and the paths of 'health' and 'ready' except /",
+                                    scale -> Optional.empty()))
             .formerly("autoscale");
 
     private ScaleFields() {}
