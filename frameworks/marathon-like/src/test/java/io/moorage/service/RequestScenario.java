@@ -58,6 +58,7 @@ abstract class RequestScenario extends FormatScenario {
         for (int i = 0; i < seconds; i++) {
             poll();
             loads.values().forEach(this::report);
+            host.offer(); // A canary and an old instance need an offer each.
             super.pass(1);
             poll();
             poll();

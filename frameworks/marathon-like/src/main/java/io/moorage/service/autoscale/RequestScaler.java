@@ -178,8 +178,10 @@ public final class RequestScaler implements EngineListener {
         due.add(id);
         if (before.isEmpty()) {
             room.reset(id);
-        } else if (after.isEmpty() && before.get().serving().workingSince().isEmpty()) {
-            unstarted.add(before.get());
+        } else if (after.isEmpty()) {
+            room.exited(id);
+            before.filter(instance -> instance.serving().workingSince().isEmpty())
+                    .ifPresent(unstarted::add);
         }
     }
 

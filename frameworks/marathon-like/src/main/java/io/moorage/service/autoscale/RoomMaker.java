@@ -6,6 +6,7 @@ import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Deployment;
 import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.model.AppId;
+import io.moorage.workload.offer.OfferLedger;
 import io.moorage.workload.offer.Verdict;
 import io.moorage.workload.offer.Verdict.Reason;
 import java.time.Duration;
@@ -65,12 +66,22 @@ final class RoomMaker {
         attempts.remove(id);
     }
 
+    /** Call it when an instance of a service has exited. Only later offers can include its resources. */
+    void exited(AppId victim) {
+        attempts.replaceAll((id, attempt) -> attempt.victim().equals(victim)
+                ? new Attempt(victim, attempt.agent(), attempt.number(), attempt.at(), offers(id))
+                : attempt);
+    }
+
+    private int offers(AppId id) {
+        return engine.ledger(id).map(OfferLedger::processed).orElse(0);
+    }
+
     /** Acts for a service with instances to launch, given the services of its team. Returns whether it stopped anything. */
     boolean review(ScaleActions actions, ScaledService waiting, Collection<ScaledService> team) {
         var now = actions.turn().now();
-        int offers = engine.ledger(waiting.id).orElseThrow().processed();
-        var last = Optional.ofNullable(
-                attempts.computeIfPresent(waiting.id, (id, attempt) -> update(attempt, offers, now)));
+        int offers = offers(waiting.id);
+        var last = Optional.ofNullable(attempts.computeIfPresent(waiting.id, (id, attempt) -> update(attempt, now)));
         if (engine.unplacedSince(waiting.app(), now)
                         .filter(at -> !now.isBefore(at.plus(PATIENCE)))
                         .isEmpty()
@@ -109,13 +120,13 @@ final class RoomMaker {
     }
 
     /** An instance that is finishing requests may stay for hours, so only one that is about to exit is waited for. */
-    private @Nullable Attempt update(Attempt attempt, int offers, Instant now) {
+    private @Nullable Attempt update(Attempt attempt, Instant now) {
         boolean exiting = engine.state().instances(attempt.victim()).stream()
                 .anyMatch(one -> one.stopping()
                         && !one.unreachable()
                         && one.serving().killAt().orElse(now).plus(IDLE_MIN).isAfter(now));
         if (exiting) {
-            return new Attempt(attempt.victim(), attempt.agent(), attempt.number(), now, offers);
+            return new Attempt(attempt.victim(), attempt.agent(), attempt.number(), now, attempt.offers());
         }
         return Duration.between(attempt.at(), now).abs().compareTo(ATTEMPTS_PERIOD) > 0 ? null : attempt;
     }
