@@ -64,7 +64,7 @@ class SleepingModelsTest {
         startClient("proxy", "https " + GATEWAY + ":8443");
         startClient("traefik", "https " + traefik + ":443");
         team.output("""
-                echo '{moorage: 1, kind: job, id: shop-client, workdir: code, mem: 64MiB, cpus: 0.1, retry: 0,
+                echo '{moorage: 1, kind: job, id: shop-client, workdir: code, mem: 64MiB, cpus: 0.1,
                   constraints: [[hostname, IS, node1]], command: "python3 client.py names http \\"\\" %s"}' >client.yaml
                 moor run --detach client.yaml""".formatted(stopFile()));
         awaitRequests(1_000);
