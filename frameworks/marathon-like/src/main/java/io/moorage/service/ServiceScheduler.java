@@ -114,6 +114,7 @@ final class ServiceScheduler extends BundledScheduler {
                 && timer.name().equals(Discovery.TIMER)) {
             discovery.timerFired();
         } else {
+            discovery.on(turn, event);
             new BlockingAgents(engine.state()).on(turn, event);
             engine.on(turn, event);
         }

@@ -1,5 +1,6 @@
 package io.moorage.service.discovery;
 
+import io.moorage.api.discovery.ConnectionQueue;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.discovery.ServiceAddresses.Address;
 import io.moorage.api.tenancy.ImageUser;
@@ -71,6 +72,11 @@ final class AppAddresses {
                     .toList();
             ports.add(new ServiceAddresses.Port("", List.of(), entries, List.of(), true));
         }
+        // A service that a user has scaled to zero does not wake.
+        definition.requestScale().filter(any -> definition.instances() > 0).ifPresent(scale -> {
+            var queue = new ConnectionQueue(scale.waitSeconds(), scale.queue());
+            ports.replaceAll(port -> port.withQueue(queue));
+        });
         return new ServiceAddresses(
                 app.id().value(),
                 definition.roles().role(),

@@ -5,6 +5,7 @@ import io.moorage.api.Blob;
 import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.service.autoscale.Load;
 import io.moorage.service.autoscale.RequestScaler;
 import io.moorage.service.engine.ScaledDownInstances;
 import io.moorage.service.engine.ServiceEngine;
@@ -44,6 +45,7 @@ public final class Discovery {
     private final HeldPolls heldPolls = new HeldPolls();
     private final Revisions revisions;
     private final Proxies proxies;
+    private final ForwardedConnections connections = new ForwardedConnections();
     private final Withdrawals withdrawals;
     private final Set<AppId> held = new TreeSet<>();
     /** Distinguishes this scheduler's revisions from those of earlier ones. */
@@ -57,10 +59,9 @@ public final class Discovery {
         engine.state().listen(revisions);
         this.scaler = scaler;
         scaler.connect(revisions::changed, proxies::allReportLoad);
-        withdrawals = new Withdrawals(engine);
+        withdrawals = new Withdrawals(engine, connections, masterAwaitsWithdrawals);
         engine.holdKills(
-                (instance, now) -> (masterAwaitsWithdrawals && instance.running() && withdrawals.pending(instance, now))
-                        || inUse(instance));
+                (instance, now) -> (instance.running() && withdrawals.pending(instance, now)) || inUse(instance));
     }
 
     /** Handles a request whose segments start below {@code /v2/discovery}. */
@@ -131,6 +132,21 @@ public final class Discovery {
 
     public void settle(Turn turn) {
         proxies.settle(turn);
+    }
+
+    /** Follows the agents' recovery, and their connections to the names of services. */
+    public void on(Turn turn, SchedulerEvent event) {
+        if (event instanceof SchedulerEvent.Recovered) {
+            withdrawals.recovered();
+        } else if (event instanceof SchedulerEvent.ConnectionsCounted(var agentId, var services)) {
+            for (var count : services) {
+                AppId.parse(count.service()).flatMap(engine.state()::app).ifPresent(app -> {
+                    var load = new Load(count.open(), count.waiting(), count.peak());
+                    scaler.report(turn, "agent:" + agentId.value(), app.id(), load);
+                    connections.counted(app.id(), agentId, count, turn.now());
+                });
+            }
+        }
     }
 
     public void on(IoEvent event) {

@@ -34,6 +34,7 @@ import java.util.stream.IntStream;
 public final class InstanceTask {
 
     private static final Duration HEALTH_KILL_DELAY_MAX = Duration.ofMinutes(5);
+    private static final Duration START_INTERVAL = Duration.ofMillis(10);
 
     private InstanceTask() {}
 
@@ -53,8 +54,23 @@ public final class InstanceTask {
                 .ports(
                         PortAssignment.ranges(PortAssignment.published(hostPorts)),
                         mappings(EntryPort.addTo(definition), hostPorts, index -> true));
-        return configure(task.build(taskId, app.id().taskName(), offer.agentId()), definition, ports, task)
-                .discovery(discovery(app, ports, index -> true))
+        return withStartInterval(
+                app,
+                configure(task.build(taskId, app.id().taskName(), offer.agentId()), definition, ports, task)
+                        .discovery(discovery(app, ports, index -> true))
+                        .build());
+    }
+
+    /** Requests may wait for the instance, so its first pass must be noticed at once. A check with a delay keeps it. */
+    static TaskInfo withStartInterval(App app, TaskInfo task) {
+        if (app.definition().requestScale().isEmpty()) {
+            return task;
+        }
+        return task.toBuilder()
+                .check(task.check().map(check -> check.quickStart() ? check.withStartInterval(START_INTERVAL) : check))
+                .healthChecks(task.healthChecks().stream()
+                        .map(check -> check.quickStart() ? check.withStartInterval(START_INTERVAL) : check)
+                        .toList())
                 .build();
     }
 

@@ -39,6 +39,7 @@ public record PodTasks(App app, Instance instance, List<Integer> hostPorts) {
                                 pod.containers().get(i),
                                 definitions.get(i),
                                 instance.taskIds().get(i)))
+                        .map(task -> InstanceTask.withStartInterval(app, task))
                         .toList());
     }
 
