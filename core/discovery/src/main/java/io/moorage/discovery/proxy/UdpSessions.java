@@ -16,11 +16,15 @@ import io.netty.channel.socket.nio.NioDatagramChannel;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedMap;
+import java.util.SequencedSet;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A datagram may be lost, and closing cannot fail in a way that matters.
 final class UdpSessions {
-    /** For all ports together. A new session replaces the one that has been silent longest. */
+    /** For all ports together. A new session replaces the longest silent one of the service with the most. */
     static final int SESSIONS_MAX = 4096;
 
     private static final Duration IDLE = Duration.ofMinutes(3);
@@ -39,12 +43,13 @@ final class UdpSessions {
     private static final int WAITING_MAX = 256;
 
     private final Connector connector;
-    /** In the order of their last use. */
-    private final SequencedMap<Client, Session> sessions = new LinkedHashMap<>();
+    private final Map<Client, Session> sessions = new HashMap<>();
+    /** In the order of their last use, and never empty. A flood at one service must not end the sessions of the others. */
+    private final Map<String, SequencedSet<Session>> byService = new HashMap<>();
 
     private int waitingTotal;
 
-    private record Client(int port, InetSocketAddress address) {}
+    private record Client(Channel listener, int port, InetSocketAddress address) {}
 
     UdpSessions(EventLoop loop) {
         connector = new Connector(loop, sockets());
@@ -58,16 +63,19 @@ final class UdpSessions {
     }
 
     void forward(Channel listener, Routes.Route route, DatagramPacket packet) {
-        var client = new Client(route.port.servicePort(), packet.sender());
+        var client = new Client(listener, route.port.servicePort(), packet.sender());
         var session = sessions.get(client);
         if (session != null) {
             session.send(packet);
         } else if (allows(route, client) && waitingTotal < WAITING_MAX) {
             route.next(any -> true).ifPresent(backend -> {
                 if (sessions.size() == SESSIONS_MAX) {
-                    sessions.firstEntry().getValue().close();
+                    Collections.max(byService.values(), Comparator.comparingInt(Set::size))
+                            .getFirst()
+                            .close();
                 }
-                var created = new Session(listener, client, backend);
+                var created = new Session(route.service, client, backend);
+                sessions.put(client, created);
                 created.send(packet);
                 connector.connect(backend, created::connected, cause -> created.close());
             });
@@ -77,6 +85,10 @@ final class UdpSessions {
     void closeIdle() {
         long now = System.nanoTime();
         close(session -> now - session.usedAt > IDLE.toNanos());
+    }
+
+    void closeAll(Channel listener) {
+        close(session -> session.client.listener().equals(listener));
     }
 
     /** Closes the sessions whose port, instance or permission is gone. */
@@ -107,7 +119,7 @@ final class UdpSessions {
     }
 
     private final class Session extends SimpleChannelInboundHandler<DatagramPacket> {
-        private final Channel listener;
+        private final String service;
         private final Client client;
         private final Service.Backend backend;
         private final List<ByteBuf> waiting = new ArrayList<>();
@@ -115,8 +127,8 @@ final class UdpSessions {
         private long usedAt;
         private boolean closed;
 
-        Session(Channel listener, Client client, Service.Backend backend) {
-            this.listener = listener;
+        Session(String service, Client client, Service.Backend backend) {
+            this.service = service;
             this.client = client;
             this.backend = backend;
         }
@@ -146,7 +158,7 @@ final class UdpSessions {
         protected void channelRead0(ChannelHandlerContext context, DatagramPacket reply) {
             if (!closed) {
                 touch();
-                write(listener, new DatagramPacket(copy(reply), client.address()));
+                write(client.listener(), new DatagramPacket(copy(reply), client.address()));
             }
         }
 
@@ -159,6 +171,7 @@ final class UdpSessions {
         void close() {
             closed = true;
             sessions.remove(client, this);
+            byService.computeIfPresent(service, (same, own) -> own.remove(this) && own.isEmpty() ? null : own);
             clearWaiting();
             if (socket != null) {
                 socket.close();
@@ -167,7 +180,7 @@ final class UdpSessions {
 
         private void touch() {
             usedAt = System.nanoTime();
-            sessions.putLast(client, this);
+            byService.computeIfAbsent(service, first -> new LinkedHashSet<>()).addLast(this);
         }
 
         private void clearWaiting() {

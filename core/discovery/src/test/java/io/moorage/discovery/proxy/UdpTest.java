@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.discovery.catalog.Service;
+import io.moorage.testing.Ports;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -12,6 +15,11 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -91,13 +99,7 @@ class UdpTest {
         var active = socket("127.0.0.1");
         send(active, "active", published);
         var kept = expect(instance, "active");
-        for (int i = 0; i < UdpSessions.SESSIONS_MAX - 1; i++) {
-            try (var other =
-                    new DatagramSocket(new InetSocketAddress("127.1.%d.%d".formatted(i / 200, i % 200 + 1), 0))) {
-                send(other, "new", published);
-                expect(instance, "new");
-            }
-        }
+        flood(UdpSessions.SESSIONS_MAX - 1);
 
         send(instance, "lost", silent);
         send(instance, "kept", kept);
@@ -105,6 +107,49 @@ class UdpTest {
         send(client, "back", published);
         send(instance, "reply", expect(instance, "back"));
         expect(client, "reply");
+    }
+
+    @Test
+    void shouldKeepTheSessionsOfAQuietServiceThroughAFloodAtAnother() throws IOException {
+        var quiet = socket("127.0.0.1");
+        var quietPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), Ports.free());
+        fixture.masters.serve(
+                service("/dns", published.getPort(), List.of(), instance),
+                service("/vpn", quietPort.getPort(), List.of(), quiet));
+        fixture.proxy.poll();
+        send(client, "hello", quietPort);
+        var session = expect(quiet, "hello");
+
+        flood(UdpSessions.SESSIONS_MAX + 1);
+
+        send(quiet, "still there", session);
+        expect(client, "still there");
+    }
+
+    @Test
+    void shouldReplyFromEachAddressOfTheHostAndFollowTheirChanges() throws Exception {
+        int port = Ports.free();
+        var first = new InetSocketAddress("127.0.0.2", port);
+        var added = new InetSocketAddress("127.0.0.3", port);
+        var addresses = new CopyOnWriteArrayList<>(List.of(first.getAddress()));
+        var config = ProxyFixture.config(Set.of(), TrustedClients.parse(List.of()), ProxyFixture.PATIENT);
+        var routes = Routes.of(List.of(service("/dns", port, List.of(), instance)), config)
+                .byUdpPort();
+        var group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+        try {
+            var loop = group.next();
+            var ports = new UdpPorts(loop, () -> Optional.of(addresses));
+            for (var address : List.of(first, added)) {
+                addresses.addIfAbsent(address.getAddress());
+                loop.submit(() -> ports.match(routes)).get().forEach(CompletableFuture::join);
+
+                send(client, "query", address);
+                send(instance, "reply", expect(instance, "query"));
+                assertThat(expect(client, "reply")).isEqualTo(address);
+            }
+        } finally {
+            group.shutdownGracefully(0, 20, TimeUnit.SECONDS).get();
+        }
     }
 
     @Test
@@ -120,13 +165,27 @@ class UdpTest {
         expect(instance, "now");
     }
 
+    private void flood(int clients) throws IOException {
+        for (int i = 0; i < clients; i++) {
+            try (var other =
+                    new DatagramSocket(new InetSocketAddress("127.1.%d.%d".formatted(i / 200, i % 200 + 1), 0))) {
+                send(other, "new", published);
+                expect(instance, "new");
+            }
+        }
+    }
+
     private void serve(List<String> allowed, DatagramSocket... instances) throws IOException {
+        fixture.masters.serve(service("/dns", published.getPort(), allowed, instances));
+        fixture.proxy.poll();
+    }
+
+    private static Service service(String id, int number, List<String> allowed, DatagramSocket... instances) {
         var backends = Stream.of(instances)
                 .map(one -> new Service.Backend("key" + one.getLocalPort(), "127.0.0.1", one.getLocalPort()))
                 .toList();
-        var port = new Service.Port(published.getPort(), false, List.of(), List.of(), backends, List.of(), allowed);
-        fixture.masters.serve(new Service("/dns", List.of(), List.of(), 0, List.of(port)));
-        fixture.proxy.poll();
+        var port = new Service.Port(number, false, List.of(), List.of(), backends, List.of(), allowed);
+        return new Service(id, List.of(), List.of(), 0, List.of(port));
     }
 
     private DatagramSocket socket(String host) throws IOException {
