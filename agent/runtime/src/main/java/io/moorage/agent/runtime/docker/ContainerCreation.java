@@ -95,6 +95,7 @@ final class ContainerCreation {
                     .ifPresent(bytes -> host.withShmSize(Math.max(SHM_BYTES_DEFAULT, bytes)));
         }
         parameters.apply(create, host);
+        InternalNetwork.restrict(container, host);
         TemporaryMounts.describe(container, host);
         host.withLogConfig(logs.choose(parameters, config));
         var mode = String.valueOf(host.getNetworkMode());
@@ -173,7 +174,7 @@ final class ContainerCreation {
                 ? TenantBridge.OPTION.value()
                 : networkMode(container);
         host.withNetworkMode(mode);
-        InternalNetwork.describe(container, create);
+        InternalNetwork.describe(container, host, create);
         if (container.portMappings().isEmpty()) {
             return;
         }

@@ -3,6 +3,8 @@ package io.moorage.agent.runtime.docker;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.model.Capability;
+import com.github.dockerjava.api.model.HostConfig;
 import io.moorage.api.DockerOptions;
 import io.moorage.api.DockerVariables;
 import io.moorage.api.containerizer.ContainerConfig;
@@ -10,6 +12,7 @@ import java.io.IOException;
 import java.util.HexFormat;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Keeps a container with {@link DockerVariables#INTERNAL_NETWORK} from opening connections. The names of services still work,
@@ -17,12 +20,15 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>A container's command starts before the agent can enter its network. The rules are therefore the host's, and recognize
  * the container by the prefix of its MAC address. They are the same for all agents and containers, and are never removed.
+ * Frames between containers need a rule of their own, because they pass the IP rules only with {@code br_netfilter}.
  */
 final class InternalNetwork {
     private static final String PREFIX = "6e:6f:6f";
+    private static final String MARKED = "ether saddr & ff:ff:ff:00:00:00 == %s:00:00:00".formatted(PREFIX);
     private static final int TIMEOUT_SECONDS = 30;
 
-    private static final String RULES = """
+    private static final String RULES =
+            """
             add table inet moorage_internal
             delete table inet moorage_internal
             table inet moorage_internal {
@@ -35,9 +41,15 @@ final class InternalNetwork {
                     %1$s
                 }
             }
-            """.formatted(
-                    "ct direction original meta iifkind \"bridge\" ether saddr & ff:ff:ff:00:00:00 == %s:00:00:00 reject"
-                            .formatted(PREFIX));
+            add table bridge moorage_internal
+            delete table bridge moorage_internal
+            table bridge moorage_internal {
+                chain forward {
+                    type filter hook forward priority -10
+                    %2$s drop
+                }
+            }
+            """.formatted("ct direction original meta iifkind \"bridge\" %s reject".formatted(MARKED), MARKED);
 
     private InternalNetwork() {}
 
@@ -65,11 +77,23 @@ final class InternalNetwork {
     }
 
     /** Marks the container that owns the network. */
-    static void describe(ContainerConfig container, CreateContainerCmd create) {
+    static void describe(ContainerConfig container, HostConfig host, CreateContainerCmd create) {
         if (isRequested(container)) {
             var rest = new byte[3];
             ThreadLocalRandom.current().nextBytes(rest);
             create.withMacAddress(PREFIX + ":" + HexFormat.ofDelimiter(":").formatHex(rest));
+            // Docker's resolver would forward queries from the host's network if the host's name server is on loopback.
+            host.withDns("127.0.0.1");
+        }
+    }
+
+    /** Takes away raw sockets, with which a container could send from another MAC address. Call it after Docker's parameters. */
+    static void restrict(ContainerConfig container, HostConfig host) {
+        if (isRequested(container)) {
+            host.withCapDrop(Stream.concat(
+                            Stream.ofNullable(host.getCapDrop()).flatMap(Stream::of), Stream.of(Capability.NET_RAW))
+                    .distinct()
+                    .toArray(Capability[]::new));
         }
     }
 

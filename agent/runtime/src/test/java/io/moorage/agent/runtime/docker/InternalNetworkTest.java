@@ -85,6 +85,21 @@ class InternalNetworkTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldTakeAwayRawSocketsAndTheHostsNameServers(boolean internal) throws Exception {
+        var container = launch(task(
+                internal,
+                "(echo raw $((0x$(awk '/CapBnd/ {print $2}' /proc/self/status) >> 13 & 1)); cat /etc/resolv.conf) >seen",
+                "cap-drop=MKNOD"));
+        agent.events.exited(container.containerId());
+
+        var seen = Files.readAllLines(Path.of(container.sandbox(), "seen"));
+
+        assertThat(seen).contains(internal ? "raw 0" : "raw 1");
+        assertThat(seen.contains("nameserver 127.0.0.1")).isEqualTo(internal);
+    }
+
     @Test
     void shouldNotStartWithAnOpenNetwork() {
         assertThat(agent.failure(task(true, ":", "mac-address=02:00:00:00:00:07")))
