@@ -1,5 +1,6 @@
 package io.moorage.plugin.sandbox;
 
+import io.moorage.api.bundle.ImageBuild;
 import io.moorage.api.isolation.ExtensionContext;
 import io.moorage.api.isolation.Isolator;
 import io.moorage.api.isolation.Launch;
@@ -32,9 +33,13 @@ public final class SandboxIsolator implements Isolator, Configurable {
             .withDefault("");
     private static final Setting<Boolean> DOCKER =
             Setting.flag("docker", "whether to restrict Docker tasks too").withDefault("true");
+    private static final Setting<Boolean> ALLOW_BUILDS = Setting.flag(
+                    "allow-builds", "whether to run builds of images, which cannot be confined")
+            .withDefault("false");
 
     private Bubblewrap bubblewrap = new Bubblewrap(List.of(), List.of(), List.of());
     private boolean restrictsDocker = true;
+    private boolean allowsBuilds;
 
     @Override
     public String name() {
@@ -43,13 +48,14 @@ public final class SandboxIsolator implements Isolator, Configurable {
 
     @Override
     public List<Setting<?>> settings() {
-        return List.of(WRITABLE, HIDDEN, DOCKER);
+        return List.of(WRITABLE, HIDDEN, DOCKER, ALLOW_BUILDS);
     }
 
     @Override
     public void configure(Settings settings) {
         bubblewrap = new Bubblewrap(paths(settings, HIDDEN), paths(settings, WRITABLE), List.of());
         restrictsDocker = settings.get(DOCKER);
+        allowsBuilds = settings.get(ALLOW_BUILDS);
     }
 
     private static List<Path> paths(Settings settings, Setting<List<String>> setting) {
@@ -104,6 +110,12 @@ public final class SandboxIsolator implements Isolator, Configurable {
 
     @Override
     public Preparation prepare(Launch launch) {
+        if (ImageBuild.isBuild(launch.config().task())) {
+            return allowsBuilds
+                    ? launch.unchanged()
+                    : new Preparation.Refused(
+                            "Cannot build on this agent: its plugin 'sandbox' cannot confine a builder. Use 'image', or ask an operator to install the plugin with --set allow-builds=true.");
+        }
         if (launch.config().hasImage()) {
             return restrictsDocker
                     ? new ContainerRestrictions(bubblewrap.writable()).apply(launch)

@@ -86,14 +86,18 @@ final class BuildCommands {
                 variables);
     }
 
-    /** The task's own variables are dropped, because they would steer the builder. */
+    /**
+     * The task's own variables are dropped, because they would steer the builder. The command keeps its name, so that
+     * isolators recognize a build, and the builder follows as its arguments.
+     */
     private static ContainerConfig running(
             ContainerConfig config, ImageBuild build, List<String> script, Map<String, String> variables) {
-        var argv = new ArrayList<>(script);
+        var given = config.task().command();
+        var argv = new ArrayList<>(List.of(given.value()));
+        argv.addAll(script);
         argv.add(build.dockerfile());
         build.target().ifPresent(target -> argv.add("--target=" + target));
         build.args().forEach((name, value) -> argv.add("--build-arg=" + name + "=" + value));
-        var given = config.task().command();
         var command = new CommandInfo(false, argv.getFirst(), argv, new TreeMap<>(), given.uris(), given.user());
         return config.withTask(config.task().toBuilder().command(command).build())
                 .withEnvironment(new TreeMap<>(variables));

@@ -6,8 +6,9 @@ import io.moorage.agent.keeper.KeeperUnavailableException;
 import io.moorage.agent.keeper.RefusalCode;
 import io.moorage.agent.keeper.StartRequest;
 import io.moorage.agent.runtime.StartGate;
-import io.moorage.api.CommandInfo;
 import io.moorage.api.ContainerId;
+import io.moorage.api.TaskInfo;
+import io.moorage.api.bundle.ImageBuild;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.io.IOException;
 import java.time.Duration;
@@ -102,7 +103,11 @@ final class ContainerStart {
     }
 
     /** The first argument of a program is its own name, which a process gets from its path here. */
-    static List<String> argv(CommandInfo command) {
+    static List<String> argv(TaskInfo task) {
+        var command = task.command();
+        if (ImageBuild.isBuild(task)) { // The agent has replaced the arguments with its builder's command.
+            return command.arguments().stream().skip(1).toList();
+        }
         if (command.value().isEmpty()) {
             throw new IllegalArgumentException("the task has neither a command nor an image");
         }

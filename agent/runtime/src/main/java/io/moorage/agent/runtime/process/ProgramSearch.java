@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.process;
 
+import io.moorage.api.bundle.ImageBuild;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +15,7 @@ final class ProgramSearch {
     /** A shell finds its own, and says on stderr what it did not find. */
     static boolean finds(ContainerConfig container) {
         var command = container.task().command();
-        if (command.shell() || command.value().isEmpty()) {
+        if (command.shell() || command.value().isEmpty() || ImageBuild.isBuild(container.task())) {
             return true;
         }
         var sandbox = Path.of(container.sandbox());

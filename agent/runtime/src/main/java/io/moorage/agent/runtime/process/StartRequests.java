@@ -195,7 +195,7 @@ final class StartRequests {
                             .getOrDefault(container.networks().getFirst().name(), ""));
         }
         var command = new ArrayList<>(isolation.commandPrefix());
-        command.addAll(ContainerStart.argv(container.task().command()));
+        command.addAll(ContainerStart.argv(container.task()));
         var argv = new ArrayList<>(isolation.execPrefix());
         var last = argv.subList(Math.max(0, argv.size() - MountNamespace.CLOSING_SHELL.size()), argv.size());
         var opening = user.isEmpty() && last.equals(MountNamespace.CLOSING_SHELL) ? MountNamespace.CLOSE_FILES : "";
