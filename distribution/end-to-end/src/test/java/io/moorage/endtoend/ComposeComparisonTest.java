@@ -82,6 +82,37 @@ class ComposeComparisonTest {
         team.output("moor rm --detach /%s/".formatted(project));
     }
 
+    @Test
+    void shouldSeparateNetworksByEveryNameAndAddress() {
+        assertThat(team.output("COMPOSE_PROJECT_NAME=apart moor run --timeout 200 %s 2>&1"
+                        .formatted(PROJECTS.resolve("networks/compose.yaml"))))
+                .doesNotContain("can still");
+        var virtual = inside("api", "awk \"/db.apart.moorage/ {print \\$1}\" /etc/hosts");
+        var own = inside("db", "hostname -i");
+        var hostPort = team.output("moor describe /apart/db | grep -m1 '^ *addresses' | grep -o '[0-9.]*:[0-9]*$'")
+                .strip();
+
+        assertThat(reached("api", "db", "vault", virtual, hostPort)).containsExactly("db", "vault", virtual, hostPort);
+        assertThat(reached("probe", "api", "db", virtual, own, hostPort)).containsExactly("api");
+        assertThat(reached("vault", "api", "db.apart.moorage", virtual, own, hostPort))
+                .containsExactly("api");
+        team.output("moor rm --detach /apart/");
+    }
+
+    private static List<String> reached(String service, String... hosts) {
+        return inside(
+                        service,
+                        "for host in %s; do if timeout 4 wget -qO /dev/null $host/main.js 2>/dev/null; then echo $host; fi; done"
+                                .formatted(String.join(" ", hosts)))
+                .lines()
+                .toList();
+    }
+
+    private static String inside(String service, String script) {
+        return team.output("moor exec /apart/%s -- sh -c '%s'".formatted(service, script))
+                .strip();
+    }
+
     /** Runs as the operator, because a team needs a grant for a host name. */
     @Test
     void shouldRouteTraefiksHostAndRunWhatConvertPrints() throws IOException {

@@ -9,6 +9,7 @@ import io.moorage.api.Role;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.LaunchRules;
 import io.moorage.api.tenancy.Requester;
+import io.moorage.api.tenancy.ServiceProtection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +64,39 @@ class NativeServiceTest extends FormatScenario {
                         .at("/services/0/ports")
                         .findValuesAsText("servicePort"))
                 .containsExactly("0", "5432");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            false | shop   | false | can still reach
+            true  | *      | false | can still reach
+            true  | shop   | false | can still send UDP
+            true  | images | false |
+            false | shop   | true  |
+            """)
+    void shouldWarnWhereHiddenServicesStayOpenByAddress(
+            boolean firewall, String role, boolean internal, String warning) {
+        var protection =
+                Optional.of(new ServiceProtection(List.of(), List.of())).filter(any -> firewall);
+        host.actAs(Requester.of(
+                role.equals("*") ? List.of() : List.of(new Role(role)),
+                new LaunchPolicy(
+                        Map.of(),
+                        Optional.empty(),
+                        false,
+                        List.of(),
+                        Map.of(),
+                        protection,
+                        List.of(new Role("images")))));
+
+        var response = run(
+                "'image':'a','env':{'MOORAGE_HIDDEN_SERVICES':'/p/','MOORAGE_INTERNAL_NETWORK':'%b'},'role':'%s'"
+                        .formatted(internal, role),
+                201);
+
+        assertThat(response.path("warnings"))
+                .hasSize(warning == null ? 0 : 1)
+                .allMatch(text -> text.asText().contains(warning));
     }
 
     @Test

@@ -22,6 +22,15 @@ public final class ServiceHostName {
      */
     public static final String ALIASES_VARIABLE = "MOORAGE_SERVICE_ALIASES";
 
+    /**
+     * The variable that hides a group's services from a container in its own network, as in {@code /shop/}, or all services with
+     * {@code /}. The container still reaches its own service and those that its {@linkplain #ALIASES_VARIABLE aliases} name. A
+     * firewall then admits it to protected services only by name.
+     *
+     * @since 0.5
+     */
+    public static final String HIDDEN_VARIABLE = "MOORAGE_HIDDEN_SERVICES";
+
     private static final int LENGTH_MAX = 253;
     private static final Pattern PATH = Pattern.compile("(/[a-z0-9][a-z0-9.-]{0,62})+");
 

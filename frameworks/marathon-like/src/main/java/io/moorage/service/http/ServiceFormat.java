@@ -1,9 +1,12 @@
 package io.moorage.service.http;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.DockerVariables;
 import io.moorage.api.Role;
+import io.moorage.api.discovery.ServiceHostName;
 import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.tenancy.ImageUser;
+import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.framework.model.Refusal;
 import io.moorage.service.engine.HostRoutes;
 import io.moorage.service.engine.ServiceEngine;
@@ -64,9 +67,11 @@ record ServiceFormat(ServiceEngine engine, ClusterDefaults defaults) implements 
         return new Prepared(
                 ServiceWriter.write(after),
                 store,
-                Stream.concat(
+                Stream.of(
                                 warnings(after).stream(),
+                                openAddresses(after, turn.caller().policy()).stream(),
                                 app(change.id()).stream().flatMap(old -> droppedVolumes(old.definition(), after)))
+                        .flatMap(some -> some)
                         .toList());
     }
 
@@ -123,6 +128,32 @@ record ServiceFormat(ServiceEngine engine, ClusterDefaults defaults) implements 
                             .formatted(app.id()));
         }
         return all;
+    }
+
+    /** Returns a warning if a service can still reach by address what it hides by name, such as other Compose networks. */
+    private static Optional<String> openAddresses(AppDefinition app, LaunchPolicy policy) {
+        var separated = app.tasks().stream()
+                .map(AppDefinition::spec)
+                .filter(spec -> !spec.env()
+                                .getOrDefault(ServiceHostName.HIDDEN_VARIABLE, "")
+                                .isEmpty()
+                        && !"true".equals(spec.env().get(DockerVariables.INTERNAL_NETWORK)))
+                .toList();
+        if (separated.isEmpty()) {
+            return Optional.empty();
+        }
+        if (policy.serviceProtection().stream()
+                .noneMatch(setting -> setting.protects(app.roles().role()))) {
+            return Optional.of(
+                    "'%s' can still reach services outside its networks by IP address. To block that, run it in a team's role with 'protect_services'."
+                            .formatted(app.id()));
+        }
+        return separated.stream()
+                        .allMatch(spec -> spec.user().flatMap(ImageUser::parse).isPresent())
+                ? Optional.empty()
+                : Optional.of(
+                        "'%s' can still send UDP to services outside its networks by IP address. To block that, ask an operator for 'image_users'."
+                                .formatted(app.id()));
     }
 
     private static List<String> placementWarnings(AppDefinition app) {

@@ -50,6 +50,20 @@ final class ContainerRules {
                 """.formatted(SYN, lowestPort, ServiceRules.tag(uid));
     }
 
+    /** Returns a script that replaces every tag with one that no port admits, so that only the agent's forwarder leads to services. */
+    static String onlyByName(long lowestPort) {
+        return """
+                add table inet moorage_by_name
+                delete table inet moorage_by_name
+                table inet moorage_by_name {
+                    chain output {
+                        type filter hook output priority 0;
+                        %s oifname != "lo" tcp dport >= %d tcp ackseq set %d
+                    }
+                }
+                """.formatted(SYN, lowestPort, ServiceRules.DOWNLOAD);
+    }
+
     /** Returns a continuation of {@link #outgoing} that admits only replies, the agent's tags and the open ports. */
     static String incoming(List<PortMapping> open) {
         var accepted = open.stream()

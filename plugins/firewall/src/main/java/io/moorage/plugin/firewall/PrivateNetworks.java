@@ -6,6 +6,7 @@ import io.moorage.api.DockerOptions;
 import io.moorage.api.NamedNetwork;
 import io.moorage.api.bundle.ImageBuild;
 import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.api.discovery.ServiceHostName;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
@@ -77,6 +78,12 @@ final class PrivateNetworks {
                 script = own.script(new TreeSet<>(tagged ? Set.of(task.uid()) : Set.of()), List.of(), false)
                         + (services && failsClosed ? ContainerRules.otherUsers(task.uid(), host.lowestPort()) : "")
                         + ServiceRules.bridged(closes, failsClosed);
+            }
+            if (isBridged(config)
+                    && !config.environment()
+                            .getOrDefault(ServiceHostName.HIDDEN_VARIABLE, "")
+                            .isEmpty()) {
+                script += ContainerRules.onlyByName(host.lowestPort());
             }
             load(id, namespace, script, closes, services);
         });

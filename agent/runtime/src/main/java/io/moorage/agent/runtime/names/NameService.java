@@ -6,7 +6,6 @@ import io.moorage.agent.runtime.forwarder.ForwarderDirectory;
 import io.moorage.agent.runtime.forwarder.ForwarderProcess;
 import io.moorage.agent.runtime.forwarder.ForwardingTable;
 import io.moorage.agent.runtime.forwarder.ForwardingTable.Caller;
-import io.moorage.agent.runtime.forwarder.ForwardingTable.Grant;
 import io.moorage.api.ContainerId;
 import io.moorage.api.Role;
 import io.moorage.api.containerizer.ContainerConfig;
@@ -37,6 +36,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -222,7 +222,7 @@ public final class NameService implements TaskNames.Source {
             this.id = container.containerId();
             this.role = role;
             this.app = Optional.ofNullable(container.environment().get(APP_ID));
-            this.aliases = new Aliases(container.environment().getOrDefault(ServiceHostName.ALIASES_VARIABLE, ""));
+            this.aliases = Aliases.of(container.environment());
         }
 
         @Override
@@ -280,10 +280,13 @@ public final class NameService implements TaskNames.Source {
 
         @Override
         public void admit(Caller caller) throws IOException {
-            var grant = new Grant(caller, role.value());
+            // A process has no aliases, because it shares its hosts file.
+            UnaryOperator<NamedTask> admitted =
+                    task -> (container.hasImage() ? task.withAliases(aliases) : task).withCaller(caller);
+            var grant = admitted.apply(new NamedTask(role)).grant().orElseThrow();
             // A grant that no other task has may be about to be removed.
             boolean served = forwarder.serves(grant) && state.has(grant);
-            state.change(id, role, task -> task.withCaller(caller));
+            state.change(id, role, admitted);
             if (!served) {
                 prepareForwarder();
             }

@@ -153,11 +153,20 @@ final class NameState {
             computeViews();
         }
         var grants = tasks.values().stream().flatMap(task -> task.grant().stream());
+        var allowed = new HashMap<>(views.allowed());
+        for (var task : tasks.values()) {
+            task.ownView()
+                    .ifPresent(view -> allowed.computeIfAbsent(
+                            view,
+                            first -> views.allowed(
+                                    task.role(),
+                                    task.aliases().addTo(views.of(task.role())).values())));
+        }
         return Optional.of(new ForwardingTable(
                 virtual.reserved(),
                 ProcessHandle.current().pid(),
                 views.routes(),
-                views.allowed(),
+                allowed,
                 grants.collect(Collectors.toSet()),
                 book.protectedPorts(),
                 views.queues()));

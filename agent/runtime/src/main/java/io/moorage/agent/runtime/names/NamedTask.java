@@ -9,10 +9,12 @@ import io.moorage.api.Role;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.UUID;
 
 /**
  * A task that has service names. It is stored, so that it keeps them before its runtime has recovered.
@@ -43,7 +45,15 @@ record NamedTask(Role role, long pid, Optional<Caller> caller, Optional<Path> ho
     }
 
     Optional<Grant> grant() {
-        return caller.map(who -> new Grant(who, role.value()));
+        return caller.map(who -> new Grant(who, ownView().orElse(role.value())));
+    }
+
+    /** Returns the name of the forwarder's view for a task that sees less than its role. No role begins with a slash. */
+    Optional<String> ownView() {
+        return caller.filter(who -> who instanceof Network && !aliases.hidden().isEmpty())
+                .map(any -> "/"
+                        + UUID.nameUUIDFromBytes(String.join("\n", role.value(), aliases.hidden(), aliases.text())
+                                .getBytes(StandardCharsets.UTF_8)));
     }
 
     void save(Path file) throws IOException {
@@ -52,6 +62,7 @@ record NamedTask(Role role, long pid, Optional<Caller> caller, Optional<Path> ho
         properties.setProperty("role", role.value());
         properties.setProperty("pid", Long.toString(pid));
         properties.setProperty("aliases", aliases.text());
+        properties.setProperty("hidden", aliases.hidden());
         hostsFile.ifPresent(path -> properties.setProperty("hosts", path.toString()));
         caller.ifPresent(who -> {
             switch (who) {
@@ -82,7 +93,7 @@ record NamedTask(Role role, long pid, Optional<Caller> caller, Optional<Path> ho
                     user.or(() -> Optional.ofNullable(properties.getProperty("network"))
                             .map(path -> new Network(Long.parseLong(properties.getProperty("inode", "")), path))),
                     Optional.ofNullable(properties.getProperty("hosts")).map(Path::of),
-                    new Aliases(properties.getProperty("aliases", "")));
+                    new Aliases(properties.getProperty("aliases", ""), properties.getProperty("hidden", "")));
         } catch (IllegalArgumentException e) {
             throw new IOException("it is damaged", e);
         }

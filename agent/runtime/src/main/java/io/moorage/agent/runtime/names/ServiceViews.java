@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What the roles on an agent see of the cluster's services.
@@ -101,6 +103,16 @@ record ServiceViews(
 
     SortedMap<String, String> of(Role role) {
         return addresses.getOrDefault(role, new TreeMap<>());
+    }
+
+    /** Returns the part of a role's view that belongs to these virtual addresses. */
+    Set<String> allowed(Role role, Collection<String> chosen) {
+        var all = allowed.getOrDefault(role.value(), Set.of());
+        return chosen.stream()
+                .flatMap(address ->
+                        Stream.of(address, ForwardingTable.otherPortsOf(address).toString()))
+                .filter(all::contains)
+                .collect(Collectors.toSet());
     }
 
     /** Returns the new routes. */

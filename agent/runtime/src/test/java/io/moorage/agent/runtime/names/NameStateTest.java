@@ -9,15 +9,20 @@ import io.moorage.agent.runtime.forwarder.ForwardingTable.Network;
 import io.moorage.api.ContainerId;
 import io.moorage.api.Role;
 import io.moorage.api.discovery.ServiceAddresses;
+import io.moorage.api.discovery.ServiceHostName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class NameStateTest {
     private static final Role RED = new Role("red");
@@ -69,6 +74,38 @@ class NameStateTest {
         assertThat(restarted.table()).isEqualTo(state.table());
     }
 
+    @ParameterizedTest
+    @CsvSource({"/red/, api.blue.moorage", "/red, api.blue.moorage", "/, ''", "no group, ''"})
+    void shouldHideAGroupExceptItsAliasesFromTheFileAndTheForwarder(String hidden, String outside) throws IOException {
+        book.change(List.of(service("/red/web", RED), service("/red/api", RED)), List.of());
+        var web = new ContainerId("web");
+        var aliases = Aliases.of(Map.of(
+                ServiceHostName.ALIASES_VARIABLE, "api=/red/api,theirs=/blue/db",
+                ServiceHostName.HIDDEN_VARIABLE, hidden,
+                NameService.APP_ID, "/red/web"));
+        state.change(web, RED, task -> task.withAliases(aliases).withCaller(new Network(7, "/net")));
+        hosts = state.copyHostsFile(web, RED, directory.resolve("original"));
+        var expected = Stream.of("api.red.moorage", "web.red.moorage", outside)
+                .filter(name -> !name.isEmpty())
+                .toList();
+
+        book.change(List.of(service("/red/later", RED)), List.of());
+        var restarted = state(book);
+        restarted.refreshHostsFiles();
+
+        assertThat(names()).filteredOn(name -> name.contains(".")).containsExactlyInAnyOrderElementsOf(expected);
+        var views = restarted.table().orElseThrow().views();
+        var addresses = restarted.addresses(TASK, RED);
+        assertThat(views.get(restarted
+                        .task(web)
+                        .flatMap(NamedTask::grant)
+                        .orElseThrow()
+                        .role()))
+                .containsExactlyInAnyOrderElementsOf(
+                        expected.stream().map(addresses::get).toList());
+        assertThat(views.get("red")).hasSize(5);
+    }
+
     @Test
     void shouldListAliasesOfVisibleServicesForOneTaskAlsoAfterARestart() throws IOException {
         var shared = hosts;
@@ -76,7 +113,7 @@ class NameStateTest {
         state.change(
                 other,
                 RED,
-                task -> task.withAliases(new Aliases("db=/red/db,hidden=/blue/db,a b=/red/db,late=/red/new")));
+                task -> task.withAliases(new Aliases("db=/red/db,hidden=/blue/db,a b=/red/db,late=/red/new", "")));
         hosts = state.copyHostsFile(other, RED, directory.resolve("original"));
         assertThat(names()).containsExactly("localhost", "api.blue.moorage", "db", "db.red.moorage");
 

@@ -2,6 +2,7 @@ package io.moorage.cli.workload.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.DockerVariables;
+import io.moorage.api.discovery.ServiceHostName;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -41,6 +42,9 @@ final class Networking {
             if (internal) {
                 service.json().withObjectProperty("env").put(DockerVariables.INTERNAL_NETWORK, "true");
             }
+            (internal ? Optional.of("/") : hiddenGroup(owner))
+                    .ifPresent(group ->
+                            service.json().withObjectProperty("env").put(ServiceHostName.HIDDEN_VARIABLE, group));
             if (hasName(owner)) {
                 Port.listed(service).forEach(port -> Ports.add(owner, port, internal));
                 new TraefikLabels(service, services).addRoutes(owner);
@@ -53,15 +57,22 @@ final class Networking {
         }
         var external = externalNames();
         services.forEach(service -> giveNames(service, external));
-        if (services.stream()
-                        .filter(service -> hasName(service) && !pods.isMember(service))
-                        .map(HostNames::networks)
-                        .distinct()
-                        .count()
-                > 1) {
-            networks.warn(
-                    "decide only which names a service gets; all tasks of a role can reach each other's addresses");
+        if (services.stream().anyMatch(service -> service.json().path("env").has(ServiceHostName.HIDDEN_VARIABLE))
+                && cluster.agents().includeOlderThan05()) {
+            networks.warn("do not separate services on agents before release 0.5; upgrade them");
         }
+    }
+
+    /** Returns the group in which a service may reach only the services on its networks, unless that changes nothing. */
+    private Optional<String> hiddenGroup(Service owner) {
+        if (owner.get("network_mode").optional().orElse("").matches("host|none")) {
+            return Optional.empty();
+        }
+        return services.stream()
+                .filter(other -> hasName(other) && !pods.isMember(other))
+                .filter(other -> Collections.disjoint(HostNames.networks(owner), HostNames.networks(other)))
+                .findFirst()
+                .map(other -> other.id().substring(0, other.id().lastIndexOf('/') + 1));
     }
 
     private Set<String> internalNetworks() {

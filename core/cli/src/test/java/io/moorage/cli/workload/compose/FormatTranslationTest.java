@@ -201,6 +201,35 @@ class FormatTranslationTest {
     }
 
     @Test
+    void shouldHideTheProjectOnlyFromServicesThatLackANetworkOfAnother() {
+        var file = """
+                name: p
+                services:
+                  web: {image: w, networks: [front], depends_on: {migrate: {condition: service_completed_successfully}}}
+                  side: {image: s, network_mode: 'service:web'}
+                  api: {image: a, networks: [front, back, closed]}
+                  db: {image: d, networks: [back]}
+                  vault: {image: v, networks: [closed]}
+                  migrate: {image: m, networks: [back]}
+                  monitor: {image: m, network_mode: host}
+                networks: {front: , back: , closed: {internal: true}}
+                """;
+        var hidden = "/env/MOORAGE_HIDDEN_SERVICES";
+
+        translation.services(file);
+
+        assertThat(Stream.of("api", "db", "vault", "migrate", "monitor").map(name -> translation.field(name, hidden)))
+                .containsExactly("-", "/p/", "/", "/p/", "-");
+        assertThat(Stream.of("web", "side").map(name -> translation.field("web", "/containers/" + name + hidden)))
+                .containsOnly("/p/");
+        assertThat(translation.warnings).noneMatch(warning -> warning.contains("separate"));
+
+        translation.agentVersion = "0.4.0";
+        translation.services(file);
+        assertThat(translation.warnings).anyMatch(warning -> warning.contains("do not separate services on agents"));
+    }
+
+    @Test
     void shouldFindAPortInAMountedFile() throws IOException {
         translation.write("conf/site.conf", "proxy_pass http://api:7000;");
 

@@ -24,6 +24,7 @@ final class Translation implements Project.Cluster {
     final Map<String, JsonNode> definitions = new TreeMap<>();
     final Map<String, String> environment = new HashMap<>();
     final List<Project> translated = new ArrayList<>();
+    String agentVersion = "0.5.0";
     private final Path directory;
     private final ClusterDefaults defaults;
 
@@ -100,9 +101,9 @@ final class Translation implements Project.Cluster {
     @Override
     public Agents agents() {
         return new Agents(Json.elements(Json.read("""
-                [{"hostname": "full", "resources": {"mem": 9000}, "used": {"mem": 8000}},
+                [{"hostname": "full", "version": "%s", "resources": {"mem": 9000}, "used": {"mem": 8000}},
                  {"hostname": "free", "resources": {"mem": 4000}},
-                 {"hostname": "rented", "resources": {"mem": 64000}, "attributes": {"moorage.machine": "m"}}]""")));
+                 {"hostname": "rented", "resources": {"mem": 64000}, "attributes": {"moorage.machine": "m"}}]""".formatted(agentVersion))));
     }
 
     @Override
