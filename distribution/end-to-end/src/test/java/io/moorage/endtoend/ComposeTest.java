@@ -69,7 +69,7 @@ class ComposeTest {
 
     @Test
     void shouldRunTheExampleAndKeepItsDataThroughAnUpdate() {
-        assertThat(team.output(RUN + EXAMPLE)).contains("8080");
+        assertThat(team.output(RUN + EXAMPLE)).contains("port 8080 of 'moor proxy'");
         team.await(VISIT, "Visit 1\n");
         assertThat(team.output(VISIT)).isEqualTo("Visit 2\n");
         assertThat(team.output("moor exec /visits/web -- sh -c 'echo ${HOST-unset}:${PORT-unset}'"))
@@ -106,6 +106,11 @@ class ComposeTest {
                     <<: *busybox
                     depends_on: {check: {condition: service_completed_successfully}}
                 """.formatted(MultiHostCluster.IMAGE));
+        // In the older syntax, a batch job's command needs /bin/sh.
+        cluster.agents()
+                .forEach(agent -> agent.output(
+                        "printf 'FROM %1$s\\nRUN [\"/bin/busybox\", \"ln\", \"-s\", \"busybox\", \"/bin/sh\"]' | DOCKER_BUILDKIT=0 docker build -q -t %1$s -"
+                                .formatted(MultiHostCluster.IMAGE)));
 
         var output = team.output(RUN + "site/docker-compose.yml");
 
@@ -119,7 +124,7 @@ class ComposeTest {
     @Test
     void shouldNameTheWayOutOfAForbiddenUser() {
         var result = team.run(
-                "echo '{x-moorage: {defaults: 0.4}, services: {web: {image: nginx, user: root}}}' | moor run -");
+                "printf 'x-moorage: {defaults: 0.4}\\nservices: {web: {image: nginx, user: root}}' | moor run -");
 
         assertThat(result.exitCode()).isNotZero();
         assertThat(result.output()).contains("user 'root'", "Remove 'user'");

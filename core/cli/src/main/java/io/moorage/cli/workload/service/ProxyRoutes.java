@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The lines of {@code moor describe} about the routes and certificates of an app or pod at the proxy. */
 final class ProxyRoutes {
@@ -32,6 +33,7 @@ final class ProxyRoutes {
                         "proxy", String.join(", ", addresses) + (allowed.isEmpty() ? "" : "; only for " + allowed));
             }
         }
+        service.path("udpPorts").forEach(port -> field.accept("proxy", "UDP service port " + port.path("servicePort")));
         Json.texts(service.path("urls")).forEach(url -> field.accept("URL", url));
         warnings(service).forEach(warning -> field.accept("proxy", warning));
         boolean named = service.findValuesAsText("tlsSecret").stream().anyMatch(name -> !name.isEmpty());
@@ -43,6 +45,17 @@ final class ProxyRoutes {
     /** Prints where the running proxies serve a service. */
     static void printUrls(JsonNode service, Consumer<String> out) {
         Json.texts(service.path("urls")).forEach(url -> out.accept("Public URL: " + url));
+    }
+
+    /** Prints the ports that a service in the format {@code moorage: 1} publishes. */
+    static void printPorts(JsonNode service, Consumer<String> out) {
+        Stream.concat(
+                        service.path("ports")
+                                .valueStream()
+                                .map(port -> port.path("servicePort").asText("0")),
+                        service.path("udpPorts").valueStream().map(port -> port.path("servicePort") + "/udp"))
+                .filter(port -> !port.equals("0"))
+                .forEach(port -> out.accept("Published on port %s of 'moor proxy'.".formatted(port)));
     }
 
     /** Returns the routes and labels of a service that have no effect. */

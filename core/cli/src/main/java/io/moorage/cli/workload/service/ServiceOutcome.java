@@ -56,7 +56,10 @@ final class ServiceOutcome implements NativeRun.Outcome {
                 .orElse(request.options());
         if (pod) {
             var hooks = new PodHooks(services, request.verb(), watch, Optional.of(version));
-            return KindRun.await(request.withOptions(options), KindClient.named(services.master(), "pod"), id, hooks);
+            var result =
+                    KindRun.await(request.withOptions(options), KindClient.named(services.master(), "pod"), id, hooks);
+            printPorts(submitted);
+            return result;
         }
         if (request.options().detach()) {
             request.printDetached(id);
@@ -69,8 +72,16 @@ final class ServiceOutcome implements NativeRun.Outcome {
                         submitted.complete().at("/update/failures").asInt());
             }
             var app = follower.awaitVersion(version, watch);
+            printPorts(submitted);
             app.printOutcome(request.verb(), () -> services.printRoutes(id, request.verb()));
             return app.json();
+        }
+    }
+
+    private void printPorts(NativeRun.Submitted submitted) {
+        if (submitted.complete().findValues("publish").stream()
+                .anyMatch(value -> value.isTextual() || value.asBoolean())) {
+            services.printPorts(submitted.id(), request.verb());
         }
     }
 }

@@ -179,6 +179,10 @@ public record Services(MasterClient master) implements BundledKind {
         });
     }
 
+    void printPorts(String id, Verb verb) {
+        discovery(id).ifPresent(service -> ProxyRoutes.printPorts(service, verb::say));
+    }
+
     Optional<JsonNode> autoscaling(String id) {
         return optional("/v2/autoscale", id);
     }
