@@ -15,7 +15,7 @@ from pathlib import Path
 from unittest import mock
 
 import moorage
-from moorage import _bundle, _outputs, _settings
+from moorage import _bundle, _outputs, _requirements, _settings
 
 PROJECT = """
 git config --global core.excludesFile '~/excludes'; echo .env > excludes; git init -q p; cd p
@@ -56,6 +56,17 @@ class LocalTest(unittest.TestCase):
         self.assertEqual(self.files("p"), [".gitignore", "app/kept.log", "app/new", "data/kept.log", "module/a.log"])
         self.assertEqual(self.files("p/app"), ["kept.log", "new"])
         self.assertEqual(self.files("p/build"), ["main"])
+
+    def test_virtual_environment_is_named(self):
+        self.shell("mkdir env; touch env/pyvenv.cfg")
+        with self.assertWarnsRegex(UserWarning, "virtual environment 'env'"):
+            self.assertEqual(self.files("."), ["env/pyvenv.cfg"])
+
+    def test_missing_requirements_file_is_named(self):
+        (self.root / "all.txt").write_text("-r gone.txt")
+        for name in ("gone.txt", "all.txt"):
+            with self.assertRaisesRegex(moorage.MoorageError, "gone.txt': it does not exist"):
+                _requirements.read(str(self.root / name))
 
     def test_moorignore_overrules_git(self):
         self.shell(PROJECT)

@@ -87,6 +87,12 @@ def _visit(root: Path, base: str, exclusions: Exclusions) -> Iterator[Entry]:
         if path in ("stdout", "stderr") or path.startswith(".moorage-"):
             warnings.warn(f"Skipped '{path}': the name is reserved in a sandbox.", stacklevel=1)
         elif stat.S_ISREG(info.st_mode):
+            if base and name == "pyvenv.cfg":
+                warnings.warn(
+                    f"The upload includes the virtual environment '{base[:-1]}', which rarely works on another "
+                    "machine. List it in .moorignore.",
+                    stacklevel=1,
+                )
             yield Entry(b"x" if _is_executable(file, info) else b"f", path, info.st_size, file)
         elif stat.S_ISDIR(info.st_mode) and not getattr(info, "st_reparse_tag", 0) & 0x20000000:  # not a junction
             yield Entry(b"d", path, 0, b"")

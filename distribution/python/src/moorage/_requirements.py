@@ -82,6 +82,8 @@ def _existing(directory: Path, *names: str) -> dict[str, bytes]:
 
 
 def _content(file: Path) -> bytes:
+    if not file.exists():
+        raise _refused(file, "it does not exist")
     if not file.is_file() or not os.access(file, os.R_OK) or file.stat().st_size > FILE_BYTES_MAX:
         raise _refused(file, "it is not a readable file of at most 16 MiB")
     return file.read_bytes()

@@ -7,6 +7,7 @@ import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.command.Verb;
 import io.moorage.codec.text.UserText;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
  * The files of a directory that a build can copy, with its Dockerfile.
@@ -24,6 +26,7 @@ import java.util.function.Consumer;
 public record BuildContext(LocalBundle bundle, String dockerfile) {
     private static final String IGNORE_FILE = ".dockerignore";
     private static final int IGNORE_BYTES_MAX = 1 << 20;
+    private static final Pattern COPIES_DEFINITION = Pattern.compile("(?m)^(?![ \\t]*+#).*(moorage|\\*)\\.(y|\\*)");
 
     /** Reads the directory. Sends none of it. */
     public static BuildContext of(Verb verb, MasterClient master, Path directory, Path dockerfile) {
@@ -45,7 +48,8 @@ public record BuildContext(LocalBundle bundle, String dockerfile) {
         }
         var specific = dockerfile.resolveSibling(dockerfile.getFileName() + IGNORE_FILE);
         boolean hasSpecific = Files.exists(specific);
-        var rules = rules(hasSpecific ? specific : directory.resolve(IGNORE_FILE));
+        var rules =
+                rules(hasSpecific ? specific : directory.resolve(IGNORE_FILE)).after(defaults(dockerfile));
         var entries = new ArrayList<LocalEntry>();
         for (var entry :
                 DirectoryScan.of(directory, rules, Instant.now(), warnings).reversed()) {
@@ -67,6 +71,14 @@ public record BuildContext(LocalBundle bundle, String dockerfile) {
             entries.add(new LocalEntry(header, real, "", Optional.empty()));
         }
         return entries.reversed();
+    }
+
+    /** An edit of the definition must not change the image, unless the Dockerfile asks for that file. */
+    private static DockerIgnore defaults(Path dockerfile) throws IOException {
+        try (var in = Files.newInputStream(dockerfile)) {
+            var text = new String(in.readNBytes(IGNORE_BYTES_MAX), StandardCharsets.ISO_8859_1);
+            return DockerIgnore.parse(COPIES_DEFINITION.matcher(text).find() ? "" : "moorage.yaml\nmoorage.yml");
+        }
     }
 
     private static Optional<String> pathOf(Path file, List<LocalEntry> entries) {

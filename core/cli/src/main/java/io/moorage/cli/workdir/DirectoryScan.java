@@ -26,6 +26,8 @@ final class DirectoryScan {
     /** The time stamps of some file systems are this coarse, so a newer file could change again without a trace. */
     private static final Duration TIME_RESOLUTION = Duration.ofSeconds(2);
 
+    private static final String VENV_MARKER = "/pyvenv.cfg";
+
     private final List<LocalEntry> entries = new ArrayList<>();
     private final Instant settledBefore;
     private final Path root;
@@ -115,9 +117,16 @@ final class DirectoryScan {
                     new LocalEntry(new BundleEntry(BundleEntry.Type.DIRECTORY, path, 0), file, "", Optional.of("")));
             visit(file, path + "/", exclusions.inside(file));
         } else if (attributes.isSymbolicLink()) {
-            addLink(file, path, exclusions instanceof DockerIgnore ? ".dockerignore" : ".moorignore");
+            addLink(file, path, exclusions.fileName());
         } else if (attributes.isRegularFile()) {
             addFile(file, path, attributes);
+            if (path.endsWith(VENV_MARKER)) {
+                warnings.accept(
+                        "The upload includes the virtual environment '%s', which rarely works on another machine. List it in %s."
+                                .formatted(
+                                        path.substring(0, path.length() - VENV_MARKER.length()),
+                                        exclusions.fileName()));
+            }
         } else {
             warnings.accept("Skipped '%s': it is not a file, directory or link.".formatted(path));
         }

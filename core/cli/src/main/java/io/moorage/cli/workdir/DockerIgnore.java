@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The rules of a {@code .dockerignore} file. Unlike git's, every pattern starts at the top of the context, and an exception can
@@ -36,6 +37,12 @@ record DockerIgnore(List<IgnoreRule> rules, String base) implements EntryFilter 
         }
         rules.removeIf(rule -> rule.segments().isEmpty());
         return new DockerIgnore(List.copyOf(rules), "");
+    }
+
+    /** Returns these rules behind others, which they can overrule. */
+    DockerIgnore after(DockerIgnore defaults) {
+        return new DockerIgnore(
+                Stream.concat(defaults.rules.stream(), rules.stream()).toList(), base);
     }
 
     private static List<String> segments(String pattern) {
@@ -84,6 +91,11 @@ record DockerIgnore(List<IgnoreRule> rules, String base) implements EntryFilter 
                                 || rule.segments().getLast().equals(ANY_DIRECTORIES))
                         .anyMatch(count ->
                                 matches(new IgnoreRule("", rule.segments().subList(0, count), true, false), directory));
+    }
+
+    @Override
+    public String fileName() {
+        return ".dockerignore";
     }
 
     @Override

@@ -7,6 +7,9 @@ import java.nio.file.Path;
 interface EntryFilter {
     boolean excludes(String name, boolean directory);
 
+    /** Returns the name of the file in which the user can leave out more. */
+    String fileName();
+
     /** Returns the filter of a subdirectory that is not excluded itself. */
     EntryFilter inside(Path directory) throws IOException;
 }

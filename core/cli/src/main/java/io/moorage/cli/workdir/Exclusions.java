@@ -83,6 +83,11 @@ final class Exclusions implements EntryFilter {
     }
 
     @Override
+    public String fileName() {
+        return ".moorignore";
+    }
+
+    @Override
     public Exclusions inside(Path directory) throws IOException {
         var path = base + directory.getFileName();
         var inner = new Exclusions(git);

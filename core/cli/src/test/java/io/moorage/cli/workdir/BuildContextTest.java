@@ -11,8 +11,10 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -95,6 +97,43 @@ class BuildContextTest {
         write(".dockerignore", "");
         dockerfile = write("../App", "FROM other");
         assertThat(paths()).contains(ImageBuild.DETACHED_DOCKERFILE, "Dockerfile");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            COPY . /app                  | b.txt         | false
+            '# see moorage.yaml'         | b.txt         | false
+            COPY . /app                  | !moorage.yaml | true
+            COPY moorage.yaml /etc/      | b.txt         | true
+            COPY *.yaml /etc/            | b.txt         | true
+            COPY moorage.yaml /etc/      | *.yaml        | false
+            """)
+    void shouldLeaveOutTheDefinitionUnlessTheUserAsksForIt(String step, String rule, boolean included)
+            throws IOException {
+        write("Dockerfile", "FROM scratch\n" + step);
+        write(".dockerignore", rule);
+        write("moorage.yaml", "");
+        write("lib/moorage.yaml", "");
+
+        assertThat(paths().contains("moorage.yaml")).isEqualTo(included);
+        assertThat(paths()).contains("lib/moorage.yaml");
+    }
+
+    @Test
+    void shouldNameAVirtualEnvironmentUnlessItIsIgnored() throws IOException {
+        write("env/pyvenv.cfg", "");
+        write(".venv/pyvenv.cfg", "");
+        write(".dockerignore", "env");
+        write(".moorignore", ".venv");
+
+        assertThat(paths()).contains(".venv/pyvenv.cfg");
+        assertThat(DirectoryScan.of(context, List.of(), Map.of(), Instant.EPOCH, warnings::add))
+                .isNotEmpty();
+
+        assertThat(warnings)
+                .satisfiesExactly(
+                        build -> assertThat(build).contains("virtual environment '.venv'", ".dockerignore"),
+                        workdir -> assertThat(workdir).contains("virtual environment 'env'", ".moorignore"));
     }
 
     @Test
