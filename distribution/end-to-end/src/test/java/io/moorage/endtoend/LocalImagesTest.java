@@ -98,7 +98,8 @@ class LocalImagesTest {
         var id = node2.output("docker images -q | head -1").strip();
         var command = "moor batch run --cpus 0.1 --constraint hostname:IS:node2 --image %s -- true";
 
-        assertThat(blue.run(command.formatted(name)).output()).contains("role 'blue' has no such bundle");
+        assertThat(blue.run(command.formatted(name)).output()).contains("Role 'blue' has no such image");
+        assertThat(blue.output("moor ps")).doesNotContain("run-");
         assertThat(blue.run(command.formatted(id)).output()).contains("cannot be named by Docker's ID");
         assertThat(blue.output("moor bundles")).contains("No bundles");
     }

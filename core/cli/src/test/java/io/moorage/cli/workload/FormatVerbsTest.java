@@ -12,6 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands that print the format {@code moorage: 1}. */
@@ -107,6 +108,50 @@ class FormatVerbsTest {
                 .startsWith("moorage: 1\nkind: service\nid: /shop/web\nbuild:\n  context: \".\"\n")
                 .contains("$${var.A}")
                 .doesNotContain("source");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"image: {local: web}", "build: app"})
+    void shouldKeepAnImageThatOnlyTheCliReads(String field) throws IOException {
+        var file = master.write("a.yaml", "kind: service\nid: web\n" + field);
+        master.answer("PUT service", 200, "{'definition': {}}").moor("convert", file);
+        var placeholder = master.lastBody()
+                .at("/container/docker/image")
+                .asText(master.lastBody().path("image").asText());
+        master.answer(
+                "PUT service",
+                200,
+                "{'definition': {'image': {'name': '%s', 'pull': 'always'}}}".formatted(placeholder));
+
+        var converted = master.moor("convert", "-o", "json", file).json();
+
+        assertThat(placeholder).startsWith("stored:sha256:");
+        assertThat(converted)
+                .hasToString(
+                        field.startsWith("build")
+                                ? "{\"image\":{\"pull\":\"always\"},\"build\":\"app\"}"
+                                : "{\"image\":{\"pull\":\"always\",\"local\":\"web\"}}");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"red, belongs to role 'red'", "'', Role 'blue' has no such image", "blue, ''"})
+    void shouldSubmitAStoredImageOnlyInItsRole(String owner, String error) throws IOException {
+        var image = "stored:sha256:" + "a".repeat(64);
+        var listed = owner.isEmpty()
+                ? ""
+                : "{'id': 'x', 'role': '%s', 'bytes': 1, 'inUse': false, 'image': '%s'}".formatted(owner, image);
+        master.acceptCrews("a")
+                .answer("PUT crew", 200, "{'created': true, 'changed': true, 'role': 'blue', 'after': {}}")
+                .answer(
+                        "GET /moorage/v1/bundles",
+                        200,
+                        "{'bundles': [%s], 'roles': [], 'quotaBytes': 1}".formatted(listed));
+
+        var result = master.moor(
+                "run", master.write("a.yaml", "{moorage: 1, kind: crew, id: a, image: '%s'}".formatted(image)));
+
+        assertThat(result.errors()).contains(error);
+        assertThat(master.writes()).hasSize(error.isEmpty() ? 1 : 0);
     }
 
     @Test

@@ -17,6 +17,7 @@ import io.moorage.cli.workdir.LocalBundle;
 import io.moorage.cli.workdir.LocalImage;
 import io.moorage.cli.workdir.OutputCopy;
 import io.moorage.cli.workload.prepare.Builds;
+import io.moorage.cli.workload.prepare.StoredImages;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -117,6 +118,10 @@ public final class BatchRunVerb extends AskingVerb {
         if (earlier.isEmpty()) {
             copy.checkFree();
         }
+        options.image()
+                .flatMap(StoredImage::parse)
+                .ifPresent(image -> StoredImages.require(
+                        jobs.master(), image, options.role().orElseGet(() -> LocalBundle.defaultRole(jobs.master()))));
         options.buildWith(directory -> build(jobs.master(), directory, earlier));
         var forward = port.map(PortForward::new);
         try {

@@ -121,6 +121,10 @@ final class RunOptions {
         return role;
     }
 
+    Optional<String> image() {
+        return image;
+    }
+
     Optional<String> localImage() {
         return localImage;
     }

@@ -135,6 +135,10 @@ final class FileConversion {
             directories.put(standIn, path);
             holder.put(SharedFields.WORKDIR, standIn);
         }
+        var images = new LocalImageFields();
+        if (definition.readsSharedFields() && !definition.isNative()) {
+            images.remove(json);
+        }
         var kind = kinds.computeIfAbsent(
                 definition.kindName(), name -> KindClient.forFormat(master, name.equals("pod") ? "service" : name));
         var label = "%s, '%s'".formatted(definition.file(), definition.id());
@@ -150,6 +154,7 @@ final class FileConversion {
                 .json();
         var converted = Converted.of(
                 FileTemplate.replaceValues(response, value -> directories.getOrDefault(value, value)), label);
+        images.restore(converted.definition());
         if (passed != null) {
             converted.definition().set("passEnv", passed);
         }

@@ -14,9 +14,9 @@ import java.util.List;
 
 /** Prepares all local inputs of the definitions of one command, before any of them is submitted. */
 public final class Preparations {
-    /** In the order in which they run. */
-    private final List<Preparation> all =
-            List.of(new Builds(), new LocalImages(), new PythonLocks(), new Workdirs(), new Uploads());
+    /** In the order in which they run. The check of stored images is first, so that it sees only those that the user has named. */
+    private final List<Preparation> all = List.of(
+            new StoredImages(), new Builds(), new LocalImages(), new PythonLocks(), new Workdirs(), new Uploads());
 
     private final Verb verb;
     private final MasterClient master;

@@ -1,0 +1,59 @@
+package io.moorage.cli.workload.prepare;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.bundle.StoredImage;
+import io.moorage.cli.client.ApiRequest;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.protocol.api.BundleApi;
+import io.moorage.workload.spec.SharedFields;
+import java.util.Optional;
+
+/** Rejects a stored image that the workload's role lacks, which would otherwise fail every launch. */
+public final class StoredImages implements Preparation {
+    /** Returns quietly while the master cannot list its bundles. The agent's download is checked in any case. */
+    public static void require(MasterClient master, StoredImage image, String role) {
+        var request = ApiRequest.of(BundleApi.LIST_BUNDLES);
+        var answer = master.send(request);
+        if (!answer.ok()) {
+            return;
+        }
+        var owner = request.read(answer).bundles().stream()
+                .filter(bundle -> bundle.image().equals(Optional.of(image.name())))
+                .map(BundleApi.Bundle::role)
+                .findFirst();
+        if (!owner.equals(Optional.of(role))) {
+            throw FailedException.refused(
+                    "Cannot use the image '%s'.".formatted(StoredImage.abbreviate(image.name())),
+                    owner.map(other ->
+                                    "It belongs to role '%s', and the workload has role '%s'.".formatted(other, role))
+                            .orElse("Role '%s' has no such image.".formatted(role)),
+                    "Build or upload it in that role. 'moor bundles' lists the images.");
+        }
+    }
+
+    @Override
+    public boolean appliesTo(ObjectNode task) {
+        return imageOf(task).isPresent();
+    }
+
+    @Override
+    public void stub(ObjectNode task) {
+        // The name is valid as it is.
+    }
+
+    @Override
+    public void prepare(ObjectNode task, Destination to) {
+        require(to.master(), imageOf(task).orElseThrow(), to.role());
+    }
+
+    @Override
+    public boolean isSlow() {
+        return false;
+    }
+
+    private static Optional<StoredImage> imageOf(ObjectNode task) {
+        var image = task.path(SharedFields.IMAGE);
+        return StoredImage.parse((image.isObject() ? image.path("name") : image).asText());
+    }
+}
