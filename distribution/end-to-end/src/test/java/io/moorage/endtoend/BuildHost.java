@@ -59,8 +59,13 @@ final class BuildHost {
 
     /** Kills the team's cluster, and starts it again. Its tasks continue. */
     void restart() throws Exception {
-        cluster.close();
+        kill();
         upAgain();
+    }
+
+    /** Kills the cluster. Its tasks continue. */
+    void kill() throws Exception {
+        cluster.close();
     }
 
     AutoCloseable start(String name, String commandLine) throws IOException {

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("docker")
 @Tag("hosts")
 class SecureUpgradeTest {
-    private static final String RELEASE = "cbdcb0bd";
     private static final String REQUEST =
             "curl -sS -m 30 -H 'Host: web.localhost' " + MultiHostCluster.GATEWAY + ":8000";
 
@@ -43,7 +42,7 @@ class SecureUpgradeTest {
     void shouldRestartNoTaskAndFailNoRequest() throws Exception {
         // given
         cluster = new MultiHostCluster(directory);
-        installRelease();
+        Release04.install(directory);
         cluster.start();
         assertThat(versions()).hasSize(5).allMatch(version -> version.startsWith("0.4"));
         deploy("web");
@@ -80,19 +79,6 @@ class SecureUpgradeTest {
                 "the new agents stop the old tasks",
                 () -> assertThat(processes()).hasSize(4).doesNotContainAnyElementsOf(before));
         cluster.assertCleanLogs();
-    }
-
-    /** Installs the release beside this version, and puts it on the hosts' path. */
-    private void installRelease() throws Exception {
-        var build = CabledHosts.run(AuthorShell.ROOT + "/distribution/compatibility-tests/build-release", RELEASE)
-                .lines()
-                .toList()
-                .getLast();
-        CabledHosts.run("bash", "-euc", """
-        cd "$0"; mv moorage current; mkdir release; ln -s release moorage; cd release
-        git -C "$1" archive $2 moor distribution/launcher/scripts/libexec | tar -x
-        ln -s distribution/launcher/scripts/libexec "$3"/{moor.jar,lib,plugins} .
-        """, directory.toString(), AuthorShell.ROOT.toString(), RELEASE, build);
     }
 
     /** Starts a container, and a process with a secret and a volume, on each agent. */
