@@ -31,7 +31,9 @@ class PythonPackagesTest {
         var requirement = "%s[%s]==%s"
                 .formatted(engine, extras, example.json().remove("version").asText());
         var wheels = Shell.CACHE.resolve("wheels");
-        Shell.create(home).run("python3 -m pip download -q -d %s '%s' %s".formatted(wheels, requirement, EXTRA));
+        // The versions are resolved for all platforms, so Windows' packages are needed too.
+        Shell.create(home)
+                .run("python3 -m pip download -q -d %s '%s' %s colorama tzdata".formatted(wheels, requirement, EXTRA));
 
         try (var host = new OfflineHost()) {
             Files.writeString(
