@@ -110,27 +110,32 @@ class FormatVerbsTest {
                 .doesNotContain("source");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"image: {local: web}", "build: app"})
-    void shouldKeepAnImageThatOnlyTheCliReads(String field) throws IOException {
-        var file = master.write("a.yaml", "kind: service\nid: web\n" + field);
+    @Test
+    void shouldKeepALocalImage() throws IOException {
+        var file = master.write("a.yaml", "kind: service\nid: web\nimage: {local: web}");
         master.answer("PUT service", 200, "{'definition': {}}").moor("convert", file);
-        var placeholder = master.lastBody()
-                .at("/container/docker/image")
-                .asText(master.lastBody().path("image").asText());
+        var placeholder = master.lastBody().findValue("image").asText();
         master.answer(
                 "PUT service",
                 200,
                 "{'definition': {'image': {'name': '%s', 'pull': 'always'}}}".formatted(placeholder));
 
-        var converted = master.moor("convert", "-o", "json", file).json();
+        var result = master.moor("convert", file);
 
         assertThat(placeholder).startsWith("stored:sha256:");
-        assertThat(converted)
-                .hasToString(
-                        field.startsWith("build")
-                                ? "{\"image\":{\"pull\":\"always\"},\"build\":\"app\"}"
-                                : "{\"image\":{\"pull\":\"always\",\"local\":\"web\"}}");
+        assertThat(result.exitCode()).as(result.errors()).isZero();
+        assertThat(result.output()).isEqualTo("image:\n  pull: always\n  local: web\n");
+    }
+
+    @Test
+    void shouldKeepTheLocalRequirementsOfAJob() throws IOException {
+        master.answer("PUT batch", 200, "{'definition': {'moorage': 1}}");
+
+        var result = master.moor("convert", master.write("a.yaml", "id: a\ncommand: x\narray: 2\npython: r.txt"));
+
+        assertThat(master.lastBody().has("python")).isFalse();
+        assertThat(result.exitCode()).as(result.errors()).isZero();
+        assertThat(result.output()).isEqualTo("moorage: 1\npython: r.txt\n");
     }
 
     @ParameterizedTest

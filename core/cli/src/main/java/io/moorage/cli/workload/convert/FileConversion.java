@@ -13,6 +13,7 @@ import io.moorage.cli.workload.definition.Rejections;
 import io.moorage.cli.workload.definition.ServicePaths;
 import io.moorage.cli.workload.kind.KindClient;
 import io.moorage.codec.text.InvalidTextException;
+import io.moorage.workload.spec.PythonSpec;
 import io.moorage.workload.spec.SharedFields;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -125,6 +126,10 @@ final class FileConversion {
     private Converted convert(Definition definition) {
         var json = definition.json().deepCopy();
         var passed = definition.kind() == Definition.Kind.OTHER ? json.remove("passEnv") : null;
+        // In the older syntax, the master reads only an environment that the CLI has resolved.
+        var python = definition.kind() == Definition.Kind.BATCH && !definition.isNative()
+                ? json.remove(PythonSpec.NAME)
+                : null;
         var directories = new HashMap<String, String>();
         for (var holder : definition.readsSharedFields() ? Definition.localWorkdirs(json) : List.<ObjectNode>of()) {
             var path = holder.get(SharedFields.WORKDIR).asText();
@@ -135,9 +140,9 @@ final class FileConversion {
             directories.put(standIn, path);
             holder.put(SharedFields.WORKDIR, standIn);
         }
-        var images = new LocalImageFields();
+        var images = new LocalImageNames();
         if (definition.readsSharedFields() && !definition.isNative()) {
-            images.remove(json);
+            images.replace(json);
         }
         var kind = kinds.computeIfAbsent(
                 definition.kindName(), name -> KindClient.forFormat(master, name.equals("pod") ? "service" : name));
@@ -155,6 +160,9 @@ final class FileConversion {
         var converted = Converted.of(
                 FileTemplate.replaceValues(response, value -> directories.getOrDefault(value, value)), label);
         images.restore(converted.definition());
+        if (python != null) {
+            converted.definition().set(PythonSpec.NAME, python);
+        }
         if (passed != null) {
             converted.definition().set("passEnv", passed);
         }
