@@ -19,6 +19,7 @@ import java.util.TreeMap;
  *     workload on the offer, or decline it; since 0.3
  * @param devices what is free on the agent's devices, which a task must fit as well as the resources; since 0.3
  * @param volumeSupport whether the agent can hold named volumes; since 0.5
+ * @param cachedModels the {@link ModelSource#cacheId} of each of the role's models that the agent has; since 0.5
  */
 public record Offer(
         OfferId id,
@@ -51,8 +52,12 @@ public record Offer(
         Devices devices,
 
         @Compatible("Only used by schedulers that mount named volumes.")
-        VolumeSupport volumeSupport) {
+        VolumeSupport volumeSupport,
+
+        @Compatible("Without it, a scheduler prefers no agent.")
+        List<String> cachedModels) {
     public Offer {
+        cachedModels = cachedModels == null ? List.of() : List.copyOf(cachedModels);
         volumeSupport = volumeSupport == null ? VolumeSupport.NONE : volumeSupport;
         devices = devices == null ? Devices.NONE : devices;
         heldFor = heldFor == null ? Optional.empty() : heldFor;
@@ -103,7 +108,8 @@ public record Offer(
                 quotaLimits,
                 heldFor,
                 devices,
-                VolumeSupport.NONE);
+                VolumeSupport.NONE,
+                List.of());
     }
 
     /** Creates an offer of an agent without devices. */
@@ -288,6 +294,7 @@ public record Offer(
                 quotaLimits,
                 heldFor,
                 otherDevices,
-                volumeSupport);
+                volumeSupport,
+                cachedModels);
     }
 }

@@ -26,8 +26,11 @@ public record RuntimeStatus(String name, boolean available, String warning) {
     /** Not a runtime, but listed as missing in the offers of an agent that cannot run Buildah as a role's user; since 0.5. */
     public static final String BUILDAH = "buildah";
 
+    /** Not a runtime, but listed as missing in the offers of an agent that is too old to download models; since 0.5. */
+    public static final String MODELS = TaskModel.CAPABILITY;
+
     /** The names above that are missing unless the agent has a capability of the same name; since 0.5. */
-    public static final List<String> CAPABILITIES = List.of(PYTHON, BUILDS, BUILDAH);
+    public static final List<String> CAPABILITIES = List.of(PYTHON, BUILDS, BUILDAH, MODELS);
 
     /** Not a runtime, but listed as missing for an agent with Docker that is too old for images in the store; since 0.5. */
     public static final String STORED_IMAGES = "stored-images";

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  * @param restartsAlone see {@link TaskInfoBuilder#restartsAlone}; since 0.5
  * @param volumes the named volumes that the task mounts; since 0.5
  * @param python the task's Python environment; since 0.5
+ * @param models the models that the task mounts; since 0.5
  */
 public record TaskInfo(
         TaskId taskId,
@@ -61,7 +62,8 @@ public record TaskInfo(
         Boolean restartsAlone,
 
         @Requires(VolumeMount.CAPABILITY) List<VolumeMount> volumes,
-        @Requires(PythonEnvironment.CAPABILITY) Optional<PythonEnvironment> python) {
+        @Requires(PythonEnvironment.CAPABILITY) Optional<PythonEnvironment> python,
+        @Requires(TaskModel.CAPABILITY) List<TaskModel> models) {
     private static final CommandInfo NO_COMMAND = new CommandInfo(false, "", List.of(), new TreeMap<>());
 
     public TaskInfo {
@@ -87,6 +89,7 @@ public record TaskInfo(
         submission = submission == null ? Optional.empty() : submission;
         volumes = volumes == null ? List.of() : List.copyOf(volumes);
         python = python == null ? Optional.empty() : python;
+        models = models == null ? List.of() : List.copyOf(models);
         restartsAlone = Boolean.TRUE.equals(restartsAlone);
         files = files == null ? Optional.empty() : files;
         devices = devices == null || devices.isEmpty() ? Collections.emptySortedMap() : SortedArrayMap.copyOf(devices);
@@ -152,7 +155,8 @@ public record TaskInfo(
                 submission,
                 false,
                 List.of(),
-                Optional.empty());
+                Optional.empty(),
+                List.of());
     }
 
     /** Creates a task without a submission. */

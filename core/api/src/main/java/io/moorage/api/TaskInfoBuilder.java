@@ -36,6 +36,7 @@ public final class TaskInfoBuilder {
     private boolean restartsAlone;
     private List<VolumeMount> volumes;
     private Optional<PythonEnvironment> python;
+    private List<TaskModel> models;
 
     TaskInfoBuilder(TaskInfo task) {
         taskId = task.taskId();
@@ -67,6 +68,7 @@ public final class TaskInfoBuilder {
         restartsAlone = task.restartsAlone();
         volumes = task.volumes();
         python = task.python();
+        models = task.models();
     }
 
     public TaskInfoBuilder taskId(TaskId value) {
@@ -250,6 +252,16 @@ public final class TaskInfoBuilder {
         return this;
     }
 
+    /**
+     * Sets the models that the task mounts.
+     *
+     * @since 0.5
+     */
+    public TaskInfoBuilder models(List<TaskModel> value) {
+        models = value;
+        return this;
+    }
+
     public TaskInfo build() {
         return new TaskInfo(
                 taskId,
@@ -280,6 +292,7 @@ public final class TaskInfoBuilder {
                 submission,
                 restartsAlone,
                 volumes,
-                python);
+                python,
+                models);
     }
 }

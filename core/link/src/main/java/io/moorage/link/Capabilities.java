@@ -8,6 +8,7 @@ import io.moorage.api.PythonEnvironment;
 import io.moorage.api.RuntimeStatus;
 import io.moorage.api.SecretReference;
 import io.moorage.api.TaskMailbox;
+import io.moorage.api.TaskModel;
 import io.moorage.api.TemporaryMount;
 import io.moorage.api.TokenScope;
 import io.moorage.api.VolumeMount;
@@ -103,6 +104,7 @@ public final class Capabilities {
             "task-files",
             "task-groups",
             "task-usage",
+            TaskModel.CAPABILITY,
             TokenScope.CAPABILITY,
             UNMASKED_FRAMES,
             VolumeMount.CAPABILITY,
@@ -141,6 +143,7 @@ public final class Capabilities {
             "task-files",
             "task-groups",
             TaskMailbox.CAPABILITY,
+            TaskModel.CAPABILITY,
             TokenScope.CAPABILITY,
             VOLUME_PATHS,
             VolumeMount.CAPABILITY,

@@ -1,5 +1,6 @@
 package io.moorage.link;
 
+import io.moorage.api.format.Compatible;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -14,13 +15,18 @@ import java.util.TreeMap;
  * @param taskLogMaxBytes the agent's {@code --task-log-max}
  * @param fileSystems that of the agent's data, and then Docker's if it is another
  * @param usedBytes by kind, such as {@code images} or {@code logs}; a kind that is not measured is absent
+ * @param models the cache IDs of the complete models, up to {@link #MODELS_MAX}
  */
 public record DiskAccount(
         boolean managed,
         Optional<Long> taskLogMaxBytes,
         List<FileSystem> fileSystems,
-        SortedMap<String, Long> usedBytes) {
+        SortedMap<String, Long> usedBytes,
+
+        @Compatible("Without it, placement prefers no agent.")
+        List<String> models) {
     public static final int ENTRIES_MAX = 32;
+    public static final int MODELS_MAX = 256;
 
     /** How short of bytes or inodes a file system is, after the agent has freed what it can. */
     public enum Status {
@@ -39,7 +45,17 @@ public record DiskAccount(
         }
     }
 
+    /** Creates the account of an agent without models. */
+    public DiskAccount(
+            boolean managed,
+            Optional<Long> taskLogMaxBytes,
+            List<FileSystem> fileSystems,
+            SortedMap<String, Long> usedBytes) {
+        this(managed, taskLogMaxBytes, fileSystems, usedBytes, List.of());
+    }
+
     public DiskAccount {
+        models = models == null ? List.of() : List.copyOf(models.subList(0, Math.min(models.size(), MODELS_MAX)));
         taskLogMaxBytes = taskLogMaxBytes == null ? Optional.empty() : taskLogMaxBytes;
         fileSystems = List.copyOf(fileSystems.subList(0, Math.min(fileSystems.size(), ENTRIES_MAX)));
         var kinds = new TreeMap<String, Long>();

@@ -149,7 +149,8 @@ class TaskFieldsTest {
                         "submission",
                         "restartsAlone",
                         "volumes",
-                        "python");
+                        "python",
+                        "models");
     }
 
     @Test
@@ -175,7 +176,8 @@ class TaskFieldsTest {
                         "submission",
                         "restartsAlone",
                         "volumes",
-                        "python");
+                        "python",
+                        "models");
     }
 
     private static TaskInfo copy(TaskInfo task) throws CodecException {

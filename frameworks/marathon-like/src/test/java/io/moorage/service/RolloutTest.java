@@ -6,6 +6,7 @@ import io.moorage.api.Blob;
 import io.moorage.api.CheckStatus;
 import io.moorage.api.StatusSource;
 import io.moorage.api.TaskId;
+import io.moorage.api.TaskModel;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.framework.model.Result;
@@ -144,6 +145,36 @@ class RolloutTest extends DeploymentScenario {
         assertThat(host.get("/v2/deployments")).isEmpty();
         assertThat(host.get("/v2/history/web").at("/versions/1/failure").asText())
                 .contains("20 s", "HTTP /wrong");
+    }
+
+    @Test
+    void shouldNotCountADownloadOfModelsAgainstAnyDeadline() {
+        start("'progressDeadlineSeconds':20");
+        update(UNHEALTHY, 2);
+        var downloading = tasks("v2");
+        for (int seconds = 0; seconds < 400; seconds += 4) {
+            downloading.forEach(task -> host.send(new TaskStatus(
+                    task,
+                    TaskState.TASK_STARTING,
+                    StatusSource.EXECUTOR,
+                    Optional.empty(),
+                    TaskModel.DOWNLOADING + "'hf://o/n': 1.0 MiB.",
+                    Optional.empty(),
+                    host.now(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty())));
+            host.settle(4);
+        }
+        host.settle(15);
+        assertThat(progress().get("state").asText()).isEqualTo("running");
+        assertThat(tasks("v2")).isEqualTo(downloading);
+
+        host.settle(15);
+
+        assertThat(progress().get("state").asText()).isEqualTo("failed");
     }
 
     @Test

@@ -72,6 +72,7 @@ final class SimAgent {
                 Collections.emptySortedMap(),
                 heldFor,
                 Devices.NONE,
-                volumeSupport);
+                volumeSupport,
+                List.of());
     }
 }

@@ -41,6 +41,7 @@ final class DiskAccounting {
     private volatile List<DiskAccount.FileSystem> fileSystems = List.of();
     private Consumer<ToMaster> master = report -> {};
     private long sentNanos = System.nanoTime();
+    private List<String> sentModels = List.of();
     private boolean started;
 
     DiskAccounting(
@@ -61,7 +62,7 @@ final class DiskAccounting {
         var kinds = new TreeMap<>(use.byKind());
         namedVolumes.get().forEach((kind, bytes) -> kinds.merge(kind, bytes, Long::sum));
         return new DiskAccount(
-                retention.limits().manageDisk(), retention.limits().logBytesMax(), fileSystems, kinds);
+                retention.limits().manageDisk(), retention.limits().logBytesMax(), fileSystems, kinds, host.models());
     }
 
     Map<ContainerId, Long> bytesByContainer() {
@@ -79,7 +80,8 @@ final class DiskAccounting {
         var next = new ArrayList<>(List.of(read("data", workDirectory, dataStatus)));
         host.dockerRootApartFrom(workDirectory).ifPresent(root -> next.add(read("docker", root, dockerStatus)));
         synchronized (this) {
-            boolean changed = !statuses(next).equals(statuses(fileSystems));
+            boolean changed = !statuses(next).equals(statuses(fileSystems))
+                    || !host.models().equals(sentModels);
             fileSystems = next;
             if (changed || System.nanoTime() - sentNanos > 2 * retention.every().toNanos()) {
                 send();
@@ -103,6 +105,7 @@ final class DiskAccounting {
     private synchronized void send() {
         if (!fileSystems.isEmpty()) {
             sentNanos = System.nanoTime();
+            sentModels = host.models();
             master.accept(new ToMaster.DiskReport(account()));
         }
     }

@@ -2,6 +2,7 @@ package io.moorage.agent.engine;
 
 import io.moorage.api.ContainerId;
 import io.moorage.api.ExitStatus;
+import io.moorage.api.TaskModel;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.SigtermScope;
@@ -83,7 +84,7 @@ final class ExecutorLifecycle {
         var executor = find(turn, id);
         switch (event) {
             case ContainerEvent.Progress progress ->
-                executor.ifPresent(known -> known.progressed(turn, progress.message(), progressDue(turn, id)));
+                executor.ifPresent(known -> known.progressed(turn, progress.message(), progressDue(turn, progress)));
             case ContainerEvent.Started started -> {
                 executor.ifPresentOrElse(
                         known -> known.started(turn, started),
@@ -101,9 +102,12 @@ final class ExecutorLifecycle {
         }
     }
 
-    private boolean progressDue(Turn turn, ContainerId id) {
+    private boolean progressDue(Turn turn, ContainerEvent.Progress progress) {
+        var id = progress.containerId();
         var last = progressReported.computeIfAbsent(id, unused -> turn.now());
-        boolean due = Duration.between(last, turn.now()).abs().compareTo(PROGRESS_INTERVAL) >= 0;
+        // Users watch a download, and the runtime sets the pace of its reports.
+        boolean due = progress.message().startsWith(TaskModel.DOWNLOADING)
+                || Duration.between(last, turn.now()).abs().compareTo(PROGRESS_INTERVAL) >= 0;
         if (due) {
             progressReported.put(id, turn.now());
         }

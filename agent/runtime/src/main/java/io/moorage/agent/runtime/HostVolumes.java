@@ -1,6 +1,7 @@
 package io.moorage.agent.runtime;
 
 import io.moorage.api.ContainerInfo;
+import io.moorage.api.TaskInfo;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.Mount;
 import java.io.IOException;
@@ -82,5 +83,14 @@ public final class HostVolumes {
         try (var entries = Files.list(Path.of(volume.hostPath()))) {
             return !config.isReadOnly(volume) && entries.findAny().isEmpty();
         }
+    }
+
+    /** Returns the task with more volumes, which the agent provides. */
+    public static TaskInfo added(TaskInfo task, List<ContainerInfo.Volume> added) {
+        var info = task.container().orElseGet(() -> ContainerInfo.process(List.of(), List.of(), List.of()));
+        return task.toBuilder()
+                .container(Optional.of(info.withVolumes(
+                        Stream.concat(info.volumes().stream(), added.stream()).toList())))
+                .build();
     }
 }

@@ -3,6 +3,7 @@ package io.moorage.engine.effect;
 import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.Devices;
+import io.moorage.api.ModelSource;
 import io.moorage.api.Offer;
 import io.moorage.api.OfferId;
 import io.moorage.api.Resources;
@@ -18,6 +19,7 @@ import io.moorage.engine.change.Claimant;
 import io.moorage.engine.change.ClaimantOffers;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.LiveAgent;
+import io.moorage.link.DiskAccount;
 import io.moorage.link.volume.AgentVolumes;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -161,7 +163,17 @@ public record UnrenderedOffers(ClusterState state, List<Column> columns, List<Co
                 limits,
                 heldFor,
                 Devices.NONE,
-                volumeSupport(agent));
+                volumeSupport(agent),
+                cachedModels(agent, claimant.role()));
+    }
+
+    private static List<String> cachedModels(LiveAgent agent, Role role) {
+        var all = agent.disk().map(DiskAccount::models).orElse(List.of());
+        if (all.isEmpty()) {
+            return all;
+        }
+        var prefix = ModelSource.cachePrefix(role);
+        return all.stream().filter(id -> id.startsWith(prefix)).toList();
     }
 
     private static VolumeSupport volumeSupport(LiveAgent agent) {

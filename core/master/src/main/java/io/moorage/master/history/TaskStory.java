@@ -73,6 +73,7 @@ public record TaskStory(
                 .data(Blob.EMPTY)
                 .volumes(List.of())
                 .python(Optional.empty())
+                .models(List.of())
                 .files(Optional.empty())
                 .submission(Optional.empty())
                 .configFiles(new TreeMap<>())

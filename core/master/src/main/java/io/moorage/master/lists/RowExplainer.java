@@ -1,6 +1,8 @@
 package io.moorage.master.lists;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.TaskModel;
+import io.moorage.engine.state.LiveAgent;
 import io.moorage.master.explain.Cause;
 import io.moorage.master.explain.Remedies;
 import io.moorage.master.explain.WorkloadCauses;
@@ -8,6 +10,7 @@ import io.moorage.protocol.api.ExplainApi.WorkloadCause;
 import io.moorage.protocol.api.ExplainApi.WorkloadExplanation;
 import io.moorage.protocol.json.RecordWriter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -17,6 +20,8 @@ import java.util.stream.Stream;
 
 /** Adds the master's causes to the workload rows of one request. */
 final class RowExplainer {
+    private static final int DOWNLOADS_MAX = 3;
+
     private final WorkloadCauses causes;
 
     /** By kind and workload ID. Schedulers do not learn that an agent is disconnected until it is unreachable. */
@@ -24,6 +29,9 @@ final class RowExplainer {
 
     /** By kind and workload ID. */
     private final Map<List<String>, List<Remedies.Reported>> demands = new HashMap<>();
+
+    /** By kind and workload ID. */
+    private final Map<List<String>, List<Cause>> downloads = new HashMap<>();
 
     RowExplainer(Viewer viewer, TaskSource tasks, Remedies remedies) {
         causes = new WorkloadCauses(viewer.state(), viewer.sight(), remedies);
@@ -40,6 +48,18 @@ final class RowExplainer {
                         .forEach(task -> disconnected
                                 .computeIfAbsent(tasks.kindAndWorkload(task), key -> new TreeMap<>())
                                 .merge(agent.id().value(), agent.usesVolume(task), Boolean::logicalOr)));
+        viewer.state().agents().stream()
+                .filter(LiveAgent::connected)
+                .forEach(agent -> agent.tasks()
+                        .values()
+                        .forEach(task -> task.status()
+                                .filter(status -> task.latest() == status.state() && TaskModel.isDownloading(status))
+                                .ifPresent(status -> downloads
+                                        .computeIfAbsent(tasks.kindAndWorkload(task), key -> new ArrayList<>())
+                                        .add(new Cause(
+                                                Cause.Type.STATUS,
+                                                "%s: %s".formatted(agent.info().hostname(), status.message()),
+                                                "")))));
     }
 
     /** Returns the row with its first cause as the message. */
@@ -64,6 +84,14 @@ final class RowExplainer {
     }
 
     private List<Cause> of(WorkloadRow row) {
+        var downloading = downloads.getOrDefault(List.of(row.kind(), row.id()), List.of()).stream()
+                .distinct()
+                .sorted(Comparator.comparing(Cause::message))
+                .limit(DOWNLOADS_MAX);
+        return Stream.concat(downloading, ofScheduler(row).stream()).toList();
+    }
+
+    private List<Cause> ofScheduler(WorkloadRow row) {
         return causes.of(new WorkloadCauses.Report(
                 row.role(),
                 row.status(),

@@ -4,6 +4,7 @@ import io.moorage.agent.daemon.Agent;
 import io.moorage.agent.daemon.AgentSettings;
 import io.moorage.agent.daemon.Host;
 import io.moorage.agent.daemon.KnownDefaults;
+import io.moorage.agent.daemon.disk.DiskSpace;
 import io.moorage.agent.daemon.http.HostView;
 import io.moorage.agent.daemon.plugins.AgentPlugins;
 import io.moorage.agent.daemon.reclaim.ReclaimHost;
@@ -22,6 +23,7 @@ import io.moorage.agent.runtime.forwarder.TaskSockets;
 import io.moorage.agent.runtime.health.SandboxCommands;
 import io.moorage.agent.runtime.isolation.CgroupIsolator;
 import io.moorage.agent.runtime.isolation.PortsIsolator;
+import io.moorage.agent.runtime.model.TaskModels;
 import io.moorage.agent.runtime.process.PrivateViews;
 import io.moorage.agent.runtime.process.ProcessConfig;
 import io.moorage.agent.runtime.process.ProcessContainerizer;
@@ -73,6 +75,7 @@ public final class AgentPart {
     private final Optional<PrivateViews> views;
     private final LayerCaches layers;
     private final ImageBuilds builds;
+    private final TaskModels models;
     private final List<Containerizer> runtimes;
     private volatile Supplier<ClusterDefaults> defaults;
     private final CompletableFuture<Function<ContainerId, Optional<Role>>> roles = new CompletableFuture<>();
@@ -122,7 +125,17 @@ public final class AgentPart {
                 users,
                 layers);
         processes.ifPresent(runtime -> runtime.switchUsersWith(builds::userSwitch));
+        models = models(data.resolve("work").toAbsolutePath().normalize());
         runtimes = runtimes(processes, ip);
+    }
+
+    private TaskModels models(Path work) {
+        var hub = Optional.ofNullable(System.getenv("HF_ENDPOINT")).filter(url -> !url.isBlank());
+        return new TaskModels(
+                work.resolve("models"),
+                () -> -DiskSpace.read(work).missingBytes(),
+                new TaskModels.Sources(
+                        fetcher.transport(), hub, secrets::resolve, (time, cause) -> Thread.sleep(time)));
     }
 
     private boolean separatesTeams() {
@@ -196,6 +209,7 @@ public final class AgentPart {
                                     fetcher.cache(),
                                     host.python().cache(),
                                     layers,
+                                    models.cache(),
                                     users,
                                     flags.retention().limits().manageDisk())));
             defaults = agent::defaults;
@@ -205,6 +219,7 @@ public final class AgentPart {
             fileUpdates.connect(roleOf, agent::filesChanged);
             fetcher.cache().follow(() -> agent.defaults().releaseDefaults());
             fetcher.connect(roleOf);
+            models.connect(roleOf);
             roles.complete(roleOf);
             fetcher.inputs().connect(agent::openInput);
             fetcher.bundles().connect(agent.bundles()::copy);
@@ -257,6 +272,7 @@ public final class AgentPart {
         runtimes.replaceAll(runtime -> new GangContainerizer(runtime, ip, () -> defaults.get()));
         runtimes.replaceAll(secrets::attach);
         runtimes.replaceAll(builds::attach);
+        runtimes.replaceAll(runtime -> models.attach(runtime, users));
         runtimes.replaceAll(runtime -> new FetchingContainerizer(runtime, fetcher, users));
         if (processes.isPresent()) {
             runtimes.set(0, host.python().attach(runtimes.getFirst()));

@@ -8,6 +8,7 @@ import io.moorage.agent.runtime.docker.DockerContainerizer;
 import io.moorage.agent.runtime.docker.DockerDiscovery;
 import io.moorage.agent.runtime.fetch.EngineInstallations;
 import io.moorage.agent.runtime.fetch.FetchCache;
+import io.moorage.agent.runtime.model.ModelCache;
 import io.moorage.agent.runtime.python.EnvironmentCache;
 import io.moorage.api.ContainerId;
 import io.moorage.api.containerizer.ContainerConfig;
@@ -22,6 +23,7 @@ import java.util.function.Supplier;
 final class RuntimeDisk implements HostDisk {
     private final Optional<DockerDiscovery> discovery;
     private final List<DiskCache> caches;
+    private final ModelCache models;
     private volatile Supplier<List<ContainerConfig>> containers = List::of;
     private volatile Optional<Path> root = Optional.empty();
 
@@ -30,15 +32,18 @@ final class RuntimeDisk implements HostDisk {
             FetchCache downloads,
             EnvironmentCache python,
             LayerCaches layers,
+            ModelCache models,
             HostUsers users,
             boolean managed) {
         this.discovery = discovery;
+        this.models = models;
         var engines = new EngineInstallations(users, Path.of("/etc/passwd"), Path.of("/var/tmp"));
         caches = List.of(
                 new DiskCache(downloads::usedBytes, downloads::freeSpaceOn),
                 new DiskCache(python::usedBytes, python::removeOne),
                 new DiskCache(layers::usedBytes, layers::removeOne),
-                new DiskCache(engines::measure, disk -> managed && engines.removeOne(disk)));
+                new DiskCache(engines::measure, disk -> managed && engines.removeOne(disk)),
+                new DiskCache(models::usedBytes, models::removeOne));
     }
 
     @Override
@@ -49,6 +54,11 @@ final class RuntimeDisk implements HostDisk {
     @Override
     public List<DiskCache> caches() {
         return caches;
+    }
+
+    @Override
+    public List<String> models() {
+        return models.ids();
     }
 
     /** The directory stays known if Docker stops, which a full disk may cause. */

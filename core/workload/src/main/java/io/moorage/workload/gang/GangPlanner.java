@@ -92,7 +92,15 @@ final class GangPlanner {
     }
 
     private GangPlan planIn(Optional<String> region, Gang gang, List<AgentOffer> offers, Entropy entropy) {
-        var owned = RentedAgents.owned(offers);
+        var models = gang.members().stream()
+                .map(Member::spec)
+                .filter(spec -> !spec.options().models().isEmpty())
+                .distinct()
+                .flatMap(spec -> spec.modelIds().stream())
+                .toList();
+        var owned = RentedAgents.owned(offers).stream()
+                .sorted(Comparator.comparingInt(offer -> -offer.cached(models)))
+                .toList();
         var spread = attempt(region, gang, new ArrayList<>(owned), entropy, true);
         boolean anyRented = owned.size() < offers.size();
         if (spread.complete() || (spread.placed().isEmpty() && !anyRented)) {

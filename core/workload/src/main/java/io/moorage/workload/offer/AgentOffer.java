@@ -322,6 +322,17 @@ public final class AgentOffer {
         return leaving;
     }
 
+    /**
+     * Returns how many of the models the agent has, by their cache IDs.
+     *
+     * @since 0.5
+     */
+    public int cached(List<String> models) {
+        return first.cachedModels().isEmpty()
+                ? 0
+                : (int) models.stream().filter(first.cachedModels()::contains).count();
+    }
+
     /** Returns whether the agent can use a runtime. True if the agent does not advertise its runtimes. */
     public boolean hasRuntime(String name) {
         return !first.missingRuntimes().contains(name);

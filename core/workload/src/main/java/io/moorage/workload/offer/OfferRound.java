@@ -19,9 +19,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -234,12 +236,36 @@ public final class OfferRound<K, G, W> {
     /** Launches on the first agent that fits, and on a rented or leaving agent only if no other fits. */
     private boolean placeOne(K key, W work, AgentOrder order) {
         Predicate<AgentOffer> launch = offer -> tryLaunch(key, work, offer);
-        if (order.launchOnFirst(launch) || fallback.stream().anyMatch(launch)) {
+        var models = placement.models(work);
+        if (launchBesideModels(key, models, order, launch)
+                || order.launchOnFirst(launch)
+                || (!models.isEmpty()
+                        && fallback.stream()
+                                .filter(offer -> offer.leaving().isEmpty() && offer.cached(models) > 0)
+                                .anyMatch(launch))
+                || fallback.stream().anyMatch(launch)) {
             return true;
         }
         hopeless.add(placement.kind(key));
         waiting.add(placement.claim(work).role());
         return false;
+    }
+
+    /** Tries the agents with the most models first. Those with a replica are left out, or a rollout would gather all on one. */
+    private boolean launchBesideModels(K key, List<String> models, AgentOrder order, Predicate<AgentOffer> launch) {
+        if (models.isEmpty()) {
+            return false;
+        }
+        var occupied = placement.replicas(key).orElse(List.of()).stream()
+                .map(Packing.Replica::agentId)
+                .collect(Collectors.toSet());
+        return owned.stream()
+                .filter(offer -> offer.cached(models) > 0 && !occupied.contains(offer.agentId()))
+                .collect(Collectors.groupingBy(offer -> offer.cached(models), TreeMap::new, Collectors.toSet()))
+                .descendingMap()
+                .values()
+                .stream()
+                .anyMatch(holders -> order.launchOnFirst(offer -> holders.contains(offer) && launch.test(offer)));
     }
 
     private boolean nextInTurn(Predicate<AgentOffer> launch) {

@@ -72,6 +72,15 @@ public interface Placement<K, G, W> {
         return Optional.empty();
     }
 
+    /**
+     * Returns the cache IDs of the workload's models. Agents that have them are tried first, except those with a replica.
+     *
+     * @since 0.5
+     */
+    default List<String> models(W work) {
+        return List.of();
+    }
+
     /** Returns whether the framework can launch another task. */
     default boolean hasRoom() {
         return true;

@@ -45,6 +45,11 @@ public final class RuntimeDecider<W> implements Decider<W> {
                     "agent %s cannot install Python environments: it is older than 0.5, or lacked python3 or uv at its start"
                             .formatted(offer.label()));
         }
+        if (!offer.hasRuntime(RuntimeStatus.MODELS) && runtimes.apply(work).contains(RuntimeStatus.MODELS)) {
+            return new Verdict.No(
+                    Verdict.Reason.CONSTRAINT,
+                    "agent %s is too old to download models (see moor agents)".formatted(offer.label()));
+        }
         if (!offer.hasRuntime(RuntimeStatus.STORED_IMAGES)
                 && runtimes.apply(work).contains(RuntimeStatus.STORED_IMAGES)) {
             return new Verdict.No(

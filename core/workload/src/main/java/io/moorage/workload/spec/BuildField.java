@@ -68,6 +68,7 @@ public final class BuildField {
             "command",
             "workdir",
             "python",
+            "models",
             "env",
             "files",
             "secrets",

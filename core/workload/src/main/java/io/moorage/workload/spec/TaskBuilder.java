@@ -108,6 +108,7 @@ public final class TaskBuilder {
                 .resources(resources)
                 .killGracePeriod(spec.options().stopTimeout())
                 .python(spec.options().python().map(PythonSpec::environment))
+                .models(spec.options().models().stream().map(ModelSpec::model).toList())
                 .configFiles(spec.files());
         spec.secrets().addTo(task, spec.options().token());
         if (!spec.mounts().isEmpty()) {

@@ -53,6 +53,7 @@ public final class TaskFields {
                     "workdir",
                     "A local directory, relative to the definition's file, that is uploaded into the sandbox."),
             PythonSpec.FIELD,
+            ModelSpec.FIELD,
             Field.number(
                             "cpus",
                             0.001,

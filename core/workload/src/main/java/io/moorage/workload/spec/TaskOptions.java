@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param token the scope of each task's token. Since 0.5.
  * @param mounts the named volumes. Since 0.5.
  * @param python the Python environment. Since 0.5.
+ * @param models the models, sorted by path. Since 0.5.
  */
 @Experimental(since = "0.4")
 public record TaskOptions(
@@ -31,7 +32,8 @@ public record TaskOptions(
         Optional<Origin> origin,
         Optional<TokenScope> token,
         List<NamedMount> mounts,
-        Optional<PythonSpec> python) {
+        Optional<PythonSpec> python,
+        List<ModelSpec> models) {
     public static final TaskOptions NONE = new TaskOptions(List.of(), Optional.empty());
 
     private static final Duration AGENT_STOP_TIMEOUT = Duration.ofSeconds(3);
@@ -50,15 +52,16 @@ public record TaskOptions(
         token = Objects.requireNonNullElse(token, Optional.empty());
         mounts = mounts == null ? List.of() : List.copyOf(mounts);
         python = Objects.requireNonNullElse(python, Optional.empty());
+        models = models == null ? List.of() : List.copyOf(models);
     }
 
-    /** Creates options without a token, named volumes or a Python environment. */
+    /** Creates options without a token, named volumes, a Python environment or models. */
     public TaskOptions(
             List<String> outputs,
             Optional<NotifySpec> notifications,
             Optional<Duration> stopTimeout,
             Optional<Origin> origin) {
-        this(outputs, notifications, stopTimeout, origin, Optional.empty(), List.of(), Optional.empty());
+        this(outputs, notifications, stopTimeout, origin, Optional.empty(), List.of(), Optional.empty(), List.of());
     }
 
     /** Creates the options of a definition in the older syntax. */
@@ -68,7 +71,7 @@ public record TaskOptions(
 
     /** Returns a copy without the options that do not affect tasks, so that a change of those restarts none. */
     public TaskOptions affectingTasks() {
-        return new TaskOptions(outputs, Optional.empty(), stopTimeout, Optional.empty(), token, mounts, python);
+        return new TaskOptions(outputs, Optional.empty(), stopTimeout, Optional.empty(), token, mounts, python, models);
     }
 
     /**
@@ -77,7 +80,7 @@ public record TaskOptions(
      * @since 0.5
      */
     public TaskOptions withNotifications(Optional<NotifySpec> other) {
-        return new TaskOptions(outputs, other, stopTimeout, origin, token, mounts, python);
+        return new TaskOptions(outputs, other, stopTimeout, origin, token, mounts, python, models);
     }
 
     /**
@@ -86,7 +89,7 @@ public record TaskOptions(
      * @since 0.5
      */
     public TaskOptions withMounts(List<NamedMount> others) {
-        return new TaskOptions(outputs, notifications, stopTimeout, origin, token, others, python);
+        return new TaskOptions(outputs, notifications, stopTimeout, origin, token, others, python, models);
     }
 
     /**
@@ -95,7 +98,16 @@ public record TaskOptions(
      * @since 0.5
      */
     public TaskOptions withPython(Optional<PythonSpec> other) {
-        return new TaskOptions(outputs, notifications, stopTimeout, origin, token, mounts, other);
+        return new TaskOptions(outputs, notifications, stopTimeout, origin, token, mounts, other, models);
+    }
+
+    /**
+     * Returns a copy with other models.
+     *
+     * @since 0.5
+     */
+    public TaskOptions withModels(List<ModelSpec> others) {
+        return new TaskOptions(outputs, notifications, stopTimeout, origin, token, mounts, python, others);
     }
 
     static TaskOptions read(Values task) {
@@ -106,7 +118,8 @@ public record TaskOptions(
                 Optional.of(Origin.of(task.root().json())),
                 task.optionalText("token").flatMap(TokenScope::parse),
                 MountFields.read(task),
-                PythonSpec.read(task.cursor(), task.has("image") || task.has("build")));
+                PythonSpec.read(task.cursor(), task.has("image") || task.has("build")),
+                ModelSpec.read(task));
     }
 
     void write(ObjectNode task) {
@@ -114,6 +127,7 @@ public record TaskOptions(
         outputs.forEach(path -> task.withArrayProperty("outputs").add(path));
         notifications.ifPresent(spec -> NotifyField.write(task, spec));
         python.ifPresent(spec -> spec.write(task));
+        models.forEach(model -> model.write(task));
         token.ifPresent(scope -> task.put("token", scope.word()));
         task.put("stopTimeout", Units.text(stopTimeout.orElse(AGENT_STOP_TIMEOUT)));
     }

@@ -269,6 +269,26 @@ public record TaskSpec(
      * @since 0.5
      */
     public List<String> runtimes() {
+        return options().models().isEmpty()
+                ? programRuntimes()
+                : Stream.concat(programRuntimes().stream(), Stream.of(RuntimeStatus.MODELS))
+                        .toList();
+    }
+
+    /**
+     * Returns the names under which agents keep the models of these tasks.
+     *
+     * @since 0.5
+     */
+    public List<String> modelIds() {
+        return options().models().isEmpty()
+                ? List.of()
+                : options().models().stream()
+                        .map(one -> one.model().source().cacheId(claim.role()))
+                        .toList();
+    }
+
+    private List<String> programRuntimes() {
         if (image().flatMap(StoredImage::parse).isPresent()) {
             return List.of(RuntimeStatus.DOCKER, RuntimeStatus.STORED_IMAGES);
         }
@@ -289,7 +309,9 @@ public record TaskSpec(
      */
     public List<String> secretNames() {
         return Stream.concat(
-                        secrets.names().stream(),
+                        Stream.concat(
+                                secrets.names().stream(),
+                                options().models().stream().flatMap(one -> one.model().secret().stream())),
                         files.values().stream()
                                 .flatMap(file -> file.secrets().values().stream())
                                 .map(SecretReference::name))

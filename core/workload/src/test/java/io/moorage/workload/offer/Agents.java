@@ -13,6 +13,7 @@ import io.moorage.api.Unavailability;
 import io.moorage.api.Value;
 import io.moorage.workload.Deliveries;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -83,6 +84,28 @@ public final class Agents {
                 offer.agentResources(),
                 offer.quotaLimits(),
                 Optional.of(demandId));
+    }
+
+    static Offer withModels(Offer offer, String... ids) {
+        return new Offer(
+                offer.id(),
+                offer.frameworkId(),
+                offer.agentId(),
+                offer.hostname(),
+                offer.ip(),
+                offer.role(),
+                offer.resources(),
+                offer.attributes(),
+                offer.domain(),
+                offer.unavailability(),
+                offer.missingRuntimes(),
+                offer.executorIds(),
+                offer.agentResources(),
+                offer.quotaLimits(),
+                offer.heldFor(),
+                offer.devices(),
+                offer.volumeSupport(),
+                List.of(ids));
     }
 
     public static AgentOffer agent(Offer offer) {

@@ -2,6 +2,7 @@ package io.moorage.workload.offer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.api.AgentId;
 import io.moorage.api.Filters;
 import io.moorage.api.Offer;
 import io.moorage.api.Reservation;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -30,6 +32,7 @@ class OfferRoundTest implements Placement<String, String, Sizes> {
     private Sizes sizes = new Sizes(1, 0, 0);
     private String command = "true";
     private RoleClaim claim = RoleClaim.DEFAULT;
+    private List<String> models = List.of();
     private int asked;
     private int room = Integer.MAX_VALUE;
 
@@ -53,6 +56,19 @@ class OfferRoundTest implements Placement<String, String, Sizes> {
     public TaskInfo launch(String key, AgentOffer offer) {
         launched.add(key + "@" + offer.agentId().value());
         return Agents.task(key + launched.size(), offer.agentId().value(), sizes.cpus(), command);
+    }
+
+    @Override
+    public List<String> models(Sizes work) {
+        return models;
+    }
+
+    @Override
+    public Optional<List<Packing.Replica>> replicas(String key) {
+        return Optional.of(launched.stream()
+                        .map(task -> new Packing.Replica(new AgentId(task.substring(task.indexOf('@') + 1)), Map.of()))
+                        .toList())
+                .filter(any -> key.equals("service"));
     }
 
     @Override
@@ -97,6 +113,31 @@ class OfferRoundTest implements Placement<String, String, Sizes> {
         play(List.of(new Launchable<>("a", 4)), leaving, later, over);
         // then
         assertThat(launched).containsExactly("a@2", "a@3", "a@1", "a@1");
+    }
+
+    @Test
+    void shouldFillTheAgentsWithTheMostModelsFirst() {
+        models = List.of("m", "n");
+
+        play(
+                List.of(new Launchable<>("job", 4)),
+                Agents.withModels(Agents.offer("o1", "1", 8), "other"),
+                Agents.withModels(Agents.offer("o2", "2", 1), "n"),
+                Agents.withModels(Agents.offer("o3", "3", 2), "m", "n"));
+
+        assertThat(launched).containsExactly("job@3", "job@3", "job@2", "job@1");
+    }
+
+    @Test
+    void shouldNotGatherReplicasOnTheAgentThatHasTheirModel() {
+        models = List.of("m");
+
+        play(
+                List.of(new Launchable<>("service", 2)),
+                Agents.offer("o1", "1", 8),
+                Agents.withModels(Agents.offer("o2", "2", 8), "m"));
+
+        assertThat(launched).containsExactly("service@2", "service@1");
     }
 
     @Test

@@ -149,6 +149,11 @@ final class TaskPlacement implements Placement<TaskClass, TaskClass, TaskCandida
     }
 
     @Override
+    public List<String> models(TaskCandidate candidate) {
+        return candidate.spec().modelIds();
+    }
+
+    @Override
     public Resources size(TaskCandidate candidate) {
         return candidate.spec().sizes().toResources();
     }

@@ -102,6 +102,11 @@ final class RunPlacement implements Placement<Run, Demand, TaskCandidate> {
     }
 
     @Override
+    public List<String> models(TaskCandidate candidate) {
+        return candidate.spec().modelIds();
+    }
+
+    @Override
     public Resources size(TaskCandidate candidate) {
         return candidate.spec().sizes().toResources();
     }

@@ -71,6 +71,10 @@ final class DeploymentRunner {
         var asleep = state.app(id)
                 .flatMap(new Sleep(state)::of)
                 .map(sleep -> Plan.asleep(state.instances(id), sleep.proven()));
+        var downloading = state.downloads().claim(id);
+        if (planner.isEmpty()) {
+            state.downloads().remove(id);
+        }
         if (deployment == null) {
             tracked.remove(id);
             deadlines.set(id, Optional.empty());
@@ -93,7 +97,7 @@ final class DeploymentRunner {
         int seconds = recovered && !held && step.stage() == deployment.stage() && !deployment.halted()
                 ? rollout(id).progressDeadlineSeconds()
                 : 0;
-        var progress = known.progress.after(plan, seconds, now);
+        var progress = known.progress.extended(downloading).after(plan, seconds, now);
         tracked.put(
                 id,
                 new Tracked(

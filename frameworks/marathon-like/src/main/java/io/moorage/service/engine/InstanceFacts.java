@@ -2,6 +2,7 @@ package io.moorage.service.engine;
 
 import io.moorage.api.ContainerStatus;
 import io.moorage.api.StatusSource;
+import io.moorage.api.TaskModel;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.service.engine.stored.App;
@@ -30,6 +31,10 @@ final class InstanceFacts implements InstanceListener<Instance> {
     public void reached(Turn turn, Instance instance, TaskStatus status) {
         if (instance.state(status.taskId()).terminal()) {
             return;
+        }
+        if (TaskModel.isDownloading(status)) {
+            state.downloads().reported(instance.appId(), turn.now());
+            state.touch(instance.appId());
         }
         var reached = instance.isPod()
                 ? instance.withContainer(status)

@@ -164,6 +164,11 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
     }
 
     @Override
+    public List<String> models(Candidate candidate) {
+        return candidate.app().spec().modelIds();
+    }
+
+    @Override
     public Resources size(Candidate candidate) {
         return candidate.app().spec().sizes().toResources();
     }

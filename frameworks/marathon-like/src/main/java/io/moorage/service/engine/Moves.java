@@ -172,8 +172,11 @@ public final class Moves {
         int deadline = state.app(replacement.appId())
                 .map(app -> app.rollout().progressDeadlineSeconds())
                 .orElse(0);
-        return !replacement.works()
-                && now.isAfter(replacement.stagedAt().plusSeconds(Math.max(START_SECONDS, deadline)));
+        var since = state.downloads()
+                .until(replacement.appId())
+                .filter(replacement.stagedAt()::isBefore)
+                .orElse(replacement.stagedAt());
+        return !replacement.works() && now.isAfter(since.plusSeconds(Math.max(START_SECONDS, deadline)));
     }
 
     private List<Map.Entry<String, Started>> startedOf(AppId id) {

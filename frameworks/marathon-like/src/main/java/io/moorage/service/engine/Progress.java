@@ -1,5 +1,6 @@
 package io.moorage.service.engine;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -15,6 +16,10 @@ public record Progress(int available, int goal, boolean complete, int best, Opti
 
     public boolean reached() {
         return available >= goal;
+    }
+
+    Progress extended(Duration time) {
+        return new Progress(available, goal, complete, best, deadline.map(at -> at.plus(time)));
     }
 
     /** Returns the progress after a plan, given the time allowed for the next instance, or 0 for no limit. */

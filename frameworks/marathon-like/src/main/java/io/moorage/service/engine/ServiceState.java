@@ -51,6 +51,7 @@ public final class ServiceState {
 
     private final Map<AppId, App> launchVersions = new HashMap<>();
     private final Map<AppId, Lock> locks = new HashMap<>();
+    private final ModelDownloads downloads = new ModelDownloads();
     private final List<EngineListener> listeners = new ArrayList<>();
     private final Map<Integer, Integer> servicePortUses = new HashMap<>();
     private final InstanceTracker<AppId, Instance> instances = new InstanceTracker<>(Instance::appId);
@@ -487,5 +488,9 @@ public final class ServiceState {
 
     void follow(KnownVolumes known) {
         namedVolumes = known;
+    }
+
+    ModelDownloads downloads() {
+        return downloads;
     }
 }

@@ -181,6 +181,10 @@ public final class ServiceReader {
                                 Optional.empty(),
                                 first.options().origin())
                         .withMounts(mounts)
+                        .withModels(specs.stream()
+                                .flatMap(spec -> spec.options().models().stream())
+                                .distinct()
+                                .toList())
                         .withPython(specs.stream()
                                 .flatMap(spec -> spec.options().python().stream())
                                 .findFirst()));

@@ -32,6 +32,11 @@ public interface HostDisk {
         return List.of();
     }
 
+    /** Returns the sorted cache IDs of the complete models. Does not block. */
+    default List<String> models() {
+        return List.of();
+    }
+
     /** Returns Docker's data directory, once another call has found it on this host. Does not block. */
     default Optional<Path> dockerRoot() {
         return Optional.empty();

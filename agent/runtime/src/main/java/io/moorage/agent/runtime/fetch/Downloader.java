@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.fetch;
 
+import io.moorage.trust.model.ModelTransport;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -9,10 +10,12 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import org.apache.hc.core5.http.ConnectionClosedException;
+import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpStatus;
 import org.apache.hc.core5.http.TruncatedChunkException;
 
@@ -49,6 +52,24 @@ final class Downloader {
             return;
         }
         http(first, Map.of(), receiver);
+    }
+
+    /** Sends one request, and follows no redirect. */
+    ModelTransport.Response get(URI address, Map<String, String> headers) throws IOException {
+        var url = FetchUrl.parse(address.toString());
+        var call = new HttpCall(url, proxies.proxyFor(url), stall, guard);
+        try {
+            var response = call.send(headers);
+            var body = response.getEntity();
+            return new ModelTransport.Response(
+                    response.getCode(),
+                    name -> Optional.ofNullable(response.getFirstHeader(name)).map(Header::getValue),
+                    body == null ? InputStream.nullInputStream() : body.getContent(),
+                    call::close);
+        } catch (IOException | RuntimeException e) {
+            call.close();
+            throw e;
+        }
     }
 
     /** Returns whether the server still has this version. It reads no body. */

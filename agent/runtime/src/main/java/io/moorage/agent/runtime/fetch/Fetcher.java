@@ -6,6 +6,7 @@ import io.moorage.api.FetchUri;
 import io.moorage.api.Role;
 import io.moorage.api.TaskFiles;
 import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.trust.model.ModelTransport;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -121,6 +122,11 @@ public final class Fetcher {
     /** Returns the fetcher of other tasks' outputs. */
     public TaskInputs inputs() {
         return inputs;
+    }
+
+    /** Returns single requests that have the proxies, stall timeout and address rules of all downloads. */
+    public ModelTransport transport() {
+        return sources.downloader()::get;
     }
 
     public TaskBundles bundles() {

@@ -51,7 +51,8 @@ record MountPoints(ContainerConfig container, Optional<HostUser> user, Path agen
         var mounts = new ArrayList<Mount>();
         var targets = new ArrayList<Path>();
         for (var volume : HostVolumes.of(container)) {
-            var source = source(Path.of(volume.hostPath()));
+            // Only the agent can reach its models, so that the mount is the user's only way to them.
+            var source = isModel(volume) ? Path.of(volume.hostPath()) : source(Path.of(volume.hostPath()));
             var target = target(volume);
             validate(volume, target, targets);
             if (coversHostWithOwnFiles(volume)) {
@@ -109,6 +110,11 @@ record MountPoints(ContainerConfig container, Optional<HostUser> user, Path agen
                     "a task without an image cannot mount its own files at '%s', because programs that run as root use '%s'"
                             .formatted(volume.containerPath(), covered.get()));
         }
+    }
+
+    /** The master rejects a task with a volume at a model's path. */
+    private boolean isModel(Mount volume) {
+        return container.task().models().stream().anyMatch(model -> model.path().equals(volume.containerPath()));
     }
 
     private Path sandbox() throws IOException {

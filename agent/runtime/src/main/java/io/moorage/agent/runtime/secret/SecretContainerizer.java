@@ -2,6 +2,7 @@ package io.moorage.agent.runtime.secret;
 
 import io.moorage.agent.runtime.ForwardingContainerizer;
 import io.moorage.agent.runtime.HostUsers;
+import io.moorage.agent.runtime.HostVolumes;
 import io.moorage.agent.runtime.Sandbox;
 import io.moorage.agent.runtime.files.FileUpdates;
 import io.moorage.api.Blob;
@@ -213,7 +214,7 @@ final class SecretContainerizer extends ForwardingContainerizer {
             Sandbox.create(Path.of(config.sandbox()), users.fetching(config.task()));
             configFiles.templates(services).create();
         }
-        return volumes.isEmpty() ? config.task() : withVolumes(config.task(), volumes);
+        return volumes.isEmpty() ? config.task() : HostVolumes.added(config.task(), volumes);
     }
 
     private synchronized void start(ContainerConfig config, TaskInfo task, ResolvedSecrets secrets) {
@@ -230,14 +231,6 @@ final class SecretContainerizer extends ForwardingContainerizer {
         starting.put(config.containerId(), secrets);
         runtime.launch(config.withTask(task).withEnvironment(environment));
         waiting.remove(config.containerId());
-    }
-
-    private static TaskInfo withVolumes(TaskInfo task, List<ContainerInfo.Volume> added) {
-        var info = task.container().orElseGet(() -> ContainerInfo.process(List.of(), List.of(), List.of()));
-        return task.toBuilder()
-                .container(Optional.of(info.withVolumes(
-                        Stream.concat(info.volumes().stream(), added.stream()).toList())))
-                .build();
     }
 
     @Override

@@ -63,7 +63,8 @@ public final class TaskSecrets {
         versions = polled;
     }
 
-    private List<Blob> resolve(ContainerConfig container, List<SecretReference> references)
+    /** Requests values from the master; see {@link Source}. */
+    public List<Blob> resolve(ContainerConfig container, List<SecretReference> references)
             throws IOException, InterruptedException {
         return source.resolve(container, references);
     }

@@ -1,10 +1,13 @@
 package io.moorage.cli.workload.prepare;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.command.Verb;
 import io.moorage.cli.workload.definition.Definition;
+import io.moorage.cli.workload.kind.KindClient;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 
@@ -32,5 +35,19 @@ public record Destination(
                     e.getReason() + ".",
                     "Name a local directory, such as \".\".");
         }
+    }
+
+    /** Returns the definition of the workload as it is stored, or an empty object for a new one. */
+    JsonNode stored() {
+        if (definition.id().isEmpty()) {
+            return Json.object();
+        }
+        var answer = KindClient.forFormat(master, definition.kindName()).view(definition.id(), "definition");
+        if (answer.notFound() || answer.invalid() || answer.conflict()) {
+            return Json.object();
+        }
+        return answer.orFail("Cannot read '%s'.".formatted(definition.id()), "Retry.")
+                .json()
+                .path("definition");
     }
 }

@@ -16,7 +16,13 @@ import java.util.List;
 public final class Preparations {
     /** In the order in which they run. The check of stored images is first, so that it sees only those that the user has named. */
     private final List<Preparation> all = List.of(
-            new StoredImages(), new Builds(), new LocalImages(), new PythonLocks(), new Workdirs(), new Uploads());
+            new StoredImages(),
+            new ModelPins(),
+            new Builds(),
+            new LocalImages(),
+            new PythonLocks(),
+            new Workdirs(),
+            new Uploads());
 
     private final Verb verb;
     private final MasterClient master;

@@ -7,7 +7,6 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.workdir.LocalBundle;
 import io.moorage.cli.workload.definition.Definition;
-import io.moorage.cli.workload.kind.KindClient;
 import io.moorage.workload.spec.PythonSpec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -113,17 +112,7 @@ final class PythonLocks implements Preparation {
 
     /** Returns the resolved environments of the workload as it is stored, if it is in the same role. */
     private static List<JsonNode> stored(Destination to) {
-        var definition = to.definition();
-        if (definition.id().isEmpty()) {
-            return List.of();
-        }
-        var answer = KindClient.forFormat(to.master(), definition.kindName()).view(definition.id(), "definition");
-        if (answer.notFound() || answer.invalid() || answer.conflict()) {
-            return List.of();
-        }
-        var json = answer.orFail("Cannot read '%s'.".formatted(definition.id()), "Retry.")
-                .json()
-                .path("definition");
+        var json = to.stored();
         var role = json.path("role");
         return json.findValues(PythonSpec.NAME).stream()
                 .filter(python ->

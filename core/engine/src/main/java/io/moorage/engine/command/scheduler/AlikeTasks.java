@@ -30,6 +30,7 @@ final class AlikeTasks {
                         .submission(same(before.submission(), task.submission()))
                         .volumes(same(before.volumes(), task.volumes()))
                         .python(same(before.python(), task.python()))
+                        .models(same(before.models(), task.models()))
                         .build())
                 .orElse(task);
         last = Optional.of(kept);

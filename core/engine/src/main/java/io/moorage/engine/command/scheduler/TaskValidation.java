@@ -9,6 +9,7 @@ import io.moorage.api.ResourceRules;
 import io.moorage.api.Resources;
 import io.moorage.api.SecretRules;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.TaskModel;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -34,7 +35,8 @@ public final class TaskValidation {
         }
         var content = SecretRules.problem(task)
                 .or(() -> ConfigFileRules.problem(task))
-                .or(() -> PythonEnvironment.problem(task));
+                .or(() -> PythonEnvironment.problem(task))
+                .or(() -> TaskModel.problem(task));
         if (content.isPresent()) {
             return Optional.of("Cannot launch task '%s': %s".formatted(id, content.get()));
         }

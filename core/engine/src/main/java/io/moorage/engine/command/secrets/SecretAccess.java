@@ -2,6 +2,7 @@ package io.moorage.engine.command.secrets;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.SecretReference;
+import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskKey;
 import io.moorage.api.TaskState;
 import io.moorage.engine.change.SecretId;
@@ -43,10 +44,17 @@ public record SecretAccess(ClusterState state, AgentId agentId) {
                                         .isPresent())
                 : Stream.ofNullable(tasks.get(key));
         return candidates
-                .filter(task -> (starting(task)
-                                && task.info().secretReferences().equals(request.references()))
+                .filter(task -> (starting(task) && startsWith(task.info(), request.references()))
                         || (!request.references().isEmpty() && followed(task).containsAll(request.references())))
                 .findFirst();
+    }
+
+    /** The secret of a model is requested alone, and only if the agent lacks the model. */
+    private static boolean startsWith(TaskInfo task, List<SecretReference> references) {
+        return task.secretReferences().equals(references)
+                || task.models().stream()
+                        .flatMap(model -> model.secretReference().stream())
+                        .anyMatch(secret -> references.equals(List.of(secret)));
     }
 
     /** Returns the versions of the secrets that the agent's tasks follow. That of tokens changes five times in their lifetime. */

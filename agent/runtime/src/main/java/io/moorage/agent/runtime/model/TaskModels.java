@@ -1,0 +1,187 @@
+package io.moorage.agent.runtime.model;
+
+import io.moorage.agent.runtime.HostUsers;
+import io.moorage.agent.runtime.secret.TaskSecrets;
+import io.moorage.api.ContainerId;
+import io.moorage.api.Role;
+import io.moorage.api.TaskModel;
+import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.api.containerizer.Containerizer;
+import io.moorage.trust.model.ModelException;
+import io.moorage.trust.model.ModelRepository;
+import io.moorage.trust.model.ModelTransport;
+import io.moorage.trust.model.Retries;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Provides the models of an agent's tasks. The first task that needs one downloads it, and the others wait and share the result,
+ * also a failure. If that task is killed, the next one continues. Thread-safe.
+ */
+public final class TaskModels {
+    private static final Logger LOG = LoggerFactory.getLogger(TaskModels.class);
+    private static final Duration SECRET_RETRY = Duration.ofSeconds(2);
+
+    private final ModelCache cache;
+    private final Sources sources;
+    private final Map<ContainerId, ContainerConfig> users = new ConcurrentHashMap<>();
+    private final Map<String, Attempt> attempts = new ConcurrentHashMap<>();
+    private final AtomicInteger unrecovered = new AtomicInteger();
+    private final CompletableFuture<Function<ContainerId, Optional<Role>>> roles = new CompletableFuture<>();
+
+    /**
+     * Where files and credentials come from.
+     *
+     * @param defaultHub the agent's {@code HF_ENDPOINT}
+     */
+    public record Sources(
+            ModelTransport transport, Optional<String> defaultHub, TaskSecrets.Source secrets, Retries.Pause pause) {}
+
+    /** A running download. Its result is the cause of a failure, and is empty after a success or a kill. */
+    private record Attempt(TaskModel model, DownloadProgress progress, CompletableFuture<Optional<String>> result) {}
+
+    /** @param spareBytes the free space of the directory's disk, beyond the agent's reserve */
+    public TaskModels(Path directory, LongSupplier spareBytes, Sources sources) {
+        this.sources = sources;
+        cache = new ModelCache(directory, spareBytes, this::usedIds);
+    }
+
+    public void connect(Function<ContainerId, Optional<Role>> roleOf) {
+        roles.complete(roleOf);
+    }
+
+    public ModelCache cache() {
+        return cache;
+    }
+
+    /** Returns a runtime whose tasks wait for their models. */
+    public Containerizer attach(Containerizer runtime, HostUsers hostUsers) {
+        unrecovered.incrementAndGet();
+        return new ModelContainerizer(runtime, this, new ModelMounts(hostUsers));
+    }
+
+    /** Called once by each runtime. */
+    void recover(List<ContainerConfig> running) {
+        running.forEach(this::retain);
+        unrecovered.decrementAndGet();
+    }
+
+    /** Keeps a container's models from eviction until {@link #release}, and returns whether this is the first call. */
+    boolean retain(ContainerConfig container) {
+        return !container.task().models().isEmpty() && users.putIfAbsent(container.containerId(), container) == null;
+    }
+
+    void release(ContainerId id) {
+        users.remove(id);
+    }
+
+    private Optional<Set<String>> usedIds() {
+        if (unrecovered.get() > 0 || !roles.isDone()) {
+            return Optional.empty();
+        }
+        var ids = new HashSet<>(attempts.keySet());
+        users.forEach((id, container) -> roles.join()
+                .apply(id)
+                .ifPresent(role -> container
+                        .task()
+                        .models()
+                        .forEach(model -> ids.add(model.source().cacheId(role)))));
+        return Optional.of(ids);
+    }
+
+    /**
+     * Returns the directory with a model's files. Blocks, but not for a model that the agent has.
+     *
+     * @param status receives the source of the message that describes what the task waits for
+     */
+    Path provide(ContainerConfig container, TaskModel model, Consumer<Supplier<String>> status)
+            throws IOException, InterruptedException {
+        var role = roles.join()
+                .apply(container.containerId())
+                .orElseThrow(() -> new IOException("the master named no role for the task. Upgrade the masters"));
+        var id = model.source().cacheId(role);
+        while (!cache.use(id)) {
+            var credentials = credentials(container, model, status);
+            var own = new Attempt(model, new DownloadProgress(), new CompletableFuture<>());
+            var running = Objects.requireNonNullElse(attempts.putIfAbsent(id, own), own);
+            status.accept(() -> "%s'%s': %s."
+                    .formatted(
+                            TaskModel.DOWNLOADING,
+                            model.source().label(),
+                            running.progress().describe()));
+            if (running.equals(own)) {
+                download(id, own, credentials);
+            }
+            var failure = await(running);
+            // Another secret or signed URL may succeed.
+            if (failure.isPresent()
+                    && running.model().secret().equals(model.secret())
+                    && running.model().source().equals(model.source())) {
+                throw new IOException(failure.get());
+            }
+        }
+        return cache.of(id).files();
+    }
+
+    private Optional<String> credentials(ContainerConfig container, TaskModel model, Consumer<Supplier<String>> status)
+            throws InterruptedException {
+        while (model.secret().isPresent()) {
+            try {
+                var values = sources.secrets()
+                        .resolve(container, model.secretReference().stream().toList());
+                return Optional.of(values.getFirst().toUtf8());
+            } catch (IOException unavailable) {
+                status.accept(() -> String.valueOf(unavailable.getMessage()));
+                sources.pause().await(SECRET_RETRY, "");
+            }
+        }
+        return Optional.empty();
+    }
+
+    private void download(String id, Attempt attempt, Optional<String> credentials) throws InterruptedException {
+        var source = attempt.model().source();
+        var failure = Optional.<String>empty();
+        try {
+            if (!cache.use(id)) {
+                LOG.info("Downloading the model '{}' at '{}' into '{}'.", source.label(), source.pin(), id);
+                var repository = ModelRepository.of(source, credentials, sources.defaultHub(), sources.transport());
+                new ModelDownload(cache, id, repository, attempt.progress(), sources.pause()).run();
+            }
+        } catch (IOException | RuntimeException e) {
+            // A kill also interrupts I/O, which is no failure of the download.
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            failure = Optional.of(
+                    e instanceof ModelException ? String.valueOf(e.getMessage()) : e + ". Check the agent's disk");
+        } finally {
+            attempts.remove(id);
+            attempt.result().complete(failure);
+        }
+    }
+
+    private static Optional<String> await(Attempt attempt) throws InterruptedException {
+        try {
+            return attempt.result().get();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}
