@@ -25,6 +25,7 @@ import io.moorage.api.TaskInfo;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.discovery.ServiceAddresses;
+import io.moorage.api.discovery.ServiceConnections;
 import io.moorage.api.machine.MachineAttributes;
 import io.moorage.codec.RecordCodec;
 import io.moorage.link.AddressReceiver;
@@ -60,6 +61,7 @@ public final class SimAgent implements SimLink.End {
     private final SimSecretUpdates secretUpdates;
     private AddressReceiver addresses = new AddressReceiver();
     private Optional<ToAgent.Protection> protection = Optional.empty();
+    private List<ServiceAddresses.Address> forwarded = List.of();
     private final SimTaskFiles files;
     private final Map<ContainerId, SimExecutor> executors = new LinkedHashMap<>();
     private final CompletionInvariant completion;
@@ -317,7 +319,8 @@ public final class SimAgent implements SimLink.End {
                 if (toAgent instanceof ToAgent.CheckWithdrawals check) {
                     var known = addresses.services().orElse(List.of());
                     link.sendToMaster(
-                            check.response(withdrawal -> known.stream().anyMatch(withdrawal::isListedIn)));
+                            check.response(withdrawal -> known.stream().anyMatch(withdrawal::isListedIn)
+                                    || withdrawal.addresses().stream().anyMatch(forwarded::contains)));
                     return;
                 }
                 secrets.received(link, toAgent);
@@ -510,6 +513,12 @@ public final class SimAgent implements SimLink.End {
     /** Sends a message that does not come from the engine, if a link is open. */
     void sendDirectly(ToMaster message) {
         links.values().forEach(link -> link.sendToMaster(message));
+    }
+
+    /** Reports a count of the forwarder, which outlives the agent's process and its links. */
+    void countConnections(ServiceConnections count) {
+        forwarded = count.inUse();
+        sendDirectly(new ToMaster.ConnectionReport(List.of(count)));
     }
 
     void clockStepped(Duration step) {
