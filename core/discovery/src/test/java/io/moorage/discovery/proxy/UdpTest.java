@@ -129,8 +129,8 @@ class UdpTest {
     @Test
     void shouldReplyFromEachAddressOfTheHostAndFollowTheirChanges() throws Exception {
         int port = Ports.free();
-        var first = new InetSocketAddress("127.0.0.2", port);
-        var added = new InetSocketAddress("127.0.0.3", port);
+        var first = new InetSocketAddress(socket("127.0.0.2").getLocalAddress(), port);
+        var added = new InetSocketAddress(socket("127.0.0.3").getLocalAddress(), port);
         var addresses = new CopyOnWriteArrayList<>(List.of(first.getAddress()));
         var config = ProxyFixture.config(Set.of(), TrustedClients.parse(List.of()), ProxyFixture.PATIENT);
         var routes = Routes.of(List.of(service("/dns", port, List.of(), instance)), config)
