@@ -1,6 +1,8 @@
 package io.moorage.benchmarks.images;
 
-import io.moorage.benchmarks.peer.Programs;
+import static io.moorage.benchmarks.peer.PrivateDocker.ADDRESS;
+
+import io.moorage.benchmarks.peer.PrivateDocker;
 import io.moorage.benchmarks.report.Figures;
 import io.moorage.benchmarks.report.Report;
 import java.io.IOException;
@@ -23,7 +25,6 @@ import java.util.stream.IntStream;
  * Docker engine, and needs its own network and mount namespaces.
  */
 public final class RebuildBenchmark {
-    private static final String ADDRESS = "192.0.2.1";
     private static final int AGENT_PORT = 31_000;
     private static final int DOCKER_PORT = 32_000;
     private static final int PORTS = 4;
@@ -31,22 +32,12 @@ public final class RebuildBenchmark {
     private static final Duration RESPONSE_MAX = Duration.ofMinutes(3);
 
     private static final String START = """
-            chmod 755 .; ip address add $ADDRESS dev lo
-            mkdir -p /run/containerd; mount -t tmpfs none /run/containerd; echo '{}' >daemon.json
-            dockerd -H $DOCKER_HOST --config-file daemon.json --data-root ~/docker --exec-root ~/run --pidfile ~/docker.pid >docker.log 2>&1 &
-            timeout 60 sh -c 'until docker ps >/dev/null 2>&1; do sleep 0.2; done' || { cat docker.log; exit 1; }
             for project in moorage peer; do cp "$(command -v busybox)" $project; done
             "$MOOR" cluster init
             "$MOOR" up --detach --ip $ADDRESS --cluster-secret .moor/cluster.secret --resources 'cpus:4;mem:8192;ports:[31000-31003]' $POLICY
             "$MOOR" token create operator --save
             [ -z "$POLICY" ] || "$MOOR" plugin install firewall
             "$MOOR" token create developer ${POLICY:+--role team} 2>/dev/null >token""";
-
-    private static final String STOP = """
-            "$MOOR" down --purge
-            docker ps -q | xargs -r docker rm -f
-            pid=$(cat docker.pid) && kill $pid && timeout 60 tail --pid=$pid -f /dev/null
-            umount -q run/netns/default docker; true""";
 
     @SuppressWarnings("InlineFormatString") // It is a file of its own.
     private static final String DOCKERFILE = """
@@ -68,29 +59,20 @@ public final class RebuildBenchmark {
             stopTimeout: 1s
             """;
 
-    private final Programs programs;
+    private final PrivateDocker engine;
     private final Report report;
 
     /** With {@code team}, a confined token runs the project, so that Buildah builds it. */
     public RebuildBenchmark(String launcher, Path home, boolean team, Report report) {
-        programs = new Programs(
-                home,
-                Map.of(
-                        "MOOR",
-                        launcher,
-                        "ADDRESS",
-                        ADDRESS,
-                        "POLICY",
-                        team ? "--launch-policy policy.json" : "",
-                        "DOCKER_HOST",
-                        "unix://" + home.resolve("docker.sock")));
+        engine = new PrivateDocker(launcher, home, Map.of("POLICY", team ? "--launch-policy policy.json" : ""));
         this.report = report;
     }
 
     public void measure(int rounds) throws IOException, InterruptedException {
         writeFiles();
         try {
-            shell(START);
+            engine.start();
+            engine.shell(START);
             report.single("firstMillis", "first build and response, Moorage", withMoorage(0) / 1e6, "ms");
             report.single("firstDockerMillis", "first build and response, Docker", withDocker(0) / 1e6, "ms");
             var moorage = new Figures();
@@ -103,7 +85,7 @@ public final class RebuildBenchmark {
             report.latency("changed", "one changed line, Moorage", moorage);
             report.latency("changedDocker", "one changed line, Docker", docker);
         } finally {
-            programs.run("bash", "-c", STOP);
+            engine.stop();
         }
     }
 
@@ -118,7 +100,7 @@ public final class RebuildBenchmark {
                 DOCKER_PORT,
                 "docker build -t peer peer && docker run -d --name peer -p $ADDRESS:%d:8080 peer"
                         .formatted(DOCKER_PORT));
-        shell("docker rm -f peer");
+        engine.shell("docker rm -f peer");
         return nanos;
     }
 
@@ -126,8 +108,8 @@ public final class RebuildBenchmark {
     private long time(String project, int round, int firstPort, String command)
             throws IOException, InterruptedException {
         var page = project + " " + round;
-        Files.writeString(programs.home().resolve(project).resolve("index.html"), page);
-        var running = new FutureTask<>(() -> shell(command));
+        Files.writeString(engine.home().resolve(project).resolve("index.html"), page);
+        var running = new FutureTask<>(() -> engine.shell(command));
         long start = System.nanoTime();
         Thread.ofVirtual().start(running);
         try {
@@ -165,13 +147,9 @@ public final class RebuildBenchmark {
         }
     }
 
-    private String shell(String script) throws IOException, InterruptedException {
-        return programs.run("bash", "-ec", script);
-    }
-
     /** The two projects differ, so that neither side finds the other's layers in the engine that they share. */
     private void writeFiles() throws IOException {
-        var home = programs.home();
+        var home = engine.home();
         Files.writeString(home.resolve("web.yaml"), DEFINITION);
         Files.writeString(home.resolve("policy.json"), """
                 {"default": {}, "image_users": ["*"], "protect_services": {"ingress_addresses": ["%s"]}}""".formatted(ADDRESS));

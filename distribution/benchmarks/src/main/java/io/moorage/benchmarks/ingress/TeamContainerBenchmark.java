@@ -1,8 +1,9 @@
 package io.moorage.benchmarks.ingress;
 
 import static io.moorage.benchmarks.ingress.FirewallBenchmark.median;
+import static io.moorage.benchmarks.peer.PrivateDocker.ADDRESS;
 
-import io.moorage.benchmarks.peer.Programs;
+import io.moorage.benchmarks.peer.PrivateDocker;
 import io.moorage.benchmarks.report.Report;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -21,15 +22,11 @@ import java.util.concurrent.locks.LockSupport;
  * its own Docker engine, and needs its own network and mount namespaces.
  */
 public final class TeamContainerBenchmark {
-    private static final String ADDRESS = "192.0.2.1";
     private static final Duration START_MAX = Duration.ofMinutes(1);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
     private static final String START = """
-            chmod 755 .; ip address add $ADDRESS dev lo; ip address add 192.0.2.2 dev lo
-            mkdir -p /run/containerd; mount -t tmpfs none /run/containerd; echo '{}' >daemon.json
-            dockerd -H $DOCKER_HOST --config-file daemon.json --data-root ~/docker --exec-root ~/run --pidfile ~/docker.pid >docker.log 2>&1 &
-            timeout 60 sh -c 'until docker ps >/dev/null 2>&1; do sleep 0.2; done' || { cat docker.log; exit 1; }
+            ip address add 192.0.2.2 dev lo
             mkdir -p image/etc; mkdir -p -m 777 image/var/lib/nginx; cp nginx.conf image
             cp -L --parents /usr/sbin/nginx $(ldd /usr/sbin/nginx | grep -o '/[^ ]*') image
             echo nobody:x:65534:65534::/: >image/etc/passwd; echo nogroup:x:65534: >image/etc/group
@@ -54,11 +51,6 @@ public final class TeamContainerBenchmark {
             "nft delete $(cat table); nsenter --net=container nft delete table inet moorage_container";
     private static final String LOAD_RULES = "nft -f ./host.nft; nsenter --net=container nft -f ./container.nft";
 
-    private static final String STOP = """
-            "$MOOR" down --purge
-            pid=$(cat docker.pid) && kill $pid && timeout 60 tail --pid=$pid -f /dev/null
-            umount -q run/netns/default docker; true""";
-
     /** The name is also the role. */
     private record Service(String name, int hostPort) {
         String url() {
@@ -69,34 +61,25 @@ public final class TeamContainerBenchmark {
     private static final Service CONFINED = new Service("confined", 31_000);
     private static final Service BRIDGED = new Service("bridged", 31_001);
 
-    private final Programs programs;
+    private final PrivateDocker engine;
     private final Report report;
 
     public TeamContainerBenchmark(String launcher, Path home, Report report) {
-        this.programs = new Programs(
-                home,
-                Map.of(
-                        "MOOR",
-                        launcher,
-                        "ADDRESS",
-                        ADDRESS,
-                        "MOOR_WATCH",
-                        "0s",
-                        "DOCKER_HOST",
-                        "unix://" + home.resolve("docker.sock")));
+        engine = new PrivateDocker(launcher, home, Map.of("MOOR_WATCH", "0s"));
         this.report = report;
     }
 
     public void measure(Wrk wrk, int rounds) throws IOException, InterruptedException {
-        writeFiles(programs.home());
+        writeFiles(engine.home());
         try {
-            shell(START);
-            shell(QUICK_ARP);
+            engine.start();
+            engine.shell(START);
+            engine.shell(QUICK_ARP);
             measureStarts(rounds);
-            shell(SAVE_RULES + "\n" + DELETE_RULES);
+            engine.shell(SAVE_RULES + "\n" + DELETE_RULES);
             measureThroughput(wrk, rounds);
         } finally {
-            programs.run("bash", "-c", STOP);
+            engine.stop();
         }
     }
 
@@ -116,7 +99,7 @@ public final class TeamContainerBenchmark {
     /** Returns the time from the request for an instance to its first response. */
     private double startMillis(Service service) throws IOException, InterruptedException {
         scale(service, 0);
-        shell("timeout 60 sh -c 'until [ $(docker ps -aq | wc -l) = 1 ]; do sleep 0.2; done'");
+        engine.shell("timeout 60 sh -c 'until [ $(docker ps -aq | wc -l) = 1 ]; do sleep 0.2; done'");
         long start = System.nanoTime();
         scale(service, 1);
         while (!responds(service)) {
@@ -130,7 +113,7 @@ public final class TeamContainerBenchmark {
     }
 
     private void scale(Service service, int instances) throws IOException, InterruptedException {
-        shell(
+        engine.shell(
                 "curl -q -sS --fail-with-body --noproxy '*' -X PUT -H content-type:application/json -d '{\"instances\": %d}' '127.0.0.1:5050/v2/apps/%s?force=true'"
                         .formatted(instances, service.name()));
     }
@@ -169,18 +152,14 @@ public final class TeamContainerBenchmark {
     }
 
     private double rateWithRules(Wrk wrk, Service service) throws IOException, InterruptedException {
-        shell(LOAD_RULES);
+        engine.shell(LOAD_RULES);
         double rate = rate(wrk, service);
-        shell(DELETE_RULES);
+        engine.shell(DELETE_RULES);
         return rate;
     }
 
     private static double rate(Wrk wrk, Service service) throws IOException, InterruptedException {
         return wrk.run(service.url(), true).perSecond();
-    }
-
-    private void shell(String script) throws IOException, InterruptedException {
-        programs.run("bash", "-ec", script);
     }
 
     private static void writeFiles(Path home) throws IOException {
