@@ -36,6 +36,7 @@ import picocli.CommandLine.Spec;
             RehearseCommand.class,
             RestartCommand.class,
             SavingsCommand.class,
+            ServeCommand.class,
             ServicesCommand.class,
             SharingCommand.class,
             SimulateCommand.class,

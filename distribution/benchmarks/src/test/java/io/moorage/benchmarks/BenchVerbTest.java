@@ -111,6 +111,15 @@ class BenchVerbTest {
     }
 
     @Test
+    void shouldRejectInvalidOptionsBeforeDownloadingAModel() {
+        assertThat(moor("bench", "serve", "--rounds", "0")).isEqualTo(2);
+        assertThat(moor("bench", "serve", "--cases", "wake,train")).isEqualTo(2);
+        assertThat(moor("bench", "serve", "--against", home.toString())).isEqualTo(2);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("1 to 100 rounds", "'train'", "is not a file");
+        assertThat(home.resolve(".cache")).doesNotExist();
+    }
+
+    @Test
     void shouldRejectAnUnknownPeer() {
         assertThat(moor("bench", "peer", "consul")).isEqualTo(2);
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("Unknown peer 'consul'");

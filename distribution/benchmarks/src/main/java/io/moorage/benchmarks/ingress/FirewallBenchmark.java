@@ -73,7 +73,7 @@ public final class FirewallBenchmark {
         return wrk.run(URL + load.path(), load.keepAlive()).perSecond();
     }
 
-    static double median(List<Double> values) {
+    public static double median(List<Double> values) {
         var sorted = values.stream().sorted().toList();
         return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
     }

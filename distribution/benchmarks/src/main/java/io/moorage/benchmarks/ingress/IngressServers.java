@@ -23,7 +23,7 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /** Starts the backend and HAProxy on loopback, with their files in one directory. */
 public record IngressServers(Path directory) {
-    static final String HOST = "localhost";
+    public static final String HOST = "localhost";
 
     private static final int BODY_BYTES = 1_024;
 
@@ -55,11 +55,21 @@ public record IngressServers(Path directory) {
     }
 
     Process nginx(int port) throws IOException {
-        return nginx("listen 127.0.0.1:%d; location / { return 200 \"%s\"; }".formatted(port, "x".repeat(BODY_BYTES)));
+        return nginx(backend(port));
+    }
+
+    /** Returns the content of a server block that answers every request with 1 KiB. */
+    public static String backend(int port) {
+        return "listen 127.0.0.1:%d; location / { return 200 \"%s\"; }".formatted(port, "x".repeat(BODY_BYTES));
     }
 
     /** Starts nginx with one server block of this content. */
     public Process nginx(String server) throws IOException {
+        return start(nginxCommand(server));
+    }
+
+    /** Writes the configuration, and returns the command that starts nginx with it. */
+    public String[] nginxCommand(String server) throws IOException {
         var config = Files.writeString(directory.resolve("nginx.conf"), """
                 daemon off;
                 master_process off;
@@ -76,7 +86,7 @@ public record IngressServers(Path directory) {
                   server { %s }
                 }
                 """.formatted(server));
-        return start("nginx", "-e", "stderr", "-p", directory.toString(), "-c", config.toString());
+        return new String[] {path("nginx"), "-e", "stderr", "-p", directory.toString(), "-c", config.toString()};
     }
 
     /**
@@ -104,17 +114,20 @@ public record IngressServers(Path directory) {
                   http-reuse always
                   server one 127.0.0.1:%d
                 """.formatted(httpPort, httpsPort, pem, HOST, backendPort));
-        return start("haproxy", "-db", "-f", config.toString());
+        return start(path("haproxy"), "-db", "-f", config.toString());
     }
 
     Path log(String program) {
         return directory.resolve(program + ".log");
     }
 
-    private Process start(String... command) {
-        var program = command[0];
+    private static String path(String program) {
         var system = Path.of("/usr/sbin", program);
-        command[0] = Files.isExecutable(system) ? system.toString() : program;
+        return Files.isExecutable(system) ? system.toString() : program;
+    }
+
+    private Process start(String... command) {
+        var program = String.valueOf(Path.of(command[0]).getFileName());
         try {
             return new ProcessBuilder(command)
                     .redirectErrorStream(true)

@@ -13,10 +13,10 @@ public record Wrk(int connections, int seconds) {
             Pattern.compile("(?s)99%\\s+([\\d.]+)(us|ms|s)\\s+(\\d+) requests in.*Requests/sec:\\s+([\\d.]+)");
     private static final Map<String, Double> MILLIS = Map.of("us", 0.001, "ms", 1.0, "s", 1_000.0);
 
-    record Result(long requests, double perSecond, double p99Millis) {}
+    public record Result(long requests, double perSecond, double p99Millis) {}
 
     /** Throws if a request fails. */
-    Result run(String url, boolean keepAlive) throws IOException, InterruptedException {
+    public Result run(String url, boolean keepAlive) throws IOException, InterruptedException {
         var command = new ArrayList<>(
                 List.of("wrk", "-t1", "-c" + connections, "-d" + seconds, "--timeout", "30s", "--latency"));
         if (!keepAlive) {
