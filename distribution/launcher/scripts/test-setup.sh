@@ -29,6 +29,8 @@ nginx      | nginx_there      | nginx-light        | -             | nginx (for 
 mkfs       | mkfs_there       | btrfs-progs xfsprogs e2fsprogs | - | mkfs for btrfs, XFS and ext4 (for copies of volumes)
 moto       | moto_tools_there | python3-venv iproute2 | -          | Python with venv (to install moto, which imitates EC2)
 compose    | find_compose     | -                  | -             | micromamba (to install Docker Compose)
+onnx       | python_there     | python3-venv git   | -             | Python with venv (to download ONNX Runtime)
+onnx       | find_onnx        | -                  | -             | access to PyPI and Hugging Face (for ONNX Runtime and a model)
 pytorch    | find_pytorch     | -                  | -             | micromamba (to install PyTorch and Jupyter)
 traefik    | find_traefik     | -                  | -             | micromamba (to install Traefik, grpcurl and gRPC for Python)
 traefik    | pebble_there     | pebble openssl     | -             | Pebble (a test server for ACME)
@@ -126,6 +128,23 @@ find_pytorch() {
   say "moor: installing PyTorch and Jupyter into .build/pytorch (log: .build/setup.log)."
   micromamba create -y -p "$directory" -c conda-forge pytorch-cpu python=3.12 'libblas=*=*openblas' notebook \
     >>"$root/.build/setup.log" 2>&1 </dev/null
+}
+
+# The guide that serves a model runs without a network.
+find_onnx() {
+  local directory=$root/.build/onnx file
+  local model=${HF_ENDPOINT:-https://huggingface.co}/Xenova/all-MiniLM-L6-v2/resolve/751bff37182d3f1213fa05d7196b954e230abad9
+  if cmp -s "$root/examples/model/requirements.txt" "$directory/requirements.txt"; then return; fi
+  [ "$setup" != no ] && [ -z "${MOOR_NO_SETUP:-}" ] || return 1
+  say "moor: downloading ONNX Runtime and a model into .build/onnx (log: .build/setup.log)."
+  {
+    for file in tokenizer.json onnx/model.onnx onnx/model_quantized.onnx; do
+      curl -fsSL --create-dirs -o "$directory/model/$file" "$model/$file" || return 1
+    done
+    /usr/bin/python3 -m venv "$directory/venv" &&
+      "$directory/venv/bin/pip" download -d "$directory/wheels" -r "$root/examples/model/requirements.txt" &&
+      cp "$root/examples/model/requirements.txt" "$directory"
+  } >>"$root/.build/setup.log" 2>&1 </dev/null
 }
 
 find_compose() {

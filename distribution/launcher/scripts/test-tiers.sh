@@ -2,7 +2,7 @@
 # Divides the tests that CI runs into the quick tier and the system tier. Sourced by test.sh.
 
 # A test with one of these tags is in the system tier. All but the first name a tool that it needs.
-SYSTEM_TAGS="system docker buildah registry browser root hosts compose isolation redis nginx postgres moto pebble prometheus pytorch restic seaweedfs traefik tzdata uv"
+SYSTEM_TAGS="system docker buildah registry browser root hosts compose isolation redis nginx postgres moto onnx pebble prometheus pytorch restic seaweedfs traefik tzdata uv"
 # "./moor check" runs the tests of this module.
 RULES_MODULE=distribution/architecture-tests
 

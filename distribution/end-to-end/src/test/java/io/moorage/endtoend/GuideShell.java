@@ -48,7 +48,11 @@ final class GuideShell {
     }
 
     void addToPath(Path programs) {
-        host = host.with("PATH", programs + ":" + host.environment().get("PATH"));
+        set("PATH", programs + ":" + host.environment().get("PATH"));
+    }
+
+    void set(String variable, String value) {
+        host = host.with(variable, value);
     }
 
     void follow(Guide guide) throws IOException {

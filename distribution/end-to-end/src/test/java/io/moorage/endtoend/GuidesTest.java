@@ -96,6 +96,17 @@ class GuidesTest {
         }
     }
 
+    @Tag("full")
+    @Tag("scenarios")
+    @Tag("onnx")
+    @Tag("uv")
+    @ParameterizedTest
+    @ValueSource(strings = "model")
+    void shouldCompleteAGuideWithAModel(String name) throws Exception {
+        ModelMirror.start(shell);
+        follow(name);
+    }
+
     private void follow(String name) throws IOException {
         var steps = Tutorial.read(Files.readString(page(name))).steps();
         assertThat(steps)
