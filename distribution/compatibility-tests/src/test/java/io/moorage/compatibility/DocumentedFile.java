@@ -6,7 +6,7 @@ import io.moorage.api.bundle.BundleManifest;
 import io.moorage.cli.workload.definition.Definition;
 import io.moorage.cli.workload.definition.DefinitionFile;
 import io.moorage.cli.workload.definition.PassedVariables;
-import io.moorage.cli.workload.prepare.Builds;
+import io.moorage.cli.workload.prepare.Preparations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -77,10 +77,7 @@ record DocumentedFile(String name, String text) {
             PassedVariables.expand(definition.json(), Map.of(), warnings);
             Definition.localWorkdirs(definition.json())
                     .forEach(holder -> holder.put("workdir", BundleManifest.idOf("0".repeat(64))));
-            var builds = new Builds();
-            Definition.tasks(definition.json()).stream()
-                    .filter(builds::appliesTo)
-                    .forEach(builds::stub);
+            Preparations.stub(definition.json());
         }
         return definitions;
     }

@@ -14,16 +14,7 @@ import java.util.List;
 
 /** Prepares all local inputs of the definitions of one command, before any of them is submitted. */
 public final class Preparations {
-    /** In the order in which they run. The check of stored images is first, so that it sees only those that the user has named. */
-    private final List<Preparation> all = List.of(
-            new StoredImages(),
-            new ModelPins(),
-            new Builds(),
-            new LocalImages(),
-            new PythonLocks(),
-            new Workdirs(),
-            new Uploads());
-
+    private final List<Preparation> all = create();
     private final Verb verb;
     private final MasterClient master;
     private final JobRunner jobs;
@@ -36,6 +27,23 @@ public final class Preparations {
         this.jobs = jobs;
         this.dryRun = dryRun;
         this.replace = replace;
+    }
+
+    /** In the order in which they run. The check of stored images is first, so that it sees only those that the user has named. */
+    private static List<Preparation> create() {
+        return List.of(
+                new StoredImages(),
+                new ModelPins(),
+                new Builds(),
+                new LocalImages(),
+                new PythonLocks(),
+                new Workdirs(),
+                new Uploads());
+    }
+
+    /** Replaces a definition's local inputs with valid values that refer to nothing. */
+    public static void stub(ObjectNode definition) {
+        create().forEach(preparation -> tasks(definition, preparation).forEach(preparation::stub));
     }
 
     /** Changes the definitions in place. */
@@ -91,7 +99,7 @@ public final class Preparations {
         if (definition.isNative()) {
             probe.remove(List.of("after", "source"));
         }
-        all.forEach(preparation -> tasks(probe, preparation).forEach(preparation::stub));
+        stub(probe);
         var known = definition.isStored()
                 ? master.get(MasterClient.path("/moorage/v1/batch/_stored", definition.id()))
                 : dryRun(definition, probe);
