@@ -4,6 +4,7 @@ import static io.moorage.endtoend.MultiHostCluster.GATEWAY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.testing.Await;
+import io.moorage.testing.MoorProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
