@@ -51,6 +51,20 @@ class RequestScalingTest extends RequestScenario {
     }
 
     @Test
+    void shouldReportAWakeAsOrdinaryDemandAndNothingDuringSleep() {
+        deploy("web");
+        pass(32);
+        assertThat(host.sharing().demands()).isEmpty();
+
+        load("web", 0, 5_000);
+
+        assertThat(host.sharing().demands()).singleElement().satisfies(demand -> {
+            assertThat(demand.id()).isEqualTo("/web");
+            assertThat(demand.shapes().getFirst().count()).isEqualTo(3);
+        });
+    }
+
+    @Test
     void shouldNotWakeForALateReportOfFinishedRequests() {
         deploy("web");
         pass(32);
