@@ -76,6 +76,9 @@ class SleepingDeploymentTest extends RequestScenario {
         assertThat(progress().get("state").asText()).isEqualTo("awaiting-promotion");
 
         load("web", 0, 1);
+        host.offer();
+        assertThat(running()).isNotEmpty().isEqualTo(running("web"));
+        assertThat(progress().get("state").asText()).isEqualTo("awaiting-promotion");
         pass(20);
         assertThat(running("web")).hasSize(1);
         assertThat(running("next")).hasSize(1);

@@ -128,6 +128,9 @@ record ScaleActions(
     void sleep(ScaledService service, String reason) {
         decisions.add(service.id, turn.now(), service.count(), 0, reason);
         setCount(service, service.policy().minAwake());
+        if (service.awaitsPromotion()) {
+            new Sleep(engine.state()).keepCanariesProven(service.app());
+        }
         new Sleep(engine.state()).begin(service.app(), service.proven(), turn.now());
         service.demand.forgetNeeds();
         service.wokeAt = Optional.empty();

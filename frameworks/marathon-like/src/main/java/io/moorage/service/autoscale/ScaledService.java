@@ -104,6 +104,11 @@ final class ScaledService {
                 .orElseGet(() -> !engine.progress(id).complete());
     }
 
+    boolean awaitsPromotion() {
+        return engine.state().stepOf(id).filter(Deployment.Step::canary).isPresent()
+                && engine.progress(id).reached();
+    }
+
     /** Returns whether the version has worked, so that its deployment need not wake the service again. */
     boolean proven() {
         return failure.isEmpty()

@@ -163,7 +163,8 @@ final class AppPlanner {
                 instance -> earlier.map(version -> version.matches(instance)).orElse(true);
         int oldMissing = converge(old, select(old, proven).size() >= wanted ? proven : instance -> true, wanted);
         boolean restore = oldMissing > 0 && earlier.isPresent();
-        if (restore && newMissing > 0) {
+        // A service that wakes needs its proven version first.
+        if (restore && newMissing > 0 && !(old.isEmpty() && app.definition().canSleep())) {
             long slot = now.getEpochSecond() / ALTERNATE_SECONDS;
             reviewAt = Instant.ofEpochSecond((slot + 1) * ALTERNATE_SECONDS);
             restore = slot % 2 == 0;

@@ -93,6 +93,12 @@ final class DeploymentRunner {
         var plan = asleep.or(() -> planner.map(app -> held
                         ? app.reviewedAt(now.plus(DEPENDENCY_POLL)).waiting(serving)
                         : plan(app, deployment, step, serving)))
+                .map(own -> step.canary()
+                                && state.app(id)
+                                        .filter(new Sleep(state)::hasProvenCanaries)
+                                        .isPresent()
+                        ? own.atGoal()
+                        : own)
                 .orElseGet(() -> Plan.removal(state.instances(id)));
         int seconds = recovered && !held && step.stage() == deployment.stage() && !deployment.halted()
                 ? rollout(id).progressDeadlineSeconds()

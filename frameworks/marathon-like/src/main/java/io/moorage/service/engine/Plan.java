@@ -26,7 +26,11 @@ record Plan(
         Instant reviewAt) {
     /** Stops all instances. The deployment completes only if the version has been proven. */
     static Plan asleep(List<Instance> instances, boolean proven) {
-        return new Plan(removal(instances).stop(), 0, Optional.empty(), 0, 0, proven, Instant.MAX);
+        return new Plan(removal(instances).stop(), 0, Optional.empty(), 0, proven ? 0 : 1, proven, Instant.MAX);
+    }
+
+    Plan atGoal() {
+        return new Plan(stop, launch, earlier, Math.max(available, goal), goal, complete, reviewAt);
     }
 
     static Plan removal(List<Instance> instances) {

@@ -28,6 +28,15 @@ public record Sleep(ServiceState state) {
                 state.history(app.id()).withSleep(Optional.of(new AppHistory.Asleep(app.version(), now, proven))));
     }
 
+    /** Keeps available canaries ready for promotion, although they stop and start with the service. */
+    public void keepCanariesProven(App app) {
+        state.put(app.id(), state.history(app.id()).withProvenCanaries(app.version()));
+    }
+
+    boolean hasProvenCanaries(App app) {
+        return state.history(app.id()).provenCanaries().equals(Optional.of(app.version()));
+    }
+
     public void end(AppId id) {
         if (state.history(id).asleep().isPresent()) {
             state.put(id, state.history(id).withSleep(Optional.empty()));

@@ -95,7 +95,7 @@ record AppDescription(Verb verb, Services services, App app) {
         field("DNS name", names.name().orElse("none"));
         names.shortenedSrvName().ifPresent(name -> field("SRV name", name));
         names.warnings().forEach(verb::warn);
-        PublishedAddresses.print(service, this::field);
+        PublishedAddresses.print(service, app.asleep(), this::field);
         ProxyRoutes.print(services.master(), service, this::field);
     }
 

@@ -49,7 +49,7 @@ public final class Pod extends WorkloadReport implements Deployable {
         Origin.of(client().master().get(MasterClient.path("/v2/pods", id())).json())
                 .ifPresent(origin -> verb.say("Imported from " + origin.source()));
         services().discovery(id()).ifPresent(found -> {
-            PublishedAddresses.print(found, field);
+            PublishedAddresses.print(found, false, field);
             ProxyRoutes.print(client().master(), found, field);
         });
         services().warnOfDnsConflicts(id(), verb);

@@ -14,7 +14,7 @@ final class PublishedAddresses {
     private PublishedAddresses() {}
 
     /** Prints labelled lines for a response of {@code /v2/discovery/apps/ID}. */
-    static void print(JsonNode discovery, BiConsumer<String, String> field) {
+    static void print(JsonNode discovery, boolean asleep, BiConsumer<String, String> field) {
         var published = discovery.path("published");
         boolean confined = discovery.at("/protection/ownNetwork").asBoolean();
         boolean otherPorts = confined || published.path("otherPorts").asBoolean();
@@ -29,7 +29,10 @@ final class PublishedAddresses {
         for (var port : published.path("ports")) {
             var stable = String.join(", ", Json.texts(port.path("stablePorts")));
             var name = "%s %s".formatted(port.path("name").asText(), stable).strip();
-            field.accept("addresses", (name.isEmpty() ? "" : name + " -> ") + addresses(port.path("addresses")));
+            field.accept(
+                    "addresses",
+                    (name.isEmpty() ? "" : name + " -> ")
+                            + (asleep ? "none while it sleeps" : addresses(port.path("addresses"))));
         }
         if (!published.path("visibleTo").isEmpty()) {
             field.accept("visible to", String.join(", ", Json.texts(published.path("visibleTo"))));

@@ -3,6 +3,8 @@ package io.moorage.cli.workload.service;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.command.Verb;
 import io.moorage.cli.text.Words;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.function.BiConsumer;
@@ -83,8 +85,8 @@ record ScalingDescription(Verb verb, BiConsumer<String, String> field) {
                     "saved",
                     state.path("savedHours")
                             .propertyStream()
-                            .map(one -> String.format(
-                                    Locale.ROOT, "%.2f %s-hours", one.getValue().asDouble(), unit(one.getKey())))
+                            .map(one -> "%s %s-hours"
+                                    .formatted(rounded(one.getValue().asDouble()), unit(one.getKey())))
                             .collect(Collectors.joining(
                                     ", ",
                                     "",
@@ -92,6 +94,15 @@ record ScalingDescription(Verb verb, BiConsumer<String, String> field) {
                                             .formatted(Words.duration(Duration.ofSeconds(
                                                     state.path("asleepSeconds").asLong()))))));
         }
+    }
+
+    private static String rounded(double hours) {
+        return hours >= 1
+                ? String.format(Locale.ROOT, "%.1f", hours)
+                : BigDecimal.valueOf(hours)
+                        .round(new MathContext(2))
+                        .stripTrailingZeros()
+                        .toPlainString();
     }
 
     private static String unit(String resource) {

@@ -18,7 +18,7 @@ class PublishedAddressesTest {
                 {"protection": {"metricsPorts": ["metrics"], "monitoringRoles": %s, "monitoringAddresses": %s}}""".formatted(roles, addresses);
         var fields = new HashMap<String, String>();
 
-        PublishedAddresses.print(Json.read(discovery), fields::put);
+        PublishedAddresses.print(Json.read(discovery), false, fields::put);
 
         assertThat(fields).containsOnlyKeys("protected", "monitoring");
         assertThat(fields.get("monitoring")).startsWith(line);

@@ -14,19 +14,21 @@ import java.util.stream.Stream;
  * @param outcomes the newest version first
  * @param finished the instances that are not replaced
  * @param asleep has no effect on other versions than its own
+ * @param provenCanaries the version whose canaries were available when the service fell asleep
  */
 public record AppHistory(
         Optional<LaunchDelay> delay,
         List<Exit> exits,
         List<Outcome> outcomes,
         Optional<Finished> finished,
-        Optional<Asleep> asleep) {
+        Optional<Asleep> asleep,
+        Optional<Instant> provenCanaries) {
     /** The number of versions of an app that are kept. */
     public static final int VERSIONS_MAX = 50;
 
     public static final int EXITS_MAX = 10;
-    public static final AppHistory NONE =
-            new AppHistory(Optional.empty(), List.of(), List.of(), Optional.empty(), Optional.empty());
+    public static final AppHistory NONE = new AppHistory(
+            Optional.empty(), List.of(), List.of(), Optional.empty(), Optional.empty(), Optional.empty());
 
     /** The result of deploying a version. Without a failure, the version became healthy. */
     public record Outcome(Instant version, Optional<String> failure) {}
@@ -46,19 +48,23 @@ public record AppHistory(
         var kept = new ArrayList<Exit>();
         kept.add(exit);
         exits.stream().limit(EXITS_MAX - 1).forEach(kept::add);
-        return new AppHistory(delay, kept, outcomes, finished, asleep);
+        return new AppHistory(delay, kept, outcomes, finished, asleep, provenCanaries);
     }
 
     public AppHistory with(Optional<LaunchDelay> changed) {
-        return new AppHistory(changed, exits, outcomes, finished, asleep);
+        return new AppHistory(changed, exits, outcomes, finished, asleep, provenCanaries);
     }
 
     public AppHistory withSleep(Optional<Asleep> changed) {
-        return new AppHistory(delay, exits, outcomes, finished, changed);
+        return new AppHistory(delay, exits, outcomes, finished, changed, provenCanaries);
+    }
+
+    public AppHistory withProvenCanaries(Instant version) {
+        return new AppHistory(delay, exits, outcomes, finished, asleep, Optional.of(version));
     }
 
     public AppHistory with(Finished changed) {
-        return new AppHistory(delay, exits, outcomes, Optional.of(changed), asleep);
+        return new AppHistory(delay, exits, outcomes, Optional.of(changed), asleep, provenCanaries);
     }
 
     public AppHistory with(Outcome outcome) {
@@ -69,7 +75,7 @@ public record AppHistory(
                 kept.add(earlier);
             }
         }
-        return new AppHistory(delay, exits, kept, finished, asleep);
+        return new AppHistory(delay, exits, kept, finished, asleep, provenCanaries);
     }
 
     public Optional<Outcome> outcome(Instant version) {

@@ -226,6 +226,7 @@ public final class StateCodec {
         history.finished()
                 .ifPresent(finished ->
                         time(json.putObject("finished").put("count", finished.count()), "version", finished.version()));
+        history.provenCanaries().ifPresent(version -> time(json, "provenCanaries", version));
         history.asleep().ifPresent(asleep -> {
             var written = json.putObject("asleep").put("proven", asleep.proven());
             time(written, "version", asleep.version());
@@ -268,7 +269,7 @@ public final class StateCodec {
                         time(at, "version"),
                         time(at, "since"),
                         at.path("proven").booleanValue()));
-        return new AppHistory(delay, exits, outcomes, finished, asleep);
+        return new AppHistory(delay, exits, outcomes, finished, asleep, optionalTime(json, "provenCanaries"));
     }
 
     private static Exit readExit(JsonNode json) {
