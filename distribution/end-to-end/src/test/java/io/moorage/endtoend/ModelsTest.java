@@ -173,6 +173,15 @@ class ModelsTest {
                 models: {w: 'hf://org/shared'}
                 steps: {one: {command: test -s w/model.bin}}
                 """));
+        shell.output(run("red", """
+                kind: job
+                id: nightly
+                schedule: 0 0 1 1 *
+                array: 2
+                command: cat w/model.bin
+                models: {w: 'hf://org/shared'}
+                """) + " && moor jobs nightly --now");
+        shell.await("moor logs nightly", "shared weights");
         assertThat(hub.downloads("org/shared", "model.bin")).isEqualTo(1);
     }
 
