@@ -37,7 +37,7 @@ final class ServeCommand implements Callable<Integer> {
             names = "--cases",
             split = ",",
             paramLabel = "NAME",
-            description = "wake, step, proxy, or defaults for the step with Ray's defaults (default: all)")
+            description = "wake, step, proxy, or defaults for the step with Ray's defaults (default: the first three)")
     private List<ServeBenchmark.Case> cases = new ArrayList<>();
 
     @Option(
@@ -69,9 +69,7 @@ final class ServeCommand implements Callable<Integer> {
         report.put("rounds", rounds);
         try (var cluster = BenchCluster.in(data, parent.surroundings(), parent.tls(report))) {
             new ServeBenchmark(cluster, downloads, rounds, report)
-                    .measure(
-                            cases.isEmpty() ? EnumSet.allOf(ServeBenchmark.Case.class) : EnumSet.copyOf(cases),
-                            against);
+                    .measure(cases.isEmpty() ? ServeBenchmark.Case.usual() : EnumSet.copyOf(cases), against);
         }
         report.print();
         return 0;

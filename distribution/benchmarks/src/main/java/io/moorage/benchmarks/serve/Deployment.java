@@ -18,9 +18,8 @@ record Deployment(String url, Instances instances) {
         Thread.sleep(SETTLING);
     }
 
-    /** Waits until it has no instance, and returns the nanoseconds that the next request takes. */
+    /** Returns the nanoseconds that a request takes. The deployment must have no instance. */
     long wake(ModelClient client) throws IOException, InterruptedException {
-        awaitInstances(0);
         long start = System.nanoTime();
         client.request(url, Duration.ZERO);
         return System.nanoTime() - start;

@@ -17,7 +17,8 @@ record ProxyCost(MoorageServe moorage, ServeFiles files, Report report) {
     private static final String ID = "plain";
     private static final int BACKEND_PORT = 31_999;
     private static final int WARM_UP_RUNS = 5;
-    private static final Wrk WRK = new Wrk(64, 1);
+    private static final Wrk WARM_UP = new Wrk(64, 3);
+    private static final Wrk MEASURED = new Wrk(64, 2);
 
     /** @param against the launcher of the second proxy, if it is another build's */
     void measure(Optional<Path> against, int pairs) throws IOException, InterruptedException {
@@ -38,9 +39,13 @@ record ProxyCost(MoorageServe moorage, ServeFiles files, Report report) {
         for (int pair = -WARM_UP_RUNS; pair < pairs; pair++) {
             // The order changes, so that a drift favors neither.
             boolean scaledFirst = pair % 2 == 0;
-            double first = WRK.run(scaledFirst ? scaled : baseline, true).perSecond();
-            double second = WRK.run(scaledFirst ? baseline : scaled, true).perSecond();
+            var wrk = pair < 0 ? WARM_UP : MEASURED;
+            double first = wrk.run(scaledFirst ? scaled : baseline, true).perSecond();
+            double second = wrk.run(scaledFirst ? baseline : scaled, true).perSecond();
             if (pair >= 0) {
+                if (first == 0 || second == 0) {
+                    throw new IOException("A proxy completed no request in a run. Use an idle host.");
+                }
                 rates.add(scaledFirst ? first : second);
                 baselineRates.add(scaledFirst ? second : first);
                 losses.add(100 * (1 - rates.getLast() / baselineRates.getLast()));

@@ -16,7 +16,7 @@ import java.util.Set;
 /** Wakes and scales the same model in Moorage and then in Ray Serve. Only one system runs at a time. */
 public final class ServeBenchmark {
     private static final int WAKES_PER_ROUND = 2;
-    private static final int PROXY_PAIRS_PER_ROUND = 5;
+    private static final int PROXY_PAIRS_PER_ROUND = 3;
     private static final Duration CONNECT_INTERVAL = Duration.ofMillis(1);
 
     /** The names are those of the command line. */
@@ -24,7 +24,12 @@ public final class ServeBenchmark {
         wake,
         step,
         defaults,
-        proxy
+        proxy;
+
+        /** Ray's defaults mostly wait, so they are measured only on request. */
+        public static Set<Case> usual() {
+            return Set.of(wake, step, proxy);
+        }
     }
 
     /** Supplies a service that returns to one instance. */
@@ -105,9 +110,10 @@ public final class ServeBenchmark {
                 var deployment = ray.deploy(0, 1, RayServe.TUNED);
                 client.request(deployment.url(), Duration.ZERO);
                 var woken = new Figures();
-                for (int round = 1; round <= rounds * WAKES_PER_ROUND; round++) {
+                for (int round = 1; round <= rounds; round++) {
+                    deployment.awaitInstances(0);
                     woken.add(deployment.wake(client));
-                    report.progress("wakes, Ray Serve", round, rounds * WAKES_PER_ROUND);
+                    report.progress("wakes, Ray Serve", round, rounds);
                 }
                 report.latency("rayWake", "model: first response from zero, Ray Serve", woken);
             }
@@ -129,9 +135,9 @@ public final class ServeBenchmark {
         var woken = new Figures();
         var added = new Figures();
         for (int round = 1; round <= rounds * WAKES_PER_ROUND; round++) {
-            long wake = deployment.wake(client);
             deployment.awaitInstances(0);
             long start = startDirectly(command, client);
+            long wake = deployment.wake(client);
             direct.add(start);
             woken.add(wake);
             added.add(wake - start);
