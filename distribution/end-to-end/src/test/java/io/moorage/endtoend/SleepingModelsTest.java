@@ -144,7 +144,7 @@ class SleepingModelsTest {
             Files.writeString(models.resolve("m" + i + ".yaml"), MODEL.formatted(i));
         }
         team.output("""
-                openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout key.pem -out cert.pem -subj /CN=models \\
+                openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout key.pem -out cert.pem -subj /CN=m0.localhost \\
                   -addext subjectAltName=$(seq -s, -f DNS:m%g.localhost 0 9)
                 cat cert.pem key.pem | moor secret set models-tls
                 moor run --timeout 280 models""");
