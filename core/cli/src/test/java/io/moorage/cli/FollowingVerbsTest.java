@@ -73,6 +73,20 @@ class FollowingVerbsTest {
         assertThat(master.requests()).contains(REPORT);
     }
 
+    @ParameterizedTest
+    @CsvSource({"''", "'{\"taskId\":\"web.old\",\"state\":\"TASK_FAILED\"}'"})
+    void shouldShowTheLastInstanceOfASleepingService(String earlierExit) {
+        master.answer("GET /v2/apps/web", 200, """
+                {"app":{"id":"/web","instances":1,"tasksDesired":0,"tasks":[],
+                 "moorage.explain":{"asleepSince":"2026-11-22T11:00:00Z","lastExits":[%s]}}}""".formatted(earlierExit));
+        master.answer(HISTORY, 200, page(run(FIRST, "killed"), run("web.old", "failed")));
+        master.answer(file(FIRST), 200, "served\n").answer(file("web.old"), 200, "old\n");
+
+        var result = terminal.run("logs", "/web");
+
+        assertThat(result.output()).as(result.errors()).isEqualTo("served\n");
+    }
+
     @Test
     void shouldStopFollowingAServiceThatStaysFinished() throws IOException {
         // given a service that is suspended at first

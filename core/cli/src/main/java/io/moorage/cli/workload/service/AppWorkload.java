@@ -8,12 +8,14 @@ import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.command.Verb;
 import io.moorage.cli.explain.causes.PlacementPrinter;
 import io.moorage.cli.explain.causes.SecretWaits;
+import io.moorage.cli.tasks.client.PastTasks;
 import io.moorage.cli.tasks.client.Sandbox;
 import io.moorage.cli.tasks.client.Task;
 import io.moorage.cli.text.Words;
 import io.moorage.cli.volumes.VolumeCommands;
 import io.moorage.cli.workload.kind.ChangeOptions;
 import io.moorage.cli.workload.kind.Cluster;
+import io.moorage.protocol.api.HistoryApi.TaskRun;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -50,6 +52,12 @@ record AppWorkload(Services services, App found) implements Deployable {
         if (!started.isEmpty()
                 || (!app.tasks().isEmpty() && app.explanation().exits().isEmpty())) {
             return services.sandboxes(started.isEmpty() ? app.tasks() : started);
+        }
+        // The app's own list of exits leaves out the instances that were stopped for its sleep.
+        var history = new PastTasks(services.master()).of(plugin(), id());
+        var last = app.asleep() ? history.lastExit() : List.<TaskRun>of();
+        if (!last.isEmpty()) {
+            return last.stream().map(history::sandbox).toList();
         }
         return app.explanation().exits().stream()
                 .findFirst()
