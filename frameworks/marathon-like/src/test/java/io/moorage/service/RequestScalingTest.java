@@ -192,6 +192,25 @@ class RequestScalingTest extends RequestScenario {
     }
 
     @Test
+    void shouldExplainThatASlowExitDelaysAWakeAtTheMaximum() {
+        submit("web", "web", SCALE.replace("'max':3", "'max':1"));
+        pass(28);
+        for (int i = 0; i < 10; i++) {
+            poll();
+            host.advance(Duration.ofSeconds(1));
+        }
+
+        load("web", 0, 1);
+        host.offer();
+
+        assertThat(host.live()).singleElement().matches(task -> task.killWanted());
+        assertThat(state("web").get("status").asText()).contains("stopping instance", "SIGTERM");
+        pass(3);
+        assertThat(state("web").get("status").asText()).doesNotContain("SIGTERM");
+        assertThat(running("web")).hasSize(1);
+    }
+
+    @Test
     void shouldStayAwakeWhileAnOlderProxyCannotReportRequests() {
         deploy("web");
 

@@ -48,6 +48,8 @@ record RequestReport(ScaledService service, Instant now) {
         var sentences = new ArrayList<String>();
         if (service.asleep().isPresent()) {
             sentences.add("Asleep.");
+        } else if (service.awaitsExit()) {
+            sentences.add("Waiting for a stopping instance to exit. Make the program exit on SIGTERM, or raise 'max'.");
         } else if (!service.works()) {
             sentences.add(service.live().isEmpty() ? "Waiting for room to start." : "Starting.");
         } else if (load.waiting() > 0 && service.count() == service.policy().maxInstances()) {

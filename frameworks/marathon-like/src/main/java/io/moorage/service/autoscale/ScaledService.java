@@ -90,6 +90,16 @@ final class ScaledService {
         return engine.state().instances(id).stream().anyMatch(Instance::works);
     }
 
+    /** Returns whether stopping instances take all places that the maximum allows. */
+    boolean awaitsExit() {
+        return live().isEmpty()
+                && engine.ledger(id).isEmpty()
+                && engine.state().instances(id).stream()
+                                .filter(Instance::stopping)
+                                .count()
+                        >= policy().maxInstances();
+    }
+
     /** Returns whether a deployment waits for an instance of the service, rather than for a user or another service. */
     boolean proving() {
         var open = engine.state().deploymentOf(id).orElse(null);
