@@ -6,6 +6,8 @@ import io.moorage.api.TaskState;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Deployments of services that follow their requests, and their competition for room. */
 class SleepingDeploymentTest extends RequestScenario {
@@ -190,6 +192,21 @@ class SleepingDeploymentTest extends RequestScenario {
 
         assertThat(running("d")).isEmpty();
         assertThat(running()).hasSize(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"org/prod, org/dev, 3", "org, org/dev, 3", "org/prod, org, 2"})
+    void shouldTakeInstancesOnlyFromItsOwnRoleAndThoseBelow(String busyRole, String waitingRole, int kept) {
+        submit("busy", "busy", SCALE + ",'role':'%s'".formatted(busyRole));
+        pass(3);
+        load("busy", 12, 50);
+        pass(3);
+
+        submit("new", "new", SCALE + ",'role':'%s'".formatted(waitingRole));
+        pass(10);
+
+        assertThat(running("busy")).hasSize(kept);
+        assertThat(running("new")).hasSize(3 - kept);
     }
 
     @Test

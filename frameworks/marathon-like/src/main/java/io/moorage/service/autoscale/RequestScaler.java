@@ -274,8 +274,7 @@ public final class RequestScaler implements EngineListener {
         actions.evaluate(
                 service,
                 starved.stream()
-                        .filter(other ->
-                                !other.id.equals(service.id) && other.team().equals(service.team()))
+                        .filter(other -> other.mayDisplace(service))
                         .map(other -> other.id)
                         .toList());
         if (paused && service.pausedUntil.isEmpty()) {

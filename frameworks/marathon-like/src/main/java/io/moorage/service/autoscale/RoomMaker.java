@@ -94,7 +94,7 @@ final class RoomMaker {
             return false;
         }
         var candidates = team.stream()
-                .filter(other -> !other.id.equals(waiting.id) && other.asleep().isEmpty())
+                .filter(other -> waiting.mayDisplace(other) && other.asleep().isEmpty())
                 .flatMap(other -> other.live().stream()
                         .filter(instance -> helps(other, instance, waiting))
                         .map(instance -> new Candidate(other, instance.agentId())))

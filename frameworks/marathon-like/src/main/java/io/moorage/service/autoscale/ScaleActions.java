@@ -31,7 +31,7 @@ record ScaleActions(
 
     private static final Duration PAUSE_MIN = Duration.ofSeconds(1);
 
-    /** @param starved the other services of the team that have no room for their first instance */
+    /** @param starved the services that may displace this one, and have no room for their first instance */
     void evaluate(ScaledService service, List<AppId> starved) {
         var now = turn.now();
         if (service.suspended()) {

@@ -62,6 +62,11 @@ final class ScaledService {
         return role().value().split("/", 2)[0];
     }
 
+    /** A role beside or above its own may be another tenant, and has another quota. */
+    boolean mayDisplace(ScaledService other) {
+        return !other.id.equals(id) && other.role().within(role());
+    }
+
     int count() {
         return app().definition().instances();
     }
