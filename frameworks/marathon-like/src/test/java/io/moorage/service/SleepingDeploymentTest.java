@@ -210,6 +210,32 @@ class SleepingDeploymentTest extends RequestScenario {
     }
 
     @Test
+    void shouldNotShrinkABusyServiceForAHostPortThatNoAgentOffers() {
+        deploy("busy");
+        load("busy", 8, 0);
+        pass(3);
+
+        submit("new", "new", SCALE + ",'hostPort':9");
+        pass(10);
+
+        assertThat(running("new")).isEmpty();
+        assertThat(running("busy")).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"9, web", "31001, next"})
+    void shouldStopTheOldVersionOnlyForAHostPortThatItHolds(int newPort, String serving) {
+        submit("web", "web", SCALE + ",'hostPort':31001");
+        load("web", 1, 0);
+        pass(15);
+
+        submit("web", "next", SCALE + ",'hostPort':" + newPort);
+        pass(10);
+
+        assertThat(running()).hasSize(1).isEqualTo(running(serving));
+    }
+
+    @Test
     void shouldNotFreeCpusForAServiceThatLacksAGpu() {
         deploy("a");
 

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +40,7 @@ final class RoomMaker {
 
     private static final Duration ATTEMPTS_PERIOD = Duration.ofMinutes(1);
     private static final Set<Reason> COMMON_SHORTAGES = Set.of(Reason.CPUS, Reason.MEMORY, Reason.DISK);
+    private static final Set<Reason> SPECIAL_SHORTAGES = Set.of(Reason.GPUS, Reason.OTHER);
 
     private final ServiceEngine engine;
     private final Map<AppId, Attempt> attempts = new HashMap<>();
@@ -161,7 +163,10 @@ final class RoomMaker {
         var victim = candidates.stream()
                 .filter(one -> surplus(one.service()) > 0
                         && fitsInto(waiting.app(), one.service().app())
-                        && one.service().live().stream().allMatch(own -> engine.mayRunOn(waiting.app(), own.agentId())))
+                        && one.service().live().stream()
+                                .map(Instance::agentId)
+                                .allMatch(agent -> engine.mayRunOn(waiting.app(), agent)
+                                        && obstacle(waiting, agent).isEmpty()))
                 .max(Comparator.comparingInt(one -> surplus(one.service())));
         victim.map(Candidate::service).ifPresent(service -> {
             service.yieldsTo = Optional.of(waiting.id);
@@ -171,6 +176,28 @@ final class RoomMaker {
                     "'%s' needed room for its first instance.".formatted(waiting.id));
         });
         return victim;
+    }
+
+    /** Returns why an agent's last offer was unsuitable, unless it was only too small. */
+    private Optional<Reason> obstacle(ScaledService waiting, AgentId agent) {
+        return engine.ledger(waiting.id).stream()
+                .flatMap(ledger -> ledger.lastAnswers().stream())
+                .filter(answer -> answer.agentId().equals(agent))
+                .flatMap(answer -> answer.verdict() instanceof Verdict.No no ? Stream.of(no.reason()) : Stream.empty())
+                .filter(reason -> !COMMON_SHORTAGES.contains(reason) && !SPECIAL_SHORTAGES.contains(reason))
+                .findFirst();
+    }
+
+    /** An old instance may hold the host port that the new one needs. */
+    private boolean mayReplace(ScaledService waiting, App old, AgentId agent) {
+        var app = waiting.app();
+        return fitsInto(app, old)
+                && obstacle(waiting, agent)
+                        .map(reason -> reason == Reason.PORTS
+                                && old.definition()
+                                        .networking()
+                                        .equals(app.definition().networking()))
+                        .orElse(true);
     }
 
     private static boolean fitsInto(App app, App other) {
@@ -203,7 +230,7 @@ final class RoomMaker {
                 .filter(one -> !app.matches(one) && engine.mayRunOn(app, one.agentId()))
                 .filter(one -> engine.state()
                         .launched(one)
-                        .filter(old -> fitsInto(app, old))
+                        .filter(old -> mayReplace(waiting, old, one.agentId()))
                         .isPresent())
                 .findFirst();
         victim.ifPresent(one -> engine.commands().kill(actions.turn(), List.of(one)));
