@@ -21,6 +21,7 @@ class SleepingDeploymentTest extends RequestScenario {
         pass(14);
         assertThat(running()).hasSize(1).isEqualTo(running("next"));
         assertThat(host.get("/v2/deployments")).isEmpty();
+        assertThat(state("web").at("/decisions/0/reason").asText()).startsWith("Woken by a deployment");
 
         pass(32);
         assertThat(host.live()).isEmpty();
@@ -207,6 +208,18 @@ class SleepingDeploymentTest extends RequestScenario {
 
         assertThat(running("busy")).hasSize(kept);
         assertThat(running("new")).hasSize(3 - kept);
+    }
+
+    @Test
+    void shouldGiveTheRoomBackIfItShowsAnotherObstacle() {
+        deploy("busy");
+        load("busy", 12, 0);
+        pass(3);
+
+        submit("new", "new", SCALE + ",'hostPort':9");
+        pass(15);
+
+        assertThat(running("busy")).hasSize(3);
     }
 
     @Test

@@ -291,6 +291,9 @@ public final class RequestScaler implements EngineListener {
                 service.app().definition().spec().sizes(),
                 actions.turn().now())) {
             stats.store(service.id);
+            if (before > 0 && after > 0) {
+                decisions.add(service.id, actions.turn().now(), 0, after, "Woken by a deployment or a command.");
+            }
         }
         return after != before;
     }

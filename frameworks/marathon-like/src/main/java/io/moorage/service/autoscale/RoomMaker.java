@@ -84,6 +84,12 @@ final class RoomMaker {
         var now = actions.turn().now();
         int offers = offers(waiting.id);
         var last = Optional.ofNullable(attempts.computeIfPresent(waiting.id, (id, attempt) -> update(attempt, now)));
+        if (last.filter(attempt -> team.stream().anyMatch(other -> other.yieldsTo.equals(Optional.of(waiting.id)))
+                        && obstacle(waiting, attempt.agent()).isPresent())
+                .isPresent()) {
+            giveUp(waiting, last.get(), team);
+            return false;
+        }
         if (engine.unplacedSince(waiting.app(), now)
                         .filter(at -> !now.isBefore(at.plus(PATIENCE)))
                         .isEmpty()
@@ -119,6 +125,12 @@ final class RoomMaker {
                         now,
                         offers)));
         return stopped.isPresent();
+    }
+
+    /** The freed room has shown that something else is in the way, so the victim may have it back. */
+    private void giveUp(ScaledService waiting, Attempt last, Collection<ScaledService> team) {
+        team.forEach(other -> other.yieldsTo = other.yieldsTo.filter(id -> !id.equals(waiting.id)));
+        attempts.put(waiting.id, new Attempt(last.victim(), last.agent(), ATTEMPTS_MAX, last.at(), last.offers()));
     }
 
     /** An instance that is finishing requests may stay for hours, so only one that is about to exit is waited for. */
