@@ -100,6 +100,26 @@ class BuildLimitsTest {
     }
 
     @Test
+    void shouldRepeatAStepOnlyIfTheFilesThatItMountsHaveChanged() throws IOException {
+        var steps = BuildHost.BASE.replace("scratch", "scratch AS base") + """
+                FROM base AS texts
+                COPY text /
+                FROM base
+                run --mount=type=cache,target=/cache \\
+                  # The type is bind by default.
+                  --mount=source=lock,target=/lock echo "locked-$(cat /lock)"
+                RUN --mount=from=texts,target=/texts cp /texts/text /
+                """;
+        site.write("app/Dockerfile", steps);
+        var run =
+                "echo %s >app/lock; echo %s >app/text; moor batch run --role shop --build app -- sh -c 'echo ran-$(cat /text)'";
+
+        assertThat(team.output(run.formatted("a", "x"))).contains("locked-a", "ran-x");
+        assertThat(team.output(run.formatted("a", "y"))).contains("ran-y").doesNotContain("locked-a");
+        assertThat(team.output(run.formatted("b", "x"))).contains("locked-b", "ran-x");
+    }
+
+    @Test
     void shouldBuildNothingInADryRunAndShowNoChangeAfterTheBuild() throws IOException {
         job("dry", "", BuildHost.BASE + "RUN echo dry\n");
 

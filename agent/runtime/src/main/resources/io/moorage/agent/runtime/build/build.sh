@@ -114,6 +114,48 @@ export_image() {
     { rm -rf layout && "${buildah[@]}" push --quiet --disable-compression "$1" dir:layout; }
 }
 
+# Prints what the result of an instruction depends on through its bind mounts, other than those of images.
+mounted_content() {
+  local words word source from
+  read -ra words <<<"${1//[\"\'\\]/}"
+  [[ ${words[0]^^} == RUN ]] || return 0
+  for word in "${words[@]:1}"; do
+    [[ $word == --* ]] || break
+    [[ $word == --mount=* && ! $word =~ [=,]type=(cache|tmpfs|secret|ssh) ]] || continue
+    source=. from=
+    if [[ $word =~ [=,](src|source)=([^,]+) ]]; then source=${BASH_REMATCH[2]}; fi
+    if [[ $word =~ [=,]from=([^,]+) ]]; then from=${BASH_REMATCH[1]}; fi
+    if [[ $from =~ ^[0-9]+$|\$ ]] || { [[ -n $from ]] && grep -qiE "^\s*FROM\s.*\sAS\s+$from\s*$" Dockerfile; }; then
+      cat Dockerfile && printf '%s\n' "${options[@]}"
+      source=.
+    elif [[ -n $from ]]; then
+      continue
+    fi
+    # A variable or a link may lead to any file.
+    [[ $source != *..* && $(realpath -qe "context/$source") == "$(realpath -sm "$(pwd -P)/context/$source")" ]] || source=.
+    tar --sort=name --mtime=@0 --owner=0 --group=0 -C context -cf - "./$source" | sha256sum
+  done
+}
+
+# Buildah would reuse the layer of 'RUN --mount=type=bind' although the mounted files have changed. An argument with their
+# digest, before each such instruction, becomes part of the layer's key.
+add_mount_digests() {
+  local line text='' instruction='' content number=0
+  while IFS= read -r line || [[ -n $line ]]; do
+    text+=$line$'\n'
+    if [[ $line =~ ^[[:space:]]*(#|$) && -n $instruction ]]; then continue; fi
+    instruction+=" ${line%$'\r'}"
+    if [[ $line =~ \\[[:space:]]*$ && ! $line =~ ^[[:space:]]*# ]]; then continue; fi
+    if [[ $instruction == *--mount=* ]]; then
+      content=$(mounted_content "$instruction")
+      if [[ -n $content ]]; then echo "ARG MOORAGE_MOUNTED_$((++number))=$(sha256sum <<<"$content" | cut -c 1-32)"; fi
+    fi
+    printf %s "$text"
+    text='' instruction=''
+  done <Dockerfile
+  printf %s "$text"
+}
+
 with_buildah() {
   local option sandbox=$PWD
   mount_directories "$1"
@@ -134,8 +176,9 @@ with_buildah() {
 
   # The client has applied .dockerignore, whose rules Buildah reads differently. 'host' is the build's private network.
   : >/run/build/ignore
+  add_mount_digests >/run/build/Dockerfile
   "${buildah[@]}" build --isolation rootless --network host --layers --force-rm --format docker --identity-label=false \
-    --ignorefile /run/build/ignore --iidfile /run/build/id --file "$PWD/Dockerfile" "${options[@]}" context &&
+    --ignorefile /run/build/ignore --iidfile /run/build/id --file /run/build/Dockerfile "${options[@]}" context &&
     export_image "$(sed 's/^sha256://' /run/build/id)" "$1" "$sandbox" || status=$?
   rm -f "$marker"
   return "$status"
