@@ -27,7 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The release archive as an operator has it: no JDK, no JAVA_HOME, a path with spaces, an installation that nobody writes to. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the archive is one for Linux")
-@Tag("system")
+@Tag("full")
+@Tag("packaging")
 class ArchiveTest {
     private static final Pattern URL = Pattern.compile("http://127\\.0\\.0\\.1:[0-9]+");
 
@@ -98,8 +99,6 @@ class ArchiveTest {
     }
 
     @Test
-    @Tag("full")
-    @Tag("packaging")
     void shouldScheduleByTheTimeZonesOfTheHost(@TempDir Path zones) throws Exception {
         // given a host on which Berlin has Kolkata's offset
         Files.copy(
@@ -180,8 +179,6 @@ class ArchiveTest {
     }
 
     @Test
-    @Tag("full")
-    @Tag("packaging")
     void shouldStartFromACacheTheSecondTimeAndReplaceOneThatIsBroken() throws Exception {
         // given a first start
         moorage.moorWithCache("up", "--detach", "--http", "127.0.0.1:0");
@@ -207,8 +204,6 @@ class ArchiveTest {
     }
 
     @Test
-    @Tag("full")
-    @Tag("packaging")
     void shouldBeTheSameBytesWhenItIsBuiltAgain() throws Exception {
         // given
         byte[] first = Files.readAllBytes(archive);

@@ -45,8 +45,16 @@ class GuidesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"first-service", "https", "ci", "notifications", "sharing"})
+    @ValueSource(strings = {"first-service", "https"})
     void shouldCompleteAShortGuide(String name) throws IOException {
+        follow(name);
+    }
+
+    @Tag("full")
+    @Tag("scenarios")
+    @ParameterizedTest
+    @ValueSource(strings = {"ci", "notifications", "sharing"})
+    void shouldCompleteAnOperatorsGuide(String name) throws IOException {
         follow(name);
     }
 

@@ -39,11 +39,9 @@ final class Balancer implements AutoCloseable {
     }
 
     synchronized void update(Routes changed) {
-        if (changed != routes) {
-            routes = changed;
-            queues.review();
-            queues.retain(changed.scaledServices());
-        }
+        routes = changed;
+        queues.review();
+        queues.retain(changed::scaledServices);
     }
 
     /** Begins to report the load of queues, and to apply their time limits on the loop. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The queues of all services that follow their requests, and the thread that reports their load. Thread-safe. */
@@ -39,7 +40,8 @@ final class RequestQueues implements AutoCloseable {
     }
 
     /** Drops the unused queues of services that no longer follow their requests. */
-    void retain(Set<String> services) {
+    void retain(Supplier<Set<String>> scaled) {
+        var services = byService.isEmpty() ? Set.<String>of() : scaled.get();
         byService
                 .entrySet()
                 .removeIf(entry -> !services.contains(entry.getKey())

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * One entry of the field {@code models}. A definition is valid only if each entry is pinned to one version of the files.
+ * One entry of the field 'models'. A definition is valid only if each entry is pinned to one version of the files.
  *
  * @param revision the branch, tag or commit, as the user gave it
  * @since 0.5

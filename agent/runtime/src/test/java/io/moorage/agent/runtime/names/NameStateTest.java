@@ -94,7 +94,7 @@ class NameStateTest {
         restarted.refreshHostsFiles();
 
         assertThat(names()).filteredOn(name -> name.contains(".")).containsExactlyInAnyOrderElementsOf(expected);
-        var views = restarted.table().orElseThrow().views();
+        var views = Map.copyOf(restarted.table().orElseThrow().views());
         var addresses = restarted.addresses(TASK, RED);
         assertThat(views.get(restarted
                         .task(web)
