@@ -103,12 +103,12 @@ class BuildLimitsTest {
     void shouldRepeatAStepOnlyIfTheFilesThatItMountsHaveChanged() throws IOException {
         var steps = BuildHost.BASE.replace("scratch", "scratch AS base") + """
                 FROM base AS texts
-                COPY text /
+                COPY text /copy
                 FROM base
-                run --mount=type=cache,target=/cache \\
+                run --mount=target=/cache,type=cache \\
                   # The type is bind by default.
                   --mount=source=lock,target=/lock echo "locked-$(cat /lock)"
-                RUN --mount=from=texts,target=/texts cp /texts/text /
+                RUN --mount=from=texts,target=/texts cp /texts/copy /text
                 """;
         site.write("app/Dockerfile", steps);
         var run =

@@ -18,7 +18,7 @@ public record Sleep(ServiceState state) {
                 .filter(asleep -> asleep.version().equals(app.version()));
     }
 
-    /** @param proven whether the version needs no further instance to complete its deployment */
+    /** Puts an app to sleep. {@code proven} is whether its deployment needs no further instance to complete. */
     public void begin(App app, boolean proven, Instant now) {
         if (proven && state.deploymentOf(app.id()).isEmpty()) {
             new VersionHistory(state).markHealthy(app);

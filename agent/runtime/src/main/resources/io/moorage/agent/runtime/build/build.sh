@@ -137,6 +137,20 @@ mounted_content() {
   done
 }
 
+# Prints the lines of an instruction with the type first in each mount. Buildah takes the first option for the type.
+with_mount_types() {
+  local text=$1 words word rest type
+  read -ra words <<<"${2//\\/}"
+  for word in "${words[@]:1}"; do
+    [[ $word == --* ]] || break
+    [[ $word == --mount=* && ! $word =~ ^--mount=[\"\']?type= && $word != *[\"\']* ]] || continue
+    rest=${word#--mount=} type=bind
+    if [[ $rest =~ ^(.*),type=([^,]*)(.*)$ ]]; then type=${BASH_REMATCH[2]} rest=${BASH_REMATCH[1]}${BASH_REMATCH[3]}; fi
+    text=${text/"$word"/"--mount=type=$type,$rest"}
+  done
+  printf %s "$text"
+}
+
 # Buildah would reuse the layer of 'RUN --mount=type=bind' although the mounted files have changed. An argument with their
 # digest, before each such instruction, becomes part of the layer's key.
 add_mount_digests() {
@@ -149,8 +163,10 @@ add_mount_digests() {
     if [[ $instruction == *--mount=* ]]; then
       content=$(mounted_content "$instruction")
       if [[ -n $content ]]; then echo "ARG MOORAGE_MOUNTED_$((++number))=$(sha256sum <<<"$content" | cut -c 1-32)"; fi
+      with_mount_types "$text" "$instruction"
+    else
+      printf %s "$text"
     fi
-    printf %s "$text"
     text='' instruction=''
   done <Dockerfile
   printf %s "$text"
