@@ -1,7 +1,9 @@
 package io.moorage.api;
 
-import io.moorage.api.bundle.BundleManifest;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -63,7 +65,7 @@ public record ModelSource(
     }
 
     public boolean isPinned() {
-        return onHub() ? isCommit(pin) : BundleManifest.isDigest(pin);
+        return onHub() ? isCommit(pin) : pin.matches("[0-9a-f]{64}");
     }
 
     /** Returns the name under which agents keep these files for a role. It starts with {@link #cachePrefix}. */
@@ -80,7 +82,12 @@ public record ModelSource(
     }
 
     private static String digest(String text) {
-        return BundleManifest.digest(text.getBytes(StandardCharsets.UTF_8));
+        try {
+            return HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     /** Returns the first error in a field other than the pin, as a sentence. It quotes no URL, which may have a password. */

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("hosts")
 @Tag("traefik")
 class SleepingModelsTest {
+    @SuppressWarnings("InlineFormatString") // A definition is easier to read on its own.
     private static final String MODEL = """
             moorage: 1
             kind: service

@@ -104,8 +104,9 @@ class WakeByNameTest {
     private static void awaitTicks() {
         inClient("cd /dev/shm; grep -c tick first >first.before; grep -c tick second >second.before");
         for (var id : List.of("first", "second")) {
-            var more = "cd /dev/shm; test $(($(grep -c tick %s) - $(cat %s.before))) -ge %d && echo enough";
-            host.await(clientCommand(more.formatted(id, id, TICKS)), "enough");
+            var more = "cd /dev/shm; test $(($(grep -c tick %s) - $(cat %s.before))) -ge %d && echo enough"
+                    .formatted(id, id, TICKS);
+            host.await(clientCommand(more), "enough");
         }
     }
 
