@@ -11,6 +11,7 @@ import io.moorage.master.identity.RuleContent;
 import io.moorage.master.identity.RuleKind;
 import io.moorage.master.identity.Tokens;
 import io.moorage.testing.Await;
+import io.moorage.testing.LiveFiles;
 import io.moorage.trust.ClusterSecret;
 import io.moorage.wire.Encoding;
 import io.vertx.core.json.JsonObject;
@@ -73,9 +74,9 @@ class RulesTest {
             }
         }
         assertThat(data.resolve("audit.log")).content().containsPattern("\"who\":\"ops\".*/rules.*credentials.*200");
-        try (var files = Files.walk(data)) {
+        try (var files = LiveFiles.walk(data)) {
             for (var file : files.filter(Files::isRegularFile).toList()) {
-                assertThat(Files.readString(file, StandardCharsets.ISO_8859_1).contains("hunter2"))
+                assertThat(LiveFiles.read(file).contains("hunter2"))
                         .as("%s", file)
                         .isFalse();
             }

@@ -3,6 +3,7 @@ package io.moorage.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.cli.client.Json;
+import io.moorage.testing.LiveFiles;
 import io.moorage.testing.LocalCluster;
 import io.moorage.testing.MoorProcess;
 import io.moorage.testing.Ports;
@@ -206,10 +207,10 @@ class IngressEndToEndTest {
 
     private void assertNowhere(TestCertificate own) throws IOException {
         var encoded = Base64.getEncoder().encodeToString(own.key().getEncoded());
-        try (var files = Files.walk(up.home())) {
+        try (var files = LiveFiles.walk(up.home())) {
             for (var file : files.filter(path -> Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS))
                     .toList()) {
-                assertThat(Files.readString(file, StandardCharsets.ISO_8859_1).contains(encoded.substring(48, 64)))
+                assertThat(LiveFiles.read(file).contains(encoded.substring(48, 64)))
                         .as("%s has the key", file)
                         .isFalse();
             }
@@ -217,7 +218,7 @@ class IngressEndToEndTest {
     }
 
     private Path find(String name) throws IOException {
-        try (var files = Files.walk(up.data())) {
+        try (var files = LiveFiles.walk(up.data())) {
             return files.filter(file -> file.endsWith(name)).findFirst().orElseThrow();
         }
     }

@@ -6,9 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.Terminal;
 import io.moorage.cli.client.Json;
 import io.moorage.codec.DiskFiles;
+import io.moorage.testing.LiveFiles;
 import io.moorage.testing.LocalCluster;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -103,10 +103,9 @@ class LogsAndHistoryEndToEndTest {
                 .doesNotContain("train", "Traceback");
         moor("files", id, "out", "--to", up.home().toString());
         assertThat(up.home().resolve("out/score")).hasContent("0.93");
-        try (var objects = Files.walk(mount)) {
+        try (var objects = LiveFiles.walk(mount)) {
             for (var object : objects.filter(Files::isRegularFile).toList()) {
-                assertThat(Files.readString(object, StandardCharsets.ISO_8859_1))
-                        .doesNotContain("sesame");
+                assertThat(LiveFiles.read(object)).doesNotContain("sesame");
             }
         }
 

@@ -21,6 +21,7 @@ import io.moorage.master.server.HttpConfig;
 import io.moorage.protocol.Operation;
 import io.moorage.server.agent.LeftTasks;
 import io.moorage.testing.Await;
+import io.moorage.testing.LiveFiles;
 import io.moorage.testing.Ports;
 import java.io.IOException;
 import java.net.URI;
@@ -455,7 +456,7 @@ class SecretsEndToEndTest {
     }
 
     private List<Path> files() throws IOException {
-        try (var all = Files.walk(home)) {
+        try (var all = LiveFiles.walk(home)) {
             return all.toList();
         }
     }

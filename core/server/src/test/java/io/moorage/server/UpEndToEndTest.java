@@ -8,6 +8,7 @@ import io.moorage.cli.workload.service.App;
 import io.moorage.cli.workload.service.AppFollower;
 import io.moorage.cli.workload.service.Services;
 import io.moorage.testing.Await;
+import io.moorage.testing.LiveFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -197,7 +198,7 @@ class UpEndToEndTest {
 
     /** Where the tasks of all agents have theirs; none where the host gives none. */
     private List<Path> cgroups() throws IOException {
-        try (var files = Files.walk(data)) {
+        try (var files = LiveFiles.walk(data)) {
             var found = new ArrayList<Path>();
             for (Path file :
                     files.filter(path -> path.endsWith("isolation/cgroups")).toList()) {

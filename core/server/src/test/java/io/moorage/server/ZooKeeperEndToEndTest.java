@@ -7,6 +7,7 @@ import io.moorage.cli.client.Json;
 import io.moorage.testing.Await;
 import io.moorage.testing.JsonClient;
 import io.moorage.testing.Keepers;
+import io.moorage.testing.LiveFiles;
 import io.moorage.testing.MoorProcess;
 import io.moorage.testing.Ports;
 import io.moorage.zookeeper.LocalZooKeeper;
@@ -173,7 +174,7 @@ class ZooKeeperEndToEndTest {
 
     /** Searches all output and data, except the file that the test wrote. */
     private void assertNoPassword() throws IOException {
-        try (var files = Files.walk(home)) {
+        try (var files = LiveFiles.walk(home)) {
             assertThat(files.filter(file -> Files.isRegularFile(file) && !file.endsWith("zk.input")))
                     .noneMatch(ZooKeeperEndToEndTest::hasPassword);
         }

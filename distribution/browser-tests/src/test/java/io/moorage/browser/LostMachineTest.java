@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.testing.Keepers;
+import io.moorage.testing.LiveFiles;
 import io.moorage.testing.LocalCluster;
 import io.moorage.testing.MoorProcess;
 import java.io.IOException;
@@ -94,7 +95,7 @@ class LostMachineTest extends DetailPageTest {
         if (!Files.exists(tasks)) {
             return 0;
         }
-        try (var objects = Files.walk(tasks)) {
+        try (var objects = LiveFiles.walk(tasks)) {
             return objects.filter(object -> object.endsWith("times.recent")).count();
         }
     }

@@ -29,6 +29,7 @@ import io.moorage.master.TestFramework;
 import io.moorage.master.server.HttpConfig;
 import io.moorage.testing.Await;
 import io.moorage.testing.Keepers;
+import io.moorage.testing.LiveFiles;
 import io.moorage.testing.MoorProcess;
 import io.moorage.testing.Ports;
 import java.io.IOException;
@@ -176,7 +177,7 @@ class VolumesTest {
 
     /** Its folder, wherever the agent has its work directory. */
     private Path volume() {
-        try (var files = Files.walk(home.resolve("a"))) {
+        try (var files = LiveFiles.walk(home.resolve("a"))) {
             return files.filter(path -> path.endsWith("volumes/roles/web/data"))
                     .findFirst()
                     .orElse(home.resolve("gone/data"));

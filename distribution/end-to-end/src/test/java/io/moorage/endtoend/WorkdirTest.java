@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
 import io.moorage.testing.JsonClient;
+import io.moorage.testing.LiveFiles;
 import io.moorage.testing.LocalCluster;
 import io.moorage.testing.MoorProcess;
 import java.io.IOException;
@@ -66,7 +67,7 @@ class WorkdirTest {
         // Without the stored parts, only the agent's cache has the directory.
         write(".moorignore", "job.yaml\nout");
         run("kind: batch\nid: first\ncommand: sh main.sh\nworkdir: .");
-        try (var stored = Files.walk(cluster.data().resolve("master/store/bundles/parts"))) {
+        try (var stored = LiveFiles.walk(cluster.data().resolve("master/store/bundles/parts"))) {
             assertThat(stored.filter(path -> Files.isRegularFile(path)
                             && contentOf(path.toFile(), StandardCharsets.ISO_8859_1)
                                     .contains(".moorignore")))
