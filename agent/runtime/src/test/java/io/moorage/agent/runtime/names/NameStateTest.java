@@ -94,8 +94,8 @@ class NameStateTest {
         restarted.refreshHostsFiles();
 
         assertThat(names()).filteredOn(name -> name.contains(".")).containsExactlyInAnyOrderElementsOf(expected);
-        var views = Map.copyOf(restarted.table().orElseThrow().views());
-        var addresses = restarted.addresses(TASK, RED);
+        var views = restarted.table().orElseThrow().views();
+        var addresses = Map.copyOf(restarted.addresses(TASK, RED));
         assertThat(views.get(restarted
                         .task(web)
                         .flatMap(NamedTask::grant)
