@@ -176,6 +176,13 @@ final class MultiHostCluster {
         agent.output("mv .moor destroyed; rm -rf destroyed");
     }
 
+    /** Joins a spare host as an agent without Docker. */
+    void join(TestHost spare, String flags) throws IOException {
+        commands.put(
+                spare.name(), "moor agent --ip %s --hostname %s %s".formatted(spare.address(), spare.name(), flags));
+        replace(spare);
+    }
+
     /** Joins a destroyed host as a new agent. */
     void replace(TestHost agent) throws IOException {
         var token = operator.output("moor cluster token --master %s 2>/dev/null"
