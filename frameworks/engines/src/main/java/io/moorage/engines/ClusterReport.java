@@ -46,7 +46,7 @@ record ClusterReport(Clusters clusters, Controller controller, Cluster cluster, 
                             .message(
                                     "Stopped, and its data is kept. Restart it with 'moor run', or delete the data with 'moor rm %s --purge'."
                                             .formatted(cluster.id()))
-                    : report.state(State.STOPPING);
+                    : stopping(report, instances);
         }
         var spec = clusters.spec(cluster);
         var progress =
@@ -79,6 +79,15 @@ record ClusterReport(Clusters clusters, Controller controller, Cluster cluster, 
         return report;
     }
 
+    private Workload stopping(Workload report, List<Instance> instances) {
+        instances.stream()
+                .filter(task -> task.goal() == Instance.Goal.DRAIN)
+                .findFirst()
+                .ifPresent(task -> report.message("Waiting for the work of %s%s; 'moor rm %s --force' stops it now%s"
+                        .formatted(task.launch().name(), elapsed(task), cluster.id(), stopHint(task))));
+        return report.state(State.STOPPING);
+    }
+
     /** Returns whether a component lacks at most some workers. */
     private boolean isUsable(Component component, List<Instance> instances) {
         boolean needed = component.scaling().count() > 0;
@@ -92,6 +101,14 @@ record ClusterReport(Clusters clusters, Controller controller, Cluster cluster, 
         clusters.handOvers(cluster.id())
                 .ifPresent(history -> report.note("Workers handed over to other work: %d, the last at %s."
                         .formatted(history.count(), history.last().truncatedTo(ChronoUnit.SECONDS))));
+        for (var component : clusters.spec(cluster).components().values()) {
+            int outdated = controller.outdated(cluster, component);
+            if (outdated > 0) {
+                report.note(
+                        "Instances of '%s' with earlier settings: %d. The next ones stop when all replacements are ready, or with 'moor restart TASK'."
+                                .formatted(component.name(), outdated));
+            }
+        }
         var pinned = instances.stream()
                 .filter(Instance::pinned)
                 .map(task -> task.launch().name())
@@ -141,10 +158,26 @@ record ClusterReport(Clusters clusters, Controller controller, Cluster cluster, 
                 : ". " + component.program().stopHint();
     }
 
+    private long seconds(Instance task) {
+        return Duration.between(task.since(), now).toSeconds() / STEP_SECONDS * STEP_SECONDS;
+    }
+
+    private String elapsed(Instance task) {
+        return seconds(task) > 0 ? " (%d s)".formatted(seconds(task)) : "";
+    }
+
+    /** In the format, a drain has other causes than a command that can be repeated. */
+    private String howToForce(Instance task) {
+        return cluster.inFormat()
+                ? "; 'moor restart %s --force' stops it now"
+                        .formatted(task.taskId().value())
+                : "; repeat the command with --force to stop it now";
+    }
+
     private Optional<String> activity(Instance task) {
         var name = task.launch().name();
-        long seconds = Duration.between(task.since(), now).toSeconds() / STEP_SECONDS * STEP_SECONDS;
-        var elapsed = seconds > 0 ? " (%d s)".formatted(seconds) : "";
+        long seconds = seconds(task);
+        var elapsed = elapsed(task);
         if (task.state() == TaskState.TASK_UNREACHABLE) {
             return Optional.of("The agent of %s is unreachable".formatted(name));
         }
@@ -156,7 +189,7 @@ record ClusterReport(Clusters clusters, Controller controller, Cluster cluster, 
         return switch (task.goal()) {
             case DRAIN ->
                 Optional.of("Decommissioning " + name + elapsed
-                        + (seconds < 60 ? "" : "; repeat the command with --force to stop it now")
+                        + (seconds < 60 ? "" : howToForce(task))
                         + (seconds > 0 ? stopHint(task) : ""));
             case STOP -> Optional.of("Stopping " + name);
             case RUN ->

@@ -44,6 +44,9 @@ record EngineFormat(EngineKind kind, Clusters clusters) implements KindFormat {
         var latest = definition.get(TEMPLATE).isObject()
                 ? FormatTemplates.custom(definition.get(TEMPLATE))
                 : FormatTemplates.bundled(Templates.find(values.text(TEMPLATE)).orElseThrow());
+        stored.ifPresentOrElse(
+                cluster -> FormatTemplates.keepVolumeNames(cluster.template(), latest),
+                () -> nameVolume(change, definition, latest));
         var kept = running.flatMap(cluster -> templateToKeep(cluster, definition));
         var template = kept.orElse(latest);
         var spec = ClusterReader.read(template, definition, values.cursor().problems());
@@ -71,6 +74,21 @@ record EngineFormat(EngineKind kind, Clusters clusters) implements KindFormat {
                                 "'%s' keeps an earlier release's template '%s', until a change restarts all its components."
                                         .formatted(change.id(), values.text(TEMPLATE)))
                         : List.of());
+    }
+
+    /** The name is random because named volumes outlive a purge, after which a new cluster must not find the old metadata. */
+    private static void nameVolume(Change change, JsonNode definition, ObjectNode template) {
+        var component = Templates.WITH_SNAPSHOTS.get(definition.get(TEMPLATE).asText());
+        if (component != null) {
+            FormatTemplates.nameVolume(
+                    template,
+                    component,
+                    "%s-%s-%.6s"
+                            .formatted(
+                                    change.id(),
+                                    component,
+                                    change.turn().entropy().hex()));
+        }
     }
 
     /** Returns the cluster's copy of the template, unless the change restarts all components anyway or needs a newer one. */

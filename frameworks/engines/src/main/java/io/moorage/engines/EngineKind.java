@@ -237,5 +237,8 @@ record EngineKind(Clusters clusters, Controller controller, Notifier notifier) i
                 .filter(cluster -> cluster.phase() != Cluster.Phase.PURGED)
                 .ifPresent(cluster ->
                         clusters.put(cluster.in(change.purge() ? Cluster.Phase.PURGED : Cluster.Phase.REMOVED)));
+        if (change.force()) {
+            clusters.find(change.id()).ifPresent(cluster -> controller.stopAll(change.turn(), cluster));
+        }
     }
 }

@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.moorage.api.Blob;
+import io.moorage.api.Resources;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.TaskMailbox;
+import io.moorage.api.VolumeMount;
+import io.moorage.api.containerizer.SigtermScope;
 import io.moorage.api.scheduler.Scheduler;
 import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.api.scheduler.SchedulerFactory;
@@ -15,9 +19,12 @@ import io.moorage.testkit.SimTask;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,6 +65,34 @@ class ConversionTest {
         return engine.host.live().stream().map(SimTask::info).toList();
     }
 
+    /** Describes tasks without their placement and the additions of the format, which starts the minimum together. */
+    private static List<String> settings(List<TaskInfo> tasks) {
+        return tasks.stream().map(ConversionTest::settings).sorted().toList();
+    }
+
+    private static String settings(TaskInfo task) {
+        var shutdown = Optional.ofNullable(task.command().environment().get(SigtermScope.SHUTDOWN_SECONDS));
+        long volumesMib =
+                task.volumes().stream().mapToLong(VolumeMount::sizeMib).sum();
+        var labels = new TreeMap<>(task.labels());
+        labels.remove(TaskMailbox.LABEL);
+        return task.toBuilder()
+                .killGracePeriod(shutdown.map(seconds -> Duration.ofSeconds(Long.parseLong(seconds)))
+                        .or(task::killGracePeriod))
+                .resources(task.resources().flattened().scalars().plus(Resources.of(0, 0, (double) volumesMib)))
+                .volumes(List.of())
+                .labels(labels)
+                .submission(task.submission()
+                        .map(known -> known.withGang(Optional.empty()).withAt(Instant.EPOCH)))
+                .build()
+                .toString()
+                .replace(task.taskId().toString(), "")
+                .replace(task.agentId().toString(), "")
+                .replaceAll("(ENGINE_(UPDATES|WAITS|DEMANDS)|FIRST_START|MOORAGE_SHUTDOWN_SECONDS)=[^,]*, ", "")
+                .replaceAll("\\b31[0-9]{3}\\b", "PORT")
+                .replaceAll("\\b[a-g]\\.host\\b", "HOST");
+    }
+
     private static JsonNode parse(String text) throws IOException {
         return JSON.readTree(text.replace('\'', '"'));
     }
@@ -81,7 +116,7 @@ class ConversionTest {
                         .path("changed")
                         .asBoolean())
                 .isFalse();
-        assertThat(tasks(started("PUT", file.path("definition")))).isEqualTo(before);
+        assertThat(settings(tasks(started("PUT", file.path("definition"))))).isEqualTo(settings(before));
     }
 
     @Test

@@ -5,15 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.api.CheckStatus;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.StatusSource;
+import io.moorage.api.TaskMailbox;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.scheduler.Response;
+import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.testkit.SchedulerHost;
 import io.moorage.testkit.SimTask;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The plugin on a simulated master with two agents, and a small template. */
 final class EngineHost {
@@ -62,6 +65,18 @@ final class EngineHost {
             host.settle(2);
             host.live().stream().filter(task -> host.up(task.info().agentId())).forEach(task -> report(task, 0));
         }
+    }
+
+    /** Returns the requests that were sent to a task's mailbox since the last call, and discards all other calls. */
+    List<TaskMailbox.Request> takeUpdates(SimTask task) {
+        return host.takeCalls().stream()
+                .flatMap(call -> call instanceof SchedulerCall.MessageExecutor message
+                                && message.executorId()
+                                        .value()
+                                        .equals(task.info().taskId().value())
+                        ? TaskMailbox.Request.decode(message.data()).stream()
+                        : Stream.empty())
+                .toList();
     }
 
     void report(SimTask task, int code) {

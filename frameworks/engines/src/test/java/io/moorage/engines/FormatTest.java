@@ -94,7 +94,7 @@ class FormatTest {
         assertThat(task.configFiles()).containsOnlyKeys("peers");
         assertThat(task.secretFiles()).containsOnlyKeys("key");
         host.takeCalls();
-        host.request("DELETE", EngineHost.PATH + "/c", "");
+        host.request("DELETE", EngineHost.PATH + "/c?force=true", "");
         assertThat(host.takeCalls())
                 .filteredOn(SchedulerCall.Kill.class::isInstance)
                 .isNotEmpty()

@@ -23,6 +23,14 @@ public final class SigtermScope {
      */
     public static final String KILL_LEFTOVERS = "MOORAGE_KILL_LEFTOVERS";
 
+    /**
+     * The variable that shortens the grace period, to this many seconds, when an agent stops with all its tasks. A task needs it
+     * if it can use its full grace period only while other tasks run.
+     *
+     * @since 0.5
+     */
+    public static final String SHUTDOWN_SECONDS = "MOORAGE_SHUTDOWN_SECONDS";
+
     private SigtermScope() {}
 
     /** Returns whether processes outside the session of the first process are spared. */

@@ -6,6 +6,7 @@ import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.volumes.VolumeCommands;
 import io.moorage.cli.volumes.named.VolumeNotes;
+import io.moorage.cli.workload.kind.WorkloadReport;
 import io.moorage.cli.workload.service.ServiceGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -22,7 +23,10 @@ public final class RmVerb extends AskingVerb {
     @Option(names = "--detach", description = "do not wait while the workload is stopping")
     private boolean detach;
 
-    @Option(names = "--force", description = "give up on a stopping node pool whose provider cannot list its machines")
+    @Option(
+            names = "--force",
+            description =
+                    "do not wait for an engine's workers; give up on a stopping node pool whose provider cannot list its machines")
     private boolean force;
 
     public RmVerb(Surroundings surroundings) {
@@ -34,10 +38,15 @@ public final class RmVerb extends AskingVerb {
         var resolver = new WorkloadResolver(master());
         var found = resolver.findIfPresent(
                 id, report -> true, () -> ServiceGroup.find(master(), id).isPresent());
-        if (force && found.isPresent()) {
+        var engine = found.filter(workload -> workload.kind().equals("engine"))
+                .filter(WorkloadReport.class::isInstance)
+                .map(WorkloadReport.class::cast);
+        if (force && found.isPresent() && engine.isEmpty()) {
             if (!(NodePool.orOther(found.get()) instanceof NodePool pool)) {
                 throw FailedException.usage(
-                        "Cannot remove '%s'.".formatted(id), "--force applies only to node pools.", "Leave it out.");
+                        "Cannot remove '%s'.".formatted(id),
+                        "--force applies only to engines and node pools.",
+                        "Leave it out.");
             }
             if (pool.abandon(this)) {
                 return ExitCode.OK;
@@ -55,7 +64,11 @@ public final class RmVerb extends AskingVerb {
                     found.get().plugin(),
                     found.get().kind(),
                     found.get().id());
-            found.get().remove(this, purge, detach);
+            if (engine.isPresent()) {
+                engine.get().remove(this, purge, detach, force);
+            } else {
+                found.get().remove(this, purge, detach);
+            }
             named.reportKept();
         } else {
             ServiceGroup.find(master(), id)

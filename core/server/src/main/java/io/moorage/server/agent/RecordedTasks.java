@@ -5,9 +5,11 @@ import io.moorage.agent.runtime.process.ProcessShutdown;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.api.containerizer.SigtermScope;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +39,12 @@ record RecordedTasks(Map<ContainerId, ContainerConfig> containers) {
         var grace = Optional.ofNullable(containers.get(id))
                 .flatMap(config -> config.task().killGracePeriod())
                 .orElse(GRACE_DEFAULT);
-        return grace.isNegative() ? Duration.ZERO : grace.compareTo(GRACE_MAX) > 0 ? GRACE_MAX : grace;
+        var limit = Optional.ofNullable(containers.get(id))
+                .map(config -> config.task().command().environment().get(SigtermScope.SHUTDOWN_SECONDS))
+                .filter(seconds -> seconds.matches("[0-9]{1,9}"))
+                .map(seconds -> Duration.ofSeconds(Long.parseLong(seconds)))
+                .orElse(GRACE_MAX);
+        return grace.isNegative() ? Duration.ZERO : Collections.min(List.of(grace, limit, GRACE_MAX));
     }
 
     /** Returns the tasks without an image, merged with the running first processes that the keeper reports. */

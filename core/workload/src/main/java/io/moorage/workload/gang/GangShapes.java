@@ -63,7 +63,12 @@ final class GangShapes {
 
     /** Returns whether the master can choose the agent of one member without regard to the others. */
     private boolean independent(Member member, AgentConditions conditions) {
-        if (!member.spec().mounts().isEmpty() && gang.members().size() > 1) {
+        // Members that mount the same volume must share an agent.
+        if (!member.spec().mounts().isEmpty()
+                && gang.members().stream()
+                                .filter(other -> !other.spec().mounts().isEmpty())
+                                .count()
+                        > 1) {
             return false;
         }
         if (!member.spec().dependsOnPeers() || inComponent(member) == 1) {

@@ -44,6 +44,7 @@ public final class Clusters implements VolumeOwner {
     private final StateTable<Instance> tasks;
     private final StateTable<HandOverHistory> handOvers;
     private final StateTable<ClusterRegions.Region> regions;
+    private final StateTable<Starting> starting;
     private final PersistentVolumes volumes;
     private final VolumeLosses losses;
     private final WorkerEvictions evictions;
@@ -55,6 +56,10 @@ public final class Clusters implements VolumeOwner {
     private final Map<TaskId, Map<String, Integer>> demands = new HashMap<>();
 
     private final Set<String> changed = new TreeSet<>();
+    private final Mailboxes mailboxes = new Mailboxes(this);
+
+    /** The stored record of a cluster whose minimum must start together. It is deleted once a task runs. */
+    public record Starting(String cluster) {}
 
     public Clusters(Map<String, Blob> stored) {
         store = new StateStore(stored);
@@ -63,6 +68,7 @@ public final class Clusters implements VolumeOwner {
         tasks = store.table("task", Instance.class);
         handOvers = store.table("handovers", HandOverHistory.class);
         regions = store.table("region", ClusterRegions.Region.class);
+        starting = store.table("starting", Starting.class);
         for (var table : List.of(clusters, histories, tasks)) {
             if (!table.unreadable().isEmpty()) {
                 // Continuing could start a second NameNode, or give one tenant's volumes to another.
@@ -103,6 +109,9 @@ public final class Clusters implements VolumeOwner {
     /** Stores a cluster and clears its failures and the evictions of waiting workers, so that all are tried again. */
     public void put(Cluster cluster) {
         var before = find(cluster.id()).map(this::claim);
+        if (!exists(cluster.id())) {
+            setStarting(cluster, cluster.inFormat());
+        }
         clusters.put(cluster.id(), cluster);
         specs.remove(cluster.id());
         roles.add(claim(cluster));
@@ -121,12 +130,25 @@ public final class Clusters implements VolumeOwner {
     void delete(Cluster cluster) {
         clusters.remove(cluster.id());
         regions.remove(cluster.id());
+        setStarting(cluster, false);
         losses.forget(cluster.id());
         roles.remove(claim(cluster));
         evictions.resetExcept(cluster, Set.of());
         specs.remove(cluster.id());
         historiesOf(cluster).keySet().forEach(histories::remove);
         handOvers.remove(cluster.id());
+    }
+
+    boolean isStarting(Cluster cluster) {
+        return starting.get(cluster.id()).isPresent();
+    }
+
+    void setStarting(Cluster cluster, boolean starts) {
+        if (starts) {
+            starting.put(cluster.id(), new Starting(cluster.id()));
+        } else if (isStarting(cluster)) {
+            starting.remove(cluster.id());
+        }
     }
 
     private Map<String, ComponentHistory> historiesOf(Cluster cluster) {
@@ -176,6 +198,30 @@ public final class Clusters implements VolumeOwner {
                 .toList();
     }
 
+    /** Returns a task's component, unless the definition no longer has it. */
+    Optional<Component> component(Instance task) {
+        return find(task.launch().cluster())
+                .map(cluster -> spec(cluster).components().get(task.launch().component()));
+    }
+
+    /** Returns the component of a worker that may finish its work when its agent is needed. A revocable one may not. */
+    Optional<Component> finishingWorker(Instance task) {
+        var cluster = find(task.launch().cluster()).orElseThrow();
+        return component(task)
+                .filter(component -> cluster.inFormat()
+                        && component.scaling().scalable()
+                        && component.hasStopHook()
+                        && !evictions.revocable(
+                                cluster, component, task.launch().index()));
+    }
+
+    /** Returns whether the components in {@code after} are ready. */
+    boolean predecessorsReady(Cluster cluster, Component component) {
+        return component.after().stream()
+                .map(spec(cluster)::component)
+                .allMatch(other -> ready(cluster.id(), other) >= other.scaling().count());
+    }
+
     /** Returns an instance of the component that is not being stopped. */
     public Optional<Instance> first(String cluster, Component component) {
         return instances(cluster, component.name()).stream()
@@ -214,9 +260,14 @@ public final class Clusters implements VolumeOwner {
                 && Supervisor.isDemand(task.report())
                 && source.isPresent()
                 && source.get().scaling().separateDemands()) {
+            int code = Supervisor.demand(task.report());
             demands.computeIfAbsent(task.taskId(), id -> new HashMap<>())
-                    .putAll(DemandCodes.of(spec(cluster.orElseThrow()), source.get())
-                            .decode(Supervisor.demand(task.report())));
+                    .putAll(task.launch()
+                            .terms()
+                            .flatMap(Instance.Terms::demandCodes)
+                            .map(codes -> codes.decodeOpenEnded(code))
+                            .orElseGet(() -> DemandCodes.of(spec(cluster.orElseThrow()), source.get())
+                                    .decode(code)));
         }
     }
 
@@ -239,6 +290,7 @@ public final class Clusters implements VolumeOwner {
         tasks.remove(task.taskId().value());
         tracker.remove(task);
         demands.remove(task.taskId());
+        mailboxes.forget(task);
         changed.add(task.launch().cluster());
     }
 
@@ -264,6 +316,10 @@ public final class Clusters implements VolumeOwner {
 
     public PersistentVolumes volumes() {
         return volumes;
+    }
+
+    Mailboxes mailboxes() {
+        return mailboxes;
     }
 
     StateTable<ClusterRegions.Region> regions() {

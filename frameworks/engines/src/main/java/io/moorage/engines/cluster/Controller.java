@@ -1,6 +1,7 @@
 package io.moorage.engines.cluster;
 
 import io.moorage.api.FrameworkInfo;
+import io.moorage.api.InverseOffer;
 import io.moorage.api.Offer;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.scheduler.ReleaseDefaults;
@@ -23,6 +24,7 @@ import io.moorage.workload.task.EventDispatcher;
 import io.moorage.workload.task.Reconciliation;
 import io.moorage.workload.task.StatusUpdates;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -41,6 +43,7 @@ public final class Controller implements EventDispatcher.Planner, GangLauncher {
     private final GangPlacer placer;
     private final OfferDemand demand;
     private final HandOvers handOvers;
+    private final Departures departures;
     private final ClusterRegions regions;
     private final DemandReporter reporter = new DemandReporter();
     private final WakeTimer timer = new WakeTimer();
@@ -50,6 +53,7 @@ public final class Controller implements EventDispatcher.Planner, GangLauncher {
     public Controller(Clusters clusters, FrameworkInfo framework, HomeRegion home, ReleaseDefaults defaults) {
         this.clusters = clusters;
         handOvers = new HandOvers(clusters, defaults != ReleaseDefaults.V0_2);
+        departures = new Departures(clusters);
         regions = new ClusterRegions(clusters, home);
         var updates = new TaskUpdates(clusters);
         reconciliation = new Reconciliation<>(clusters.tracker(), updates);
@@ -68,6 +72,7 @@ public final class Controller implements EventDispatcher.Planner, GangLauncher {
         placer.on(turn, event);
         dispatcher.on(turn, event);
         handOvers.on(turn, event);
+        clusters.mailboxes().on(event);
     }
 
     @Override
@@ -87,6 +92,11 @@ public final class Controller implements EventDispatcher.Planner, GangLauncher {
     }
 
     @Override
+    public void asked(Turn turn, List<InverseOffer> offers) {
+        departures.asked(turn, offers);
+    }
+
+    @Override
     public void awake(Turn turn) {
         timer.fired();
         clusters.markAllChanged();
@@ -101,16 +111,20 @@ public final class Controller implements EventDispatcher.Planner, GangLauncher {
     public List<TaskInfo> launch(Turn turn, Gang gang, List<Assignment> places) {
         var cluster =
                 clusters.find(gang.id().substring(0, gang.id().indexOf('/'))).orElseThrow();
-        var place = places.getFirst();
-        var task = new TaskFactory(
-                        clusters,
-                        cluster,
-                        clusters.spec(cluster).component(place.member().component()))
-                .launch(turn, place);
-        regions.launched(cluster, place);
-        clusters.evictions().running(gang.id(), place.member().spec().claim().revocable());
-        launchChars += TaskSize.of(task);
-        return List.of(task);
+        var tasks = new ArrayList<TaskInfo>();
+        for (var place : places) {
+            var member = place.member();
+            var task = new TaskFactory(clusters, cluster, clusters.spec(cluster).component(member.component()))
+                    .launch(turn, place);
+            regions.launched(cluster, place);
+            clusters.evictions()
+                    .running(
+                            cluster.key(member.component(), member.index()),
+                            member.spec().claim().revocable());
+            launchChars += TaskSize.of(task);
+            tasks.add(task);
+        }
+        return tasks;
     }
 
     /** Plans the clusters that changed in this turn, and stores the result. */
@@ -124,6 +138,7 @@ public final class Controller implements EventDispatcher.Planner, GangLauncher {
                     turn,
                     Collections.min(List.of(
                             placer.wakeAt(),
+                            clusters.mailboxes().settle(turn),
                             reconciliation.wakeAt(turn.now()),
                             demand.nextRevival().orElse(Instant.MAX))));
         }
@@ -140,6 +155,7 @@ public final class Controller implements EventDispatcher.Planner, GangLauncher {
         }
         var launches = regions.confine(cluster, new Planner(clusters, cluster, turn).plan());
         handOvers.report(turn, cluster);
+        clusters.mailboxes().update(turn, cluster);
         var ids = launches.stream().map(Gang::id).toList();
         waiting.getOrDefault(cluster.id(), List.of()).stream()
                 .filter(id -> !ids.contains(id))
@@ -160,28 +176,42 @@ public final class Controller implements EventDispatcher.Planner, GangLauncher {
         plan(turn, cluster);
         clusters.instances(cluster.id(), component).stream()
                 .filter(task -> task.goal() == Instance.Goal.DRAIN)
-                .forEach(new Planner(clusters, cluster, turn)::stop);
+                .forEach(new Stops(clusters, cluster, turn)::stop);
+    }
+
+    /** Stops all tasks of a removed cluster without waiting for its workers. */
+    public void stopAll(Turn turn, Cluster cluster) {
+        clusters.instances(cluster.id()).forEach(new Stops(clusters, cluster, turn)::stop);
     }
 
     /** Stops a task, which the next plan replaces. A worker drains first, unless {@code atOnce} is set. */
     public void replace(Turn turn, Instance task, boolean atOnce) {
-        var cluster = clusters.find(task.launch().cluster()).orElseThrow();
-        var planner = new Planner(clusters, cluster, turn);
-        var component = clusters.spec(cluster).components().get(task.launch().component());
-        if (!atOnce
-                && task.ready()
-                && component != null
-                && component.program().hooks().containsKey("stop")) {
-            planner.drain(task, component.program().stopSeconds());
+        var stops = Stops.of(clusters, task, turn);
+        var component = clusters.component(task).filter(Component::hasStopHook);
+        if (!atOnce && task.ready() && component.isPresent()) {
+            stops.drain(task, component.get().drainTimeout());
         } else if (atOnce || task.goal() == Instance.Goal.RUN) {
-            planner.stop(task);
+            stops.stop(task);
         }
+    }
+
+    /** Returns the number of a component's instances that a rolling update has yet to stop. */
+    public int outdated(Cluster cluster, Component component) {
+        return (int) clusters.instances(cluster.id(), component.name()).stream()
+                .filter(task -> task.goal() == Instance.Goal.RUN)
+                .filter(new TaskFactory(clusters, cluster, component).earlierSettings())
+                .count();
     }
 
     /** Explains why the component's first waiting instance has no agent. */
     public Optional<WaitingWork> waiting(Cluster cluster, Component component) {
+        // The gang of the minimum is explained once, with the first component.
+        boolean first = clusters.spec(cluster).components().keySet().stream()
+                .findFirst()
+                .equals(Optional.of(component.name()));
         return waiting.getOrDefault(cluster.id(), List.of()).stream()
-                .filter(id -> id.startsWith(cluster.id() + "/" + component.name() + "-"))
+                .filter(id -> id.startsWith(cluster.id() + "/" + component.name() + "-")
+                        || (first && id.equals(Launches.minimumId(cluster))))
                 .findFirst()
                 .flatMap(placer::explain);
     }

@@ -143,18 +143,7 @@ final class HandOvers {
     }
 
     private void handOver(Turn turn, Instance task) {
-        var cluster = clusters.find(task.launch().cluster()).orElseThrow();
-        var component = clusters.spec(cluster).component(task.launch().component());
-        var planner = new Planner(clusters, cluster, turn);
-        if (task.ready()) {
-            planner.drain(
-                    task,
-                    Math.min(
-                            component.program().stopSeconds(),
-                            component.scaling().handOverSeconds()));
-        } else {
-            planner.stop(task);
-        }
+        Stops.of(clusters, task, turn).handOver(task, clusters.component(task).orElseThrow());
         clusters.recordHandOver(task, turn.now());
     }
 

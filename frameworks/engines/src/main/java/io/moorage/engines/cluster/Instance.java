@@ -3,12 +3,14 @@ package io.moorage.engines.cluster;
 import io.moorage.api.AgentId;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
+import io.moorage.engines.model.DemandCodes;
 import io.moorage.engines.template.Supervisor;
 import io.moorage.workload.LaunchedTask;
 import io.moorage.workload.mount.VolumeKey;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A stored task that has not terminated.
@@ -34,6 +36,7 @@ public record Instance(
      * @param address the variables through which other components reach the instance
      * @param location the agent's attributes that constraints compare
      * @param inputs digests of the settings and addresses that the instance was given
+     * @param terms present if its definition was in the format {@code moorage: 1}
      */
     public record Launch(
             String cluster,
@@ -43,11 +46,21 @@ public record Instance(
             String ip,
             Map<String, String> address,
             Map<String, String> location,
-            Map<String, String> inputs) {
+            Map<String, String> inputs,
+            Optional<Terms> terms) {
         public String name() {
             return component + "-" + index;
         }
     }
+
+    /**
+     * How a task and the scheduler communicate.
+     *
+     * @param mailbox whether the task receives updates
+     * @param waits whether it starts its command only after an update, because it was launched before those in {@code after}
+     * @param demandCodes the codes of its separate demands, if they stay the same while the workers change
+     */
+    public record Terms(boolean mailbox, boolean waits, Optional<DemandCodes> demandCodes) {}
 
     public boolean ready() {
         return goal == Goal.RUN && state == TaskState.TASK_RUNNING && Supervisor.ready(report);

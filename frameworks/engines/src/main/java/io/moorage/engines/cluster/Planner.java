@@ -1,19 +1,17 @@
 package io.moorage.engines.cluster;
 
 import io.moorage.api.TaskState;
-import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.engines.cluster.Instance.Goal;
 import io.moorage.engines.model.Component;
+import io.moorage.engines.model.FormatTemplates;
 import io.moorage.engines.template.Supervisor;
 import io.moorage.workload.Turn;
 import io.moorage.workload.gang.Gang;
-import io.moorage.workload.launch.Evictions;
 import io.moorage.workload.volume.VolumeBinding;
-import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -25,43 +23,59 @@ record Planner(Clusters clusters, Cluster cluster, Turn turn) {
     private static final int WAITING_MAX = 32;
 
     List<Gang> plan() {
-        var components = cluster.phase() == Cluster.Phase.ACTIVE
-                ? clusters.spec(cluster).components()
-                : Map.<String, Component>of();
-        for (var task : clusters.instances(cluster.id())) {
-            var component = components.get(task.launch().component());
-            if (task.state() == TaskState.TASK_UNREACHABLE
-                    && (component == null
-                            || (task.namedVolumes().isEmpty()
-                                    && (component.volumeMib() == 0 || task.goal() != Goal.RUN)))) {
-                // Without a record, the task is killed if its agent returns.
-                turn.kill(task);
-                clusters.removeInstance(task);
-            } else if (component == null) {
-                stop(task);
-            }
+        forgetUnreachable();
+        if (cluster.phase() != Cluster.Phase.ACTIVE) {
+            stops().removeAll();
+            release(Set.of());
+            return List.of();
         }
-        var launches = new ArrayList<Gang>();
+        boolean wasRunning = running().findAny().isPresent();
+        clusters.instances(cluster.id()).stream()
+                .filter(task -> clusters.component(task).isEmpty())
+                .forEach(cluster.inFormat() ? stops()::drainUndefined : stops()::stop);
+        var components = clusters.spec(cluster).components().values();
         var volumesInUse = new HashSet<String>();
-        for (var component : components.values()) {
+        for (var component : components) {
             var members = resize(component);
             stopUnwanted(component, members);
-            members.forEach(index -> volumesInUse.add(cluster.key(component.name(), index)));
-            if (canLaunch(component)) {
-                missing(component, members).forEach(index -> launches.add(request(component, index)));
+            if (rolls(component)) {
+                new RollingUpdate(stops(), new TaskFactory(clusters, cluster, component)).advance(members);
             }
+            resize(component).forEach(index -> volumesInUse.add(cluster.key(component.name(), index)));
         }
+        var launches = start(components, wasRunning).orElseGet(() -> singles(components));
         release(volumesInUse);
         return launches;
     }
 
-    /** Adjusts the permanent members to the count. A new member does not wait for the index of one that is draining. */
+    private void forgetUnreachable() {
+        for (var task : clusters.instances(cluster.id())) {
+            var component = clusters.component(task).filter(any -> cluster.phase() == Cluster.Phase.ACTIVE);
+            if (task.state() == TaskState.TASK_UNREACHABLE
+                    && (component.isEmpty()
+                            || (task.namedVolumes().isEmpty()
+                                    && (component.get().volumeMib() == 0 || task.goal() != Goal.RUN)))) {
+                // Without a record, the task is killed if its agent returns.
+                turn.kill(task);
+                clusters.removeInstance(task);
+            }
+        }
+    }
+
+    /**
+     * Adjusts the permanent members to the count. A new member does not wait for the index of one that is draining. Nor does
+     * the replacement of a draining worker, which may have to take its data.
+     */
     private List<Integer> resize(Component component) {
-        var members = clusters.history(cluster.id(), component.name()).members();
-        var taken = new HashSet<>(members);
-        instances(component)
+        var draining = instances(component)
                 .filter(task -> task.goal() == Goal.DRAIN)
-                .forEach(task -> taken.add(task.launch().index()));
+                .map(task -> task.launch().index())
+                .collect(Collectors.toSet());
+        var members = members(component).stream()
+                .filter(index -> !(replacesEarly(component) && draining.contains(index)))
+                .toList();
+        var taken = new HashSet<>(members);
+        taken.addAll(draining);
         var resized = Stream.concat(members.stream(), freeIndexes(taken))
                 .limit(component.scaling().count())
                 .toList();
@@ -70,76 +84,119 @@ record Planner(Clusters clusters, Cluster cluster, Turn turn) {
     }
 
     private void stopUnwanted(Component component, List<Integer> members) {
-        var inputs = new TaskFactory(clusters, cluster, component).inputs().entrySet();
+        var factory = new TaskFactory(clusters, cluster, component);
+        var earlierSettings = factory.earlierSettings();
+        var earlierAddresses = factory.earlierAddresses();
         var permanent = Set.copyOf(members);
         int elasticRoom = component.scaling().max() - members.size();
-        for (var task :
-                instances(component).filter(one -> one.goal() == Goal.RUN).toList()) {
+        for (var task : instances(component).toList()) {
+            if (task.goal() != Goal.RUN) {
+                // The stop hook cannot reach a head that has moved.
+                if (cluster.inFormat() && earlierAddresses.test(task)) {
+                    stops().stop(task);
+                }
+                continue;
+            }
             boolean wanted = permanent.contains(task.launch().index())
                     || (task.launch().elastic() && task.report() != Supervisor.RETIRING && elasticRoom-- > 0);
-            if (!wanted && task.ready() && component.program().hooks().containsKey("stop")) {
-                drain(task, component.program().stopSeconds());
-            } else if (!wanted || !task.launch().inputs().entrySet().containsAll(inputs)) {
-                stop(task);
+            if (!wanted && component.hasStopHook()) {
+                stops().drain(task, component.drainTimeout());
+            } else if (!wanted || earlierAddresses.test(task) || (!rolls(component) && earlierSettings.test(task))) {
+                stops().stop(task);
             }
         }
     }
 
-    private boolean canLaunch(Component component) {
-        var spec = clusters.spec(cluster);
-        var history = clusters.history(cluster.id(), component.name());
-        return !history.tooManySetupErrors()
-                && history.failure()
-                        .filter(failure -> failure.delaysLaunch(turn.now()))
-                        .isEmpty()
-                && component.uses().stream()
-                        .allMatch(name -> clusters.first(cluster.id(), spec.component(name))
-                                .isPresent())
-                && component.after().stream()
-                        .map(spec::component)
-                        .allMatch(other -> clusters.ready(cluster.id(), other)
-                                >= other.scaling().count());
+    private boolean rolls(Component component) {
+        return cluster.inFormat() && component.scaling().scalable();
     }
 
-    private List<Integer> missing(Component component, List<Integer> members) {
+    private boolean replacesEarly(Component component) {
+        return cluster.inFormat() && component.isMovableWorker();
+    }
+
+    /**
+     * Returns the launches of a cluster that starts, or that a change restarts completely. After a fault, its tasks return singly
+     * instead, because a part of the cluster is better than none.
+     */
+    private Optional<List<Gang>> start(Collection<Component> components, boolean wasRunning) {
+        if (running().findAny().isPresent()) {
+            if (running().anyMatch(task -> task.state() == TaskState.TASK_RUNNING)) {
+                clusters.setStarting(cluster, false);
+            }
+            return Optional.empty();
+        }
+        if (wasRunning && cluster.inFormat()) {
+            clusters.setStarting(cluster, true);
+        }
+        if (!clusters.isStarting(cluster)) {
+            return Optional.empty();
+        }
+        if (clusters.instances(cluster.id()).stream().anyMatch(this::delaysStart)
+                || components.stream().anyMatch(component -> component.scaling().count() > 0 && isDelayed(component))) {
+            return Optional.of(List.of());
+        }
+        return new Launches(clusters, cluster).minimum().map(List::of);
+    }
+
+    /** A task that is stopping still holds the place of a member. */
+    private boolean delaysStart(Instance task) {
+        return clusters.component(task)
+                .filter(component -> members(component).contains(task.launch().index()))
+                .filter(component ->
+                        task.goal() == Goal.STOP || !component.scaling().scalable())
+                .isPresent();
+    }
+
+    private List<Gang> singles(Collection<Component> components) {
+        var launches = new ArrayList<Gang>();
+        for (var component : components) {
+            if (canLaunch(component)) {
+                missing(component)
+                        .forEach(index -> launches.add(new Launches(clusters, cluster).single(component, index)));
+            }
+        }
+        return launches;
+    }
+
+    private boolean isDelayed(Component component) {
+        var history = clusters.history(cluster.id(), component.name());
+        return history.tooManySetupErrors()
+                || history.failure()
+                        .filter(failure -> failure.delaysLaunch(turn.now()))
+                        .isPresent();
+    }
+
+    private boolean canLaunch(Component component) {
+        return !isDelayed(component)
+                && component.uses().stream()
+                        .map(clusters.spec(cluster)::component)
+                        .allMatch(other -> clusters.first(cluster.id(), other).isPresent())
+                && clusters.predecessorsReady(cluster, component);
+    }
+
+    private List<Integer> missing(Component component) {
+        var members = members(component);
         var occupied = instances(component).map(task -> task.launch().index()).collect(Collectors.toSet());
         var taken = new HashSet<>(members);
         taken.addAll(occupied);
-        var elastic = freeIndexes(taken).limit(Math.max(0, clusters.desired(cluster, component) - taken.size()));
+        long replaced = replacesEarly(component)
+                ? instances(component).filter(this::needsReplacement).count()
+                : 0;
+        var elastic =
+                freeIndexes(taken).limit(Math.max(0, clusters.desired(cluster, component) - taken.size() + replaced));
         return Stream.concat(members.stream().filter(index -> !occupied.contains(index)), elastic)
                 .limit(component.task().dependsOnPeers() ? 1 : WAITING_MAX)
                 .toList();
     }
 
-    private Gang request(Component component, int index) {
-        var key = cluster.key(component.name(), index);
-        // A replica can start empty elsewhere. A single instance, such as a NameNode, must not.
-        if (component.scaling().scalable()
-                && clusters.volumes()
-                        .find(key)
-                        .filter(volume -> volume.state() == VolumeBinding.State.LOST)
-                        .isPresent()) {
-            clusters.volumes().destroy(key);
-        }
-        var history = clusters.history(cluster.id(), component.name());
-        var member = cluster.member(
-                        component,
-                        index,
-                        component.revocable() && clusters.evictions().of(key) < Evictions.MAX)
-                .withPreferredPorts(history.ports())
-                .withExcludedAgents(history.setupErrors().stream()
-                        .collect(Collectors.toMap(ComponentHistory.Failure::agentId, error -> "had a setup error")));
-        return new Gang(
-                key,
-                0,
-                List.of(member),
-                component.task().dependsOnPeers()
-                        ? Map.of(
-                                component.name(),
-                                instances(component)
-                                        .map(task -> task.launch().location())
-                                        .toList())
-                        : Map.of());
+    /** A worker that is idle or gives way to other work is not replaced while it drains. */
+    private boolean needsReplacement(Instance task) {
+        return task.goal() == Goal.DRAIN
+                && task.report() != Supervisor.RETIRING
+                && clusters.handOvers(cluster.id())
+                        .filter(history -> history.tasks().contains(task.taskId()))
+                        .isEmpty();
     }
 
     private void release(Set<String> volumesInUse) {
@@ -149,33 +206,27 @@ record Planner(Clusters clusters, Cluster cluster, Turn turn) {
                 .map(VolumeBinding::key)
                 .filter(key -> !volumesInUse.contains(key))
                 .forEach(cluster.phase() == Cluster.Phase.PURGED ? volumes::destroy : volumes::keep);
+        // Only the stored cluster knows the name that it gave to a volume.
+        boolean keepsName =
+                cluster.phase() == Cluster.Phase.REMOVED && FormatTemplates.namesVolumes(cluster.template());
         if (cluster.phase() != Cluster.Phase.ACTIVE
+                && !keepsName
                 && clusters.instances(cluster.id()).isEmpty()
                 && volumes.withPrefix(prefix).isEmpty()) {
             clusters.delete(cluster);
         }
     }
 
-    void drain(Instance task, long seconds) {
-        kill(task, Goal.DRAIN, Duration.ofSeconds(seconds));
+    private Stops stops() {
+        return new Stops(clusters, cluster, turn);
     }
 
-    void stop(Instance task) {
-        if (task.goal() != Goal.STOP) {
-            kill(
-                    task,
-                    Goal.STOP,
-                    Optional.ofNullable(clusters.spec(cluster)
-                                    .components()
-                                    .get(task.launch().component()))
-                            .map(Component::stopTimeout)
-                            .orElse(Component.OLDER_STOP_TIMEOUT));
-        }
+    private List<Integer> members(Component component) {
+        return clusters.history(cluster.id(), component.name()).members();
     }
 
-    private void kill(Instance task, Goal goal, Duration gracePeriod) {
-        turn.call(new SchedulerCall.Kill(task.taskId(), Optional.of(task.agentId()), Optional.of(gracePeriod)));
-        clusters.putInstance(task.withGoal(goal, turn.now()));
+    private Stream<Instance> running() {
+        return clusters.instances(cluster.id()).stream().filter(task -> task.goal() == Goal.RUN);
     }
 
     private Stream<Instance> instances(Component component) {

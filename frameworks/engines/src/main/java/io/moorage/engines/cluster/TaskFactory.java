@@ -6,22 +6,31 @@ import io.moorage.api.SecretReference;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskInfoBuilder;
+import io.moorage.api.TaskMailbox;
 import io.moorage.api.TaskState;
+import io.moorage.api.containerizer.SigtermScope;
 import io.moorage.engines.model.Component;
+import io.moorage.engines.model.DemandCodes;
 import io.moorage.engines.model.Variables;
 import io.moorage.engines.template.Supervisor;
 import io.moorage.workload.Turn;
 import io.moorage.workload.gang.Assignment;
 import io.moorage.workload.spec.TaskBuilder;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Builds and records the tasks of one component. */
 record TaskFactory(Clusters clusters, Cluster cluster, Component component) {
+    /** The master expects a task to stop within this time, and then looks for other room. */
+    private static final Duration PREEMPTION_MAX = Duration.ofMinutes(10);
 
     TaskInfo launch(Turn turn, Assignment place) {
         var spec = clusters.spec(cluster);
@@ -40,6 +49,14 @@ record TaskFactory(Clusters clusters, Cluster cluster, Component component) {
         if (cluster.protect()) {
             variables.put(PortProtection.REQUEST, "true");
         }
+        var terms = terms();
+        terms.ifPresent(given -> variables.putAll(variables(given)));
+        var gracePeriod = gracePeriod(place);
+        if (!gracePeriod.equals(component.stopTimeout())) {
+            variables.put(
+                    SigtermScope.SHUTDOWN_SECONDS,
+                    Long.toString(component.stopTimeout().toSeconds()));
+        }
         var command = Supervisor.command(spec.name(), component.program(), variables);
 
         var name = cluster.id() + "." + place.member().name();
@@ -52,7 +69,8 @@ record TaskFactory(Clusters clusters, Cluster cluster, Component component) {
                 place.ip(),
                 Variables.address(component, place.ip(), place.ports()),
                 place.location(),
-                inputs());
+                inputs(),
+                terms);
         clusters.putInstance(new Instance(
                 taskId,
                 place.agentId(),
@@ -68,16 +86,55 @@ record TaskFactory(Clusters clusters, Cluster cluster, Component component) {
                 .command(command)
                 .workload(cluster.id())
                 .build(taskId, name, place.agentId());
-        return withGeneratedSecrets(task)
+        return withSecretsAndLabels(task, terms)
                 .check(Optional.of(Supervisor.check(
                         place.member().spec(), component.scaling().separateDemands())))
-                .killGracePeriod(Optional.of(component.stopTimeout()))
+                .killGracePeriod(Optional.of(gracePeriod))
                 .build();
     }
 
-    private TaskInfoBuilder withGeneratedSecrets(TaskInfo task) {
+    private Optional<Instance.Terms> terms() {
+        if (!cluster.inFormat()) {
+            return Optional.empty();
+        }
+        boolean waits = !clusters.predecessorsReady(cluster, component);
+        return Optional.of(new Instance.Terms(
+                waits || Variables.readsUpdates(component),
+                waits,
+                component.scaling().separateDemands() && outlivesWorkers()
+                        ? Optional.of(DemandCodes.of(clusters.spec(cluster), component)
+                                .widened())
+                        : Optional.empty()));
+    }
+
+    private static Map<String, String> variables(Instance.Terms terms) {
+        var variables = new HashMap<String, String>();
+        if (terms.mailbox()) {
+            variables.put(Variables.UPDATES, TaskMailbox.INBOX);
+        }
+        if (terms.waits()) {
+            variables.put("ENGINE_WAITS", "true");
+        }
+        terms.demandCodes().ifPresent(codes -> variables.put(Variables.DEMANDS, codes.toString()));
+        return variables;
+    }
+
+    /** Returns the grace period of the kills that the scheduler does not send, such as a preemption. */
+    private Duration gracePeriod(Assignment place) {
+        return cluster.inFormat()
+                        && component.isMovableWorker()
+                        && !place.member().spec().claim().revocable()
+                ? Collections.max(List.of(
+                        component.stopTimeout(), Collections.min(List.of(component.handOverTimeout(), PREEMPTION_MAX))))
+                : component.stopTimeout();
+    }
+
+    private TaskInfoBuilder withSecretsAndLabels(TaskInfo task, Optional<Instance.Terms> terms) {
         var files = new TreeMap<>(task.secretFiles());
         var labels = new TreeMap<>(task.labels());
+        if (terms.filter(Instance.Terms::mailbox).isPresent()) {
+            labels.put(TaskMailbox.LABEL, "true");
+        }
         for (var name : component.generatedSecrets()) {
             var reference =
                     new SecretReference(SecretReference.GENERATED_PREFIX + cluster.id() + "/" + name, Optional.empty());
@@ -88,16 +145,49 @@ record TaskFactory(Clusters clusters, Cluster cluster, Component component) {
         return task.toBuilder().secretFiles(files).labels(labels);
     }
 
-    /** Returns digests of what a task would be given now, by component. A dependency that is down has no entry. */
-    Map<String, String> inputs() {
-        var inputs = new HashMap<String, String>();
-        var settings = new HashMap<>(Variables.demandedSizes(clusters.spec(cluster), component));
+    /** Tests for other settings than the current ones. A head that was launched with fixed sizes stays until those change. */
+    Predicate<Instance> earlierSettings() {
+        var current = List.of(settings(outlivesWorkers()), settings(false));
+        return task -> !current.contains(task.launch().inputs().getOrDefault(component.name(), ""));
+    }
+
+    /** Tests for another address of a dependency than its current one. */
+    Predicate<Instance> earlierAddresses() {
+        var current = addresses().entrySet();
+        return task -> !task.launch().inputs().entrySet().containsAll(current);
+    }
+
+    private boolean outlivesWorkers() {
+        return cluster.inFormat() && !Variables.needsFixedSizes(clusters.spec(cluster), component);
+    }
+
+    /** Returns digests of what a task would be given now, by component. */
+    private Map<String, String> inputs() {
+        var inputs = addresses();
+        inputs.put(component.name(), settings(outlivesWorkers()));
+        return inputs;
+    }
+
+    private String settings(boolean withoutSizes) {
+        var spec = clusters.spec(cluster);
+        var settings = new HashMap<String, String>();
+        if (!withoutSizes) {
+            settings.putAll(Variables.demandedSizes(spec, component));
+        } else if (component.scaling().separateDemands()) {
+            // A running task has no codes for a further component.
+            spec.scaledBy(component).forEach(other -> settings.put("demand " + other.name(), ""));
+        }
         settings.put("digest", component.digest());
         settings.put("user", cluster.users().getOrDefault(component.name(), ""));
         if (cluster.protect()) {
             settings.put("protected", "true");
         }
-        inputs.put(component.name(), digest(settings));
+        return digest(settings);
+    }
+
+    /** Returns the digests of the dependencies' addresses. One that is down has no entry. */
+    private Map<String, String> addresses() {
+        var inputs = new HashMap<String, String>();
         dependencies()
                 .filter(other -> !other.address().isEmpty())
                 .forEach(other -> inputs.put(other.component(), digest(other.address())));

@@ -36,6 +36,28 @@ record TaskUpdates(Clusters clusters) implements InstanceListener<Instance> {
         }
     }
 
+    /** The master's kill leaves time for the stop hook, which may need the worker's replacement. */
+    @Override
+    public void preempting(Turn turn, Instance task) {
+        if (task.goal() == Instance.Goal.RUN
+                && clusters.finishingWorker(task)
+                        .filter(component -> component.isMovableWorker() && !component.revocable())
+                        .isPresent()) {
+            clusters.putInstance(task.withGoal(Instance.Goal.DRAIN, turn.now()));
+        }
+    }
+
+    /** A drain that kills a worker has reached its deadline, so the longer grace period of a preemption does not apply. */
+    @Override
+    public void draining(Turn turn, Instance task) {
+        if (task.goal() == Instance.Goal.RUN
+                && clusters.finishingWorker(task)
+                        .filter(Component::isMovableWorker)
+                        .isPresent()) {
+            Stops.of(clusters, task, turn).stop(task);
+        }
+    }
+
     @Override
     public void unreachable(Turn turn, Instance task) {
         clusters.putInstance(task.withStatus(TaskState.TASK_UNREACHABLE, task.report()));
@@ -104,6 +126,6 @@ record TaskUpdates(Clusters clusters) implements InstanceListener<Instance> {
     }
 
     private Optional<Component> component(Instance task) {
-        return Optional.ofNullable(spec(task).components().get(task.launch().component()));
+        return clusters.component(task);
     }
 }

@@ -118,7 +118,7 @@ record ClusterRules(ClusterSpec spec, Cursor root) {
     }
 
     /** Returns the variables of a component's tasks, with their longest values. */
-    Map<String, String> variables(Component component) {
+    static Map<String, String> variables(ClusterSpec spec, Component component) {
         var variables = Variables.ofTask(spec, component, "", 0, false, false);
         variables.putAll(Variables.ownAddress(component, LONGEST_IP, samplePorts(component)));
         component.dependencies().forEach(name -> variables.putAll(sampleAddress(spec.component(name))));
@@ -126,7 +126,7 @@ record ClusterRules(ClusterSpec spec, Cursor root) {
     }
 
     private void checkFiles(String path, Component component) {
-        var variables = variables(component);
+        var variables = variables(spec, component);
         var program = component.program();
         program.files().forEach((file, text) -> checkFile(path + "/files/" + file, file, List.of(text), variables));
         program.config()

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /**
  * A validated definition, merged with its template.
@@ -19,6 +20,8 @@ public record ClusterSpec(
         SortedMap<String, String> endpoints,
         SortedMap<String, String> hints,
         Optional<Boolean> protect) {
+    private static final int SUPERVISOR_CHARS = 10 * 1024;
+
     public Component component(String componentName) {
         return Objects.requireNonNull(components.get(componentName), componentName);
     }
@@ -28,6 +31,21 @@ public record ClusterSpec(
         return components.values().stream()
                 .filter(other -> other.scaling().demandFrom().equals(Optional.of(source.name())))
                 .toList();
+    }
+
+    /** Returns about the most characters that the variables, hooks and files of one of a component's tasks take. */
+    public long taskChars(Component component) {
+        var variables = ClusterRules.variables(this, component);
+        var program = component.program();
+        var filled = Stream.concat(
+                        program.files().values().stream(),
+                        program.config().values().stream().map(Object::toString))
+                .map(text -> Placeholders.fill(text, variables).orElse(text));
+        return SUPERVISOR_CHARS
+                + filled.mapToLong(String::length).sum()
+                + Stream.of(variables, program.hooks(), program.requires(), component.task())
+                        .mapToLong(part -> part.toString().length())
+                        .sum();
     }
 
     public boolean revocable() {

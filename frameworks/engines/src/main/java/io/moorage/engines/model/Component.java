@@ -56,9 +56,26 @@ public record Component(
 
     /** Returns whether added instances leave on request, which needs a hook that drains them. */
     public boolean handsOver() {
-        return scaling.handOver()
-                && scaling.max() > scaling.count()
-                && program.hooks().containsKey("stop");
+        return scaling.handOver() && scaling.max() > scaling.count() && hasStopHook();
+    }
+
+    public boolean hasStopHook() {
+        return program.hooks().containsKey("stop");
+    }
+
+    /** Returns whether instances can pass their work on, and have no volume that binds their replacements to an agent. */
+    public boolean isMovableWorker() {
+        return scaling.scalable() && hasStopHook() && volumeMib == 0;
+    }
+
+    /** Returns the longest time for the stop hook. */
+    public Duration drainTimeout() {
+        return Duration.ofSeconds(program.stopSeconds());
+    }
+
+    /** Returns the time for the stop hook when other work or a change waits for the instance. */
+    public Duration handOverTimeout() {
+        return Duration.ofSeconds(Math.min(program.stopSeconds(), scaling.handOverSeconds()));
     }
 
     /** Returns the time between SIGTERM and SIGKILL when a task is stopped without a drain. */

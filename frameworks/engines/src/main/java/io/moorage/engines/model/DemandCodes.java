@@ -28,6 +28,26 @@ public record DemandCodes(List<Range> ranges) {
         return ranges.stream().mapToInt(range -> range.max() + 1).sum();
     }
 
+    /** Shares the unused codes among the components, so that their limits can grow while the reporting task runs. */
+    public DemandCodes widened() {
+        var wider = new ArrayList<Range>();
+        int next = 0;
+        for (var range : ranges) {
+            wider.add(new Range(range.component(), next, range.max() + (CODES_MAX - count()) / ranges.size()));
+            next += wider.getLast().max() + 1;
+        }
+        return new DemandCodes(wider);
+    }
+
+    /** Decodes {@link #widened} codes. A component's highest one stands for every larger number too. */
+    public Map<String, Integer> decodeOpenEnded(int code) {
+        return ranges.stream()
+                .filter(range -> range.max() > 0 && code == range.first() + range.max())
+                .findFirst()
+                .map(range -> Map.of(range.component(), ClusterReader.DEMAND_MAX))
+                .orElseGet(() -> decode(code));
+    }
+
     /** Returns the demand by component; it has at most one entry. */
     public Map<String, Integer> decode(int code) {
         return ranges.stream()

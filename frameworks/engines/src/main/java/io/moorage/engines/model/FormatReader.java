@@ -54,13 +54,12 @@ record FormatReader(JsonNode template, JsonNode definition) {
         }
         if (found.all().isEmpty() && problems.all().isEmpty()) {
             var violations = new Problems(Dialect.NATIVE);
-            var rules = new ClusterRules(spec, new Cursor(definition, violations));
-            rules.check();
+            new ClusterRules(spec, new Cursor(definition, violations)).check();
             relocate(violations, OLDER_NAMES, problems);
             // The variables that 'files' may use are known only now.
             merged.forEach((name, json) -> {
                 if (json.has("files")) {
-                    var unused = TaskFields.read(json, rules.variables(spec.component(name))::containsKey);
+                    var unused = TaskFields.read(json, ClusterRules.variables(spec, spec.component(name))::containsKey);
                 }
             });
             checkWorkerFields(spec, root);
@@ -133,6 +132,9 @@ record FormatReader(JsonNode template, JsonNode definition) {
                 : all.at("/volumes/data").has("size") ? List.of(ClusterReader.REVOCABLE) : List.<String>of();
         var layers = List.of(without(template, hidden), inTemplate, without(definition, hidden), inDefinition);
         var merged = ComponentFields.LAYERS.merge(layers);
+        if (merged.at("/volumes/data") instanceof ObjectNode volume && volume.has("size") && !volume.has("name")) {
+            FormatTemplates.volumeName(template, name).ifPresent(given -> volume.put("name", given));
+        }
         // The highest layer with 'instances' or 'scale' decides, and an omitted 'min' comes from below.
         int count = 1;
         for (var layer : layers) {

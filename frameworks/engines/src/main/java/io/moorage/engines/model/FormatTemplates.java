@@ -17,6 +17,7 @@ import java.util.UUID;
  */
 public final class FormatTemplates {
     private static final String DIGESTS = "digests";
+    private static final String VOLUME_NAMES = "volumeNames";
 
     private FormatTemplates() {}
 
@@ -86,6 +87,25 @@ public final class FormatTemplates {
     private static Optional<Component> unchanged(ClusterSpec running, Component component) {
         return Optional.ofNullable(running.components().get(component.name()))
                 .filter(old -> ComponentFields.restartSettings(old).equals(ComponentFields.restartSettings(component)));
+    }
+
+    /** Makes a component's volume a named one, which has snapshots, unless the definition names another. */
+    public static void nameVolume(ObjectNode template, String component, String name) {
+        template.withObjectProperty(VOLUME_NAMES).put(component, name);
+    }
+
+    /** Returns whether {@link #nameVolume} was applied. */
+    public static boolean namesVolumes(JsonNode template) {
+        return template.has(VOLUME_NAMES);
+    }
+
+    /** Gives a newer template the names of a stored one, so that its components keep their data. */
+    public static void keepVolumeNames(JsonNode stored, ObjectNode template) {
+        stored.optional(VOLUME_NAMES).ifPresent(names -> template.set(VOLUME_NAMES, names.deepCopy()));
+    }
+
+    static Optional<String> volumeName(JsonNode template, String component) {
+        return template.path(VOLUME_NAMES).optional(component).map(JsonNode::asText);
     }
 
     static String digest(JsonNode template, String component) {

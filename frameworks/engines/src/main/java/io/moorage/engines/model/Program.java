@@ -33,7 +33,16 @@ public record Program(
 
     /** Returns whether a hook or a file contains the variable's name as a whole word. */
     boolean mentions(String variable) {
-        var word = Pattern.compile("\\b" + Pattern.quote(variable) + "\\b");
+        return contains(variable, "\\b");
+    }
+
+    /** Returns whether a hook or a file contains a word that starts with the text. */
+    boolean mentionsPrefix(String prefix) {
+        return contains(prefix, "");
+    }
+
+    private boolean contains(String variable, String end) {
+        var word = Pattern.compile("\\b" + Pattern.quote(variable) + end);
         var texts = Stream.concat(Stream.of(hooks, files), config.values().stream())
                 .flatMap(byName -> byName.values().stream());
         return Stream.concat(texts, requires.stream().map(Requirement::check))

@@ -10,6 +10,11 @@ import java.util.stream.Collectors;
 public final class Variables {
     public static final String CLUSTER_ID = "CLUSTER_ID";
 
+    /** The path of the file with the values that change while a task runs. */
+    public static final String UPDATES = "ENGINE_UPDATES";
+
+    public static final String DEMANDS = "ENGINE_DEMANDS";
+
     private Variables() {}
 
     /** Returns whether a name belongs to the supervisor. */
@@ -37,8 +42,27 @@ public final class Variables {
         return variables;
     }
 
-    /** Returns what a component learns of those for which it reports demand. It restarts when that changes. */
+    public static boolean readsUpdates(Component component) {
+        return component.program().mentions(UPDATES);
+    }
+
+    /** Returns whether a component reads the sizes of its workers only from variables, so that it must restart to learn new ones. */
+    public static boolean needsFixedSizes(ClusterSpec spec, Component source) {
+        return spec.scaledBy(source).stream().anyMatch(other -> source.program().mentionsPrefix(prefix(other)))
+                && !readsUpdates(source);
+    }
+
+    /** Returns what a component learns at its launch of those for which it reports demand. */
     public static Map<String, String> demandedSizes(ClusterSpec spec, Component source) {
+        var variables = workerSizes(spec, source);
+        if (source.scaling().separateDemands()) {
+            variables.put(DEMANDS, DemandCodes.of(spec, source).toString());
+        }
+        return variables;
+    }
+
+    /** Returns the sizes and limits of the components for which this one reports demand. */
+    public static Map<String, String> workerSizes(ClusterSpec spec, Component source) {
         var variables = new HashMap<String, String>();
         for (var other : spec.scaledBy(source)) {
             if (source.scaling().workerSizes()) {
@@ -49,9 +73,6 @@ public final class Variables {
                 variables.put(
                         prefix(other) + "MAX", Integer.toString(other.scaling().max()));
             }
-        }
-        if (source.scaling().separateDemands()) {
-            variables.put("ENGINE_DEMANDS", DemandCodes.of(spec, source).toString());
         }
         return variables;
     }

@@ -9,12 +9,16 @@ import io.moorage.workload.json.Parsed;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
 /** The bundled templates, which are read on demand. Their {@code files} name further resources, as {@code @PATH}. */
 public final class Templates {
     public static final List<String> NAMES = List.of("dask", "flink", "hadoop", "ray", "slurm");
+
+    /** The component of a template whose volume has snapshots in the format {@code moorage: 1}. */
+    public static final Map<String, String> WITH_SNAPSHOTS = Map.of("hadoop", "namenode");
 
     private Templates() {}
 

@@ -140,6 +140,7 @@ fi
 [ -z "$ENGINE_HOME" ] || ln -s "$ENGINE_HOME" .engine/home
 [ -z "$ENGINE_JAVA" ] || ln -s "$JAVA_HOME" .engine/java
 export HOME="$PWD"
+[ -z "$ENGINE_UPDATES" ] || ENGINE_UPDATES=$PWD/$ENGINE_UPDATES
 # A socket's path is limited to 108 bytes. This one leads into the sandbox for as long as the task runs.
 mkdir -m 700 .engine/sockets
 export SOCKET_DIR="${SOCKET_DIR:-/proc/$$/cwd/.engine/sockets}"
@@ -149,6 +150,9 @@ while [ -e ".engine/require-$number" ]; do
   sh -e ".engine/require-$number" >/dev/null || exit $((80 + number))
   number=$((number + 1))
 done
+
+# A cluster's minimum is launched together, so the components in 'after' may not be ready yet.
+[ "$ENGINE_WAITS" != true ] || until grep -qsx ENGINE_MAY_START=true "$ENGINE_UPDATES"; do sleep 0.2; done
 
 trap stop_engine TERM
 trap 'exit "$(cat .engine/exit)"' USR1

@@ -175,7 +175,12 @@ public record KindClient(MasterClient master, String name, String plugin, String
 
     /** Removes a workload and prints the result. */
     public void remove(Verb verb, String id, boolean purge) {
-        verb.answer(changed(master.delete(path(id) + "?purge=" + purge), "remove", id));
+        remove(verb, id, purge, false);
+    }
+
+    void remove(Verb verb, String id, boolean purge, boolean force) {
+        var query = "?purge=" + purge + (force ? "&force=true" : "");
+        verb.answer(changed(master.delete(path(id) + query), "remove", id));
         verb.say("Removed %s.".formatted(reference(id)));
     }
 

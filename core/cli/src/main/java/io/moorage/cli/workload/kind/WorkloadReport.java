@@ -159,7 +159,12 @@ public class WorkloadReport implements Workload {
 
     @Override
     public void remove(Verb verb, boolean purge, boolean detach) throws InterruptedException {
-        client.remove(verb, id(), purge);
+        remove(verb, purge, detach, false);
+    }
+
+    /** Removes the workload. With {@code force}, its tasks do not finish their work first. */
+    public void remove(Verb verb, boolean purge, boolean detach, boolean force) throws InterruptedException {
+        client.remove(verb, id(), purge, force);
         if (!purge) {
             new VolumeCommands(verb, client.master()).reportKept(id());
         }

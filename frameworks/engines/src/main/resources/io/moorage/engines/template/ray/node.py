@@ -73,9 +73,17 @@ def constrained(group, kind):
     return any(rule.HasField(kind) for request in group for rule in request.placement_constraints)
 
 
+def worker_size():
+    """Returns a new worker's CPUs, GPUs and MiB. The head's variables are from its launch, so the file has priority."""
+    values = dict(env)
+    with contextlib.suppress(KeyError, FileNotFoundError):
+        values.update(line.split("=", 1) for line in Path(env["ENGINE_UPDATES"]).read_text().splitlines())
+    return [int(values.get("WORKER_" + name, env[name])) for name in ("CPUS", "GPUS", "MEM")]
+
+
 def missing_workers(groups, capacities):
     """Packs groups of requests first-fit, and counts the workers to add. Requests that fit no worker are ignored."""
-    cpus, gpus, mem = (int(env.get("WORKER_" + name, env[name])) for name in ("CPUS", "GPUS", "MEM"))
+    cpus, gpus, mem = worker_size()
     worker = {"CPU": cpus, "GPU": gpus, "memory": mem * 2**20 * 0.7}  # The object store has the rest by default.
     nodes = [collections.Counter(dict(capacity)) for capacity in capacities]
     for group in groups:
