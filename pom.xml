@@ -35,6 +35,7 @@
     <module>plugins/cpuset</module>
     <module>plugins/cni</module>
     <module>plugins/firewall</module>
+    <module>plugins/mesh</module>
     <module>plugins/sandbox</module>
     <module>plugins/reclaim</module>
     <module>plugins/local-provider</module>

@@ -51,6 +51,12 @@
     </dependency>
     <dependency>
       <groupId>io.moorage</groupId>
+      <artifactId>moorage-mesh</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
       <artifactId>moorage-licenses</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>

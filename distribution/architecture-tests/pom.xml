@@ -176,6 +176,11 @@
     </dependency>
     <dependency>
       <groupId>io.moorage</groupId>
+      <artifactId>moorage-mesh</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
       <artifactId>moorage-sandbox</artifactId>
       <version>${project.version}</version>
     </dependency>

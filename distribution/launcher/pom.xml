@@ -138,6 +138,13 @@
     </dependency>
     <dependency>
       <groupId>io.moorage</groupId>
+      <artifactId>moorage-mesh</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
       <artifactId>moorage-sandbox</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
@@ -344,6 +351,13 @@
                 </resource>
                 <resource>
                   <directory>${project.basedir}/../../plugins/firewall/target</directory>
+                  <targetPath>agent</targetPath>
+                  <includes>
+                    <include>*.zip</include>
+                  </includes>
+                </resource>
+                <resource>
+                  <directory>${project.basedir}/../../plugins/mesh/target</directory>
                   <targetPath>agent</targetPath>
                   <includes>
                     <include>*.zip</include>

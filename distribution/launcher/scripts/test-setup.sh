@@ -32,6 +32,10 @@ compose    | find_compose     | -                  | -             | micromamba 
 onnx       | python_there     | python3-venv git   | -             | Python with venv (to download ONNX Runtime)
 onnx       | find_onnx        | -                  | -             | access to PyPI and Hugging Face (for ONNX Runtime and a model)
 pytorch    | find_pytorch     | -                  | -             | micromamba (to install PyTorch and Jupyter)
+ray        | python_there     | python3-venv git   | -             | Python with venv (to install Ray)
+ray        | find_ray         | -                  | -             | access to PyPI (for Ray)
+wireguard  | wireguard_there  | wireguard-tools wireguard-go nftables tcpdump iperf3 curl | - | WireGuard with tcpdump and iperf3 (for the mesh)
+wireguard  | wirefilter_there | vde-wirefilter vdeplug iproute2 iputils-ping | - | wirefilter with ping (for slow links)
 traefik    | find_traefik     | -                  | -             | micromamba (to install Traefik, grpcurl and gRPC for Python)
 traefik    | pebble_there     | pebble openssl     | -             | Pebble (a test server for ACME)
 pebble     | pebble_there     | pebble openssl     | -             | Pebble (a test server for ACME)
@@ -72,6 +76,8 @@ engine_tools_there() {
 python_there() { python3 -c 'import ensurepip' 2>/dev/null && hash git 2>/dev/null; }
 
 wirefilter_there() { hash wirefilter vde_plug dpipe ip ping 2>/dev/null; }
+
+wireguard_there() { hash wg wireguard-go nft tcpdump iperf3 curl 2>/dev/null; }
 
 buildah_there() { hash buildah slirp4netns runc 2>/dev/null; }
 
@@ -128,6 +134,14 @@ find_pytorch() {
   say "moor: installing PyTorch and Jupyter into .build/pytorch (log: .build/setup.log)."
   micromamba create -y -p "$directory" -c conda-forge pytorch-cpu python=3.12 'libblas=*=*openblas' notebook \
     >>"$root/.build/setup.log" 2>&1 </dev/null
+}
+
+find_ray() {
+  local directory=$root/.build/ray
+  if [ -x "$directory/bin/ray" ]; then return; fi
+  [ "$setup" != no ] && [ -z "${MOOR_NO_SETUP:-}" ] || return 1
+  say "moor: installing Ray into .build/ray (log: .build/setup.log)."
+  { python3 -m venv "$directory" && "$directory/bin/pip" install 'ray[default]==2.60.0'; } >>"$root/.build/setup.log" 2>&1 </dev/null
 }
 
 # The guide that serves a model runs without a network.

@@ -14,6 +14,7 @@ import { AgentActions } from './actions';
 import { DiskCards } from './disk';
 import { ExecutorTable, ReservationTable } from './holdings';
 import { describeAttributes } from './list';
+import { MeshCard } from './mesh';
 
 function Conditions({ agent: { drain, maintenance, whyNotOffered, tasks } }: { agent: AgentDetail }) {
   return (
@@ -67,6 +68,7 @@ function Overview({ agent }: { agent: AgentDetail }) {
           <Facts items={[...runtimes, ...plugins]} />
         </Card>
       </div>
+      {agent.plugins?.some(({ id }) => id === 'mesh') && <MeshCard agentId={agent.id} />}
       {agent.disk && <DiskCards disk={agent.disk} />}
       <NamedVolumes filter={{ agentId: agent.id }} />
     </>

@@ -68,6 +68,9 @@ public final class Capabilities {
     /** A master accepts WebSocket frames without a mask. */
     public static final String UNMASKED_FRAMES = "unmasked-frames";
 
+    /** A master records the members of the mesh, and an agent receives them. */
+    public static final String MESH = "mesh";
+
     public static final SortedSet<String> MASTER = sorted(Set.of(
             ADVERTISED,
             ARCHIVE,
@@ -89,6 +92,7 @@ public final class Capabilities {
             TemporaryMount.CAPABILITY,
             "key-rotation",
             "membership",
+            MESH,
             "mesos-images",
             "plugin-settings",
             "restore",
@@ -131,6 +135,7 @@ public final class Capabilities {
             RuntimeStatus.BUILDAH,
             TemporaryMount.CAPABILITY,
             "mesos-images",
+            MESH,
             "metrics",
             "networks",
             "process-volumes",

@@ -19,6 +19,7 @@ import io.moorage.api.containerizer.ExecRequest;
 import io.moorage.api.format.Compatible;
 import io.moorage.api.format.Requires;
 import io.moorage.api.format.TypeName;
+import io.moorage.api.mesh.MeshPeer;
 import io.moorage.api.tenancy.ServiceProtection;
 import io.moorage.link.volume.NamedVolume;
 import java.time.Duration;
@@ -452,6 +453,21 @@ public sealed interface ToAgent extends LinkMessage {
     record VolumeOrders(long report, List<NamedVolume> volumes) implements ToAgent {
         public VolumeOrders {
             volumes = List.copyOf(volumes);
+        }
+    }
+
+    /**
+     * Members of the mesh.
+     *
+     * @param complete whether the list replaces what the agent knew
+     * @param removed mesh addresses, which are removed before the changes apply
+     */
+    @TypeName("MeshPeers")
+    @Requires(Capabilities.MESH)
+    record MeshPeers(boolean complete, List<MeshPeer> changed, List<String> removed) implements ToAgent {
+        public MeshPeers {
+            changed = List.copyOf(changed);
+            removed = List.copyOf(removed);
         }
     }
 }

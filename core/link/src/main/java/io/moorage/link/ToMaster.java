@@ -23,6 +23,8 @@ import io.moorage.api.discovery.ServiceConnections;
 import io.moorage.api.format.Compatible;
 import io.moorage.api.format.Requires;
 import io.moorage.api.format.TypeName;
+import io.moorage.api.mesh.MeshPeer;
+import io.moorage.api.mesh.MeshStatus;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.link.volume.AgentVolumes;
 import java.time.Duration;
@@ -367,6 +369,21 @@ public sealed interface ToMaster extends LinkMessage {
     record VolumeReport(long number, AgentVolumes volumes) implements ToMaster {
         public VolumeReport {
             Objects.requireNonNull(volumes);
+        }
+    }
+
+    /**
+     * The agent's place in the mesh. It is sent after each registration, after each change, and periodically.
+     *
+     * @param digest of the members that the agent knows; see {@link MeshRoster#digest}
+     */
+    @TypeName("MeshReport")
+    @Requires(Capabilities.MESH)
+    record MeshReport(MeshPeer self, String digest, MeshStatus status) implements ToMaster {
+        public MeshReport {
+            Objects.requireNonNull(self);
+            Objects.requireNonNull(digest);
+            Objects.requireNonNull(status);
         }
     }
 }

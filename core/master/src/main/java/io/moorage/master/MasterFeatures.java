@@ -252,7 +252,8 @@ final class MasterFeatures {
                         config.http(),
                         peers::members,
                         resources.trust(),
-                        config.identity().readonly() || config.identity().readwrite()),
+                        config.identity().readonly() || config.identity().readwrite(),
+                        limits.agentLinks().mesh().isPresent()),
                 NodeProvider.TIMEOUT);
         rules = new RuleUpdates(context, resources.ruleFlags(), plugins.host(), plugins.responses()::ask);
         alerts = new Alerts(

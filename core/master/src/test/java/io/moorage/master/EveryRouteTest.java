@@ -52,6 +52,7 @@ class EveryRouteTest {
             "/master/redirect",
             // These need a certificate if the cluster has a secret.
             "/moorage/v1/agent/leader",
+            "/moorage/v1/agent/mesh-address",
             "/moorage/v1/agent/volume-move",
             "/moorage/v1/peer/cluster",
             "/moorage/v1/peer/disk",

@@ -251,6 +251,7 @@ final class FakeAgent implements AutoCloseable {
             case ToAgent.ReadMetrics read -> {}
             case ToAgent.Addresses addresses -> {}
             case ToAgent.Protection protection -> {}
+            case ToAgent.MeshPeers peers -> {}
             case ToAgent.RepositoryAccess access -> {}
             case ToAgent.MissingParts parts -> {}
             case ToAgent.LogArchived archived -> {}

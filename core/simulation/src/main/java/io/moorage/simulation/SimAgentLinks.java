@@ -195,6 +195,13 @@ final class SimAgentLinks implements SimLink.End {
                     fromAgent(agentId, id -> new Command.AgentCountedConnections(id, link.id(), report));
                 }
             }
+            case ToMaster.MeshReport report -> {
+                if (agentId != null) {
+                    fromAgent(
+                            agentId,
+                            id -> new Command.AgentReportedMesh(id, link.id(), report.self(), report.digest()));
+                }
+            }
             case ToMaster.DiskReport report -> {
                 if (agentId != null) {
                     fromAgent(agentId, id -> new Command.AgentMeasuredDisk(id, link.id(), report.account()));

@@ -126,6 +126,8 @@ public final class Agent implements AutoCloseable {
     private Consumer<ToAgent.Protection> onProtection = first -> {};
     private volatile Supplier<Predicate<Withdrawal>> addressUse = () -> withdrawal -> false;
     private final KnownDefaults defaults;
+    private volatile Consumer<ToAgent.MeshPeers> onMeshPeers = unasked -> {};
+    private volatile Runnable onRegistered = () -> {};
 
     /**
      * Starts an agent; returns when it listens and its journal is replayed, not when a master has registered it.
@@ -392,6 +394,17 @@ public final class Agent implements AutoCloseable {
         addressUse = source;
     }
 
+    /** Sets the consumer of the mesh's members, and what reports this agent after each registration. They must not block. */
+    public void followMesh(Consumer<ToAgent.MeshPeers> consumer, Runnable report) {
+        onMeshPeers = consumer;
+        onRegistered = report;
+    }
+
+    /** Sends the report to the leader, if one is connected. */
+    public void reportMesh(ToMaster.MeshReport report) {
+        link.sendIfSupported(report);
+    }
+
     /** Sends counts of connections to the leader, if one is connected. */
     public void reportConnections(List<ServiceConnections> services) {
         link.sendIfSupported(new ToMaster.ConnectionReport(services));
@@ -616,6 +629,10 @@ public final class Agent implements AutoCloseable {
                 }
                 return true;
             }
+            if (message instanceof ToAgent.MeshPeers peers) {
+                onMeshPeers.accept(peers);
+                return true;
+            }
             if (message instanceof ToAgent.InputData data) {
                 requests.received(data.requestId(), data);
                 return true;
@@ -647,6 +664,7 @@ public final class Agent implements AutoCloseable {
                 }
                 requests.registered(request -> link.send(linkId, request));
                 accounting.registered(link::sendIfSupported);
+                onRegistered.run();
             }
             return loop.offer(new AgentInput.FromMaster(linkId, epoch, message));
         }

@@ -47,6 +47,15 @@ public record AgentDescription(Verb verb, MasterClient master, JsonNode agent) {
                 agent.has("ip")
                         ? agent.path("ip").asText() + ":" + agent.path("port").asText()
                         : "");
+        if (MeshText.hasPlugin(agent)) {
+            for (var member : MeshText.fetch(
+                            master,
+                            "?agent=" + MasterClient.query(agent.path("id").asText()))
+                    .members()) {
+                field("mesh", MeshText.paths(member));
+                member.path("problems").forEach(problem -> field("warning", problem.asText()));
+            }
+        }
         field("connected", agent.path("connected").asBoolean() ? "yes" : "no");
         field("since", verb.ago(agent.path("since")));
         field("version", agent.path("version").asText());

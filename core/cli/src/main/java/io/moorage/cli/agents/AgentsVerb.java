@@ -42,6 +42,10 @@ public final class AgentsVerb extends AskingVerb {
         }
         say((Object) table);
         printCustomResources(agents);
+        if (agents.stream().anyMatch(MeshText::hasPlugin)) {
+            say("");
+            say((Object) MeshText.fetch(master(), "").table());
+        }
         AgentRuntimes.warnings(agents).forEach(warning -> say("Warning: " + warning));
         return ExitCode.OK;
     }

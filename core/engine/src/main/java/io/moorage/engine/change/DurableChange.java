@@ -19,6 +19,8 @@ import io.moorage.api.VolumeMount;
 import io.moorage.api.format.Compatible;
 import io.moorage.api.format.Requires;
 import io.moorage.api.format.TypeName;
+import io.moorage.api.mesh.MeshPeer;
+import io.moorage.link.Capabilities;
 import io.moorage.link.volume.NamedVolume;
 import java.time.Duration;
 import java.time.Instant;
@@ -82,6 +84,11 @@ public sealed interface DurableChange extends Change {
     /** From here on the agent is only whoever has a certificate for this name. */
     @TypeName("AgentIdentified")
     record AgentIdentified(AgentId agentId, String identity) implements DurableChange {}
+
+    /** The agent has joined the mesh or changed its description. Without a peer, it has left. */
+    @TypeName("AgentMeshChanged")
+    @Requires(Capabilities.MESH)
+    record AgentMeshChanged(AgentId agentId, Optional<MeshPeer> peer) implements DurableChange {}
 
     @TypeName("AgentMarkedUnreachable")
     record AgentMarkedUnreachable(AgentId agentId, Instant at) implements DurableChange {}

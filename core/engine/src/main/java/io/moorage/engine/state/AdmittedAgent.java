@@ -3,6 +3,7 @@ package io.moorage.engine.state;
 import io.moorage.api.AgentId;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskKey;
+import io.moorage.api.mesh.MeshPeer;
 import io.moorage.engine.change.GoneCause;
 import io.moorage.engine.change.RentedMachine;
 import java.time.Instant;
@@ -23,6 +24,7 @@ import java.util.Optional;
  * @param nonce from its first registration; identifies the agent until it has learned its ID
  * @param machine present if it was rented when it first registered
  * @param goneCause present if it is gone, unless an older release removed it
+ * @param mesh present while it is a member of the mesh
  */
 public record AdmittedAgent(
         AgentId id,
@@ -38,7 +40,8 @@ public record AdmittedAgent(
         Resources resources,
         Optional<Long> nonce,
         Optional<RentedMachine> machine,
-        Optional<GoneCause> goneCause) {
+        Optional<GoneCause> goneCause,
+        Optional<MeshPeer> mesh) {
     public AdmittedAgent {
         // A page of a master that knows nothing of these leaves them out, and a codec then gives null.
         converted = converted == null ? Resources.NONE : converted;
@@ -49,6 +52,7 @@ public record AdmittedAgent(
         nonce = nonce == null ? Optional.empty() : nonce;
         machine = machine == null ? Optional.empty() : machine;
         goneCause = goneCause == null ? Optional.empty() : goneCause;
+        mesh = mesh == null ? Optional.empty() : mesh;
         told = told == null ? List.of() : List.copyOf(told);
     }
 
@@ -74,6 +78,7 @@ public record AdmittedAgent(
                 resources,
                 nonce,
                 machine,
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -100,7 +105,8 @@ public record AdmittedAgent(
                 resources,
                 nonce,
                 machine,
-                goneCause);
+                goneCause,
+                mesh);
     }
 
     AdmittedAgent takenDown(Instant at, List<TaskKey> ended) {
@@ -122,7 +128,8 @@ public record AdmittedAgent(
                 resources,
                 nonce,
                 machine,
-                goneCause);
+                goneCause,
+                mesh);
     }
 
     AdmittedAgent identified(String name) {
@@ -140,7 +147,8 @@ public record AdmittedAgent(
                 resources,
                 nonce,
                 machine,
-                goneCause);
+                goneCause,
+                mesh);
     }
 
     private AdmittedAgent with(Optional<Instant> deactivated, Optional<DrainInfo> drained) {
@@ -158,7 +166,27 @@ public record AdmittedAgent(
                 resources,
                 nonce,
                 machine,
-                goneCause);
+                goneCause,
+                mesh);
+    }
+
+    AdmittedAgent inMesh(Optional<MeshPeer> peer) {
+        return new AdmittedAgent(
+                id,
+                slot,
+                hostname,
+                standing,
+                since,
+                converted,
+                deactivatedAt,
+                drain,
+                identity,
+                told,
+                resources,
+                nonce,
+                machine,
+                goneCause,
+                peer);
     }
 
     AdmittedAgent deactivated(Instant at) {
@@ -193,7 +221,8 @@ public record AdmittedAgent(
                 Resources.NONE,
                 Optional.empty(),
                 Optional.empty(),
-                cause);
+                cause,
+                Optional.empty());
     }
 
     /** Returns whether it is gone in Mesos' sense, which excludes an agent that unregistered or stayed unreachable. */

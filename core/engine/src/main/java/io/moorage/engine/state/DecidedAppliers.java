@@ -59,6 +59,8 @@ public final class DecidedAppliers {
                 agent(decided, readmitted.agentId(), agent -> agent.readmitted(readmitted.hostname(), readmitted.at()));
             case AgentIdentified identified ->
                 agent(decided, identified.agentId(), agent -> agent.identified(identified.identity()));
+            case DurableChange.AgentMeshChanged changed ->
+                agent(decided, changed.agentId(), agent -> agent.inMesh(changed.peer()));
             case AgentMarkedUnreachable marked ->
                 agent(decided, marked.agentId(), agent -> agent.with(Standing.UNREACHABLE, marked.at()));
             case ResourcesConverted converted ->

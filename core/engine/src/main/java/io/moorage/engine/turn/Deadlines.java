@@ -155,6 +155,7 @@ final class Deadlines {
             case AgentMarkedGone gone -> unreachable.remove(gone.agentId());
             case AgentReactivated c -> {}
             case AgentIdentified c -> {}
+            case DurableChange.AgentMeshChanged c -> {}
             case ResourcesConverted c -> {}
             case FrameworkSubscribed c -> {}
             case FrameworkTornDown over -> operations.tornDown(over.frameworkId());

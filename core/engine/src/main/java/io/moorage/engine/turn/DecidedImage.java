@@ -109,6 +109,9 @@ public final class DecidedImage implements CommittedImage {
                 }
             });
             agent.identity().ifPresent(name -> changes.add(new DurableChange.AgentIdentified(agent.id(), name)));
+            if (agent.mesh().isPresent()) {
+                changes.add(new DurableChange.AgentMeshChanged(agent.id(), agent.mesh()));
+            }
             if (agent.gone()) {
                 changes.add(new DurableChange.AgentMarkedGone(agent.id(), agent.since(), agent.goneCause()));
             }

@@ -27,6 +27,7 @@ import io.moorage.engine.effect.Effect;
 import io.moorage.engine.explain.Explainer;
 import io.moorage.engine.explain.RecentDecisions;
 import io.moorage.engine.machines.RentedAgents;
+import io.moorage.engine.mesh.MeshFeed;
 import io.moorage.engine.offer.Allocators;
 import io.moorage.engine.offer.OfferCycle;
 import io.moorage.engine.offer.OutsidePlans;
@@ -39,6 +40,7 @@ import io.moorage.engine.state.ClusterAppliers;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.Decided;
 import io.moorage.engine.volumes.VolumeController;
+import io.moorage.link.Capabilities;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -63,6 +65,7 @@ final class Engine {
     private final VolumeFeed volumeFeed = new VolumeFeed();
     private final AddressFeed addresses;
     private final ProtectionFeed protection = new ProtectionFeed();
+    private final MeshFeed mesh;
     private final RentedAgents rented = new RentedAgents();
     private final VolumeController volumes;
     private ClusterState state;
@@ -70,10 +73,13 @@ final class Engine {
 
     Engine(EngineConfig config, Allocators allocators, Decided decided, CapabilityGate capabilities) {
         this.config = config;
+        mesh = new MeshFeed(decided);
         // Once the registry has a volume, a master that is down must not keep it from being mounted or recovered.
-        this.capabilities = capabilities.assuming(
-                VolumeMount.CAPABILITY,
-                () -> !state().decided().volumes().byId().isEmpty());
+        this.capabilities = capabilities
+                .assuming(
+                        VolumeMount.CAPABILITY,
+                        () -> !state().decided().volumes().byId().isEmpty())
+                .assuming(Capabilities.MESH, mesh::inUse);
         allocation = new AllocationIndex(config.allocation());
         outside = new OutsidePlans(allocators.outside());
         var recent = new RecentDecisions(config.decisionsKept());
@@ -92,6 +98,7 @@ final class Engine {
                 new ExplainHandler(new Explainer(now -> planner(allocators, now), allocation, recent, starved::note)),
                 sharing,
                 addresses,
+                mesh,
                 rented,
                 volumes);
         deadlines = new Deadlines(config, decided);
@@ -174,6 +181,7 @@ final class Engine {
             parts.accept(sharing.settle(parts::view, now));
             addresses.settle(effects, now);
             protection.settle(parts.view(), effects, now);
+            mesh.settle(state.decided(), effects, now);
         }
         notes.note(state, command, changes, effects, now);
         starved.follow(state.decided(), now);
@@ -192,6 +200,7 @@ final class Engine {
         volumeFeed.follow(before, change);
         addresses.follow(change);
         protection.follow(change);
+        mesh.follow(change);
     }
 
     /** The cycle that has become due since the last one, if any. */
@@ -238,6 +247,7 @@ final class Engine {
         outside.shift(step);
         addresses.clockStepped(step);
         protection.clockStepped(step);
+        mesh.clockStepped(step);
         return handle(new Command.PassTime(List.of(new Deadline.ClockStep(step))), now);
     }
 
@@ -284,7 +294,7 @@ final class Engine {
     private Optional<Instant> nextAddresses() {
         return state.decided().held()
                 ? Optional.empty()
-                : Deadlines.earlier(addresses.nextRound(), protection.nextRound());
+                : Deadlines.earlier(Deadlines.earlier(addresses.nextRound(), protection.nextRound()), mesh.nextRound());
     }
 
     private Optional<Instant> nextRound() {

@@ -24,6 +24,7 @@ import io.moorage.api.TaskKey;
 import io.moorage.api.Unavailability;
 import io.moorage.api.Value.Scalar;
 import io.moorage.api.VolumeSettings;
+import io.moorage.api.mesh.MeshPeer;
 import io.moorage.api.tenancy.IdPrefix;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.LaunchRules;
@@ -174,7 +175,19 @@ final class RandomDecisions {
             case 23 ->
                 chance()
                         ? new AgentTakenDown(agent(), instant(), chance() ? List.of() : List.of(task(decided)))
-                        : new AgentIdentified(agent(), "host" + random.nextInt(5));
+                        : chance()
+                                ? new AgentIdentified(agent(), "host" + random.nextInt(5))
+                                : new DurableChange.AgentMeshChanged(
+                                        agent(),
+                                        Optional.of(new MeshPeer(
+                                                        "10.213.0.1",
+                                                        "key",
+                                                        5053,
+                                                        "10.0.0.1",
+                                                        "",
+                                                        "",
+                                                        random.nextInt(3)))
+                                                .filter(any -> chance()));
             case 24 -> new MaintenanceScheduled(schedule());
             case 25 -> new MachinesTakenDown(List.of(machine(), machine()));
             case 26 -> new MachinesBroughtUp(List.of(machine()));

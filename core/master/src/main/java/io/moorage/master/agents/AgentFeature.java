@@ -37,6 +37,7 @@ public final class AgentFeature implements Feature {
         new LeaderRoute(master.peers(), entrance).mount(routes);
         new MoveRelayRoute(links, entrance).mount(routes);
         new AgentRoutes().mount(routes);
+        new MeshRoutes(links, entrance).mount(routes);
         trust.ifPresentOrElse(
                 held -> new EnrolmentRoutes(
                                 master.vertx(),

@@ -1,6 +1,8 @@
 package io.moorage.master.agents;
 
+import io.moorage.api.mesh.MeshRange;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * How links to agents are kept.
@@ -8,8 +10,10 @@ import java.time.Duration;
  * @param pingInterval between two signs of life asked for
  * @param pingsMissedMax in a row, after which the agent's link is closed
  * @param fileTimeout how long a read of a sandbox may take
+ * @param mesh the addresses that agents get in the mesh; absent if there is none
  */
-public record AgentLinkConfig(Duration pingInterval, int pingsMissedMax, Duration fileTimeout) {
+public record AgentLinkConfig(
+        Duration pingInterval, int pingsMissedMax, Duration fileTimeout, Optional<MeshRange> mesh) {
     public static final AgentLinkConfig DEFAULT =
             new AgentLinkConfig(Duration.ofSeconds(15), 5, Duration.ofSeconds(10));
 
@@ -18,6 +22,11 @@ public record AgentLinkConfig(Duration pingInterval, int pingsMissedMax, Duratio
 
     /** Links open at once. */
     static final int SESSIONS_MAX = 60_000;
+
+    /** Creates the settings of a cluster without a mesh. */
+    public AgentLinkConfig(Duration pingInterval, int pingsMissedMax, Duration fileTimeout) {
+        this(pingInterval, pingsMissedMax, fileTimeout, Optional.empty());
+    }
 
     public AgentLinkConfig {
         if (pingInterval.toMillis() < 10 || pingsMissedMax < 2 || fileTimeout.toMillis() < 1) {

@@ -2,6 +2,7 @@ package io.moorage.master.agents;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.Epoch;
+import io.moorage.api.mesh.MeshStatus;
 import io.moorage.codec.CodecException;
 import io.moorage.codec.RecordCodec;
 import io.moorage.engine.command.Command;
@@ -73,6 +74,7 @@ final class AgentSession implements FrameSender.Port<ToAgent> {
     private String closeReason = "the agent closed the connection";
     private Stage stage = Stage.EXPECTS_HELLO;
     private volatile Optional<AgentId> agentId = Optional.empty();
+    private volatile Optional<MeshStatus> meshStatus = Optional.empty();
 
     AgentSession(long number, Epoch epoch, ServerWebSocket socket, Optional<String> identity, AgentLinks links) {
         this.number = number;
@@ -95,6 +97,10 @@ final class AgentSession implements FrameSender.Port<ToAgent> {
 
     Optional<AgentId> agentId() {
         return agentId;
+    }
+
+    Optional<MeshStatus> meshStatus() {
+        return meshStatus;
     }
 
     boolean isRegisteredWith(String capability) {
@@ -382,6 +388,7 @@ final class AgentSession implements FrameSender.Port<ToAgent> {
                 agentId.ifPresent(id -> submit(new Command.AgentReportedVolumes(id, number, report)));
             case ToMaster.ConnectionReport report ->
                 agentId.ifPresent(id -> submit(new Command.AgentCountedConnections(id, number, report)));
+            case ToMaster.MeshReport report -> agentId.ifPresent(id -> meshReport(id, report));
             case ToMaster.DiskReport report ->
                 agentId.ifPresent(id -> submit(new Command.AgentMeasuredDisk(id, number, report.account())));
             case ToMaster.ReclaimReport report ->
@@ -391,6 +398,12 @@ final class AgentSession implements FrameSender.Port<ToAgent> {
             case ToMaster.FileContent content -> links.files().answered(number, content.requestId(), content);
             case ToMaster.FileListing listing -> links.files().answered(number, listing.requestId(), listing);
         }
+    }
+
+    private void meshReport(AgentId id, ToMaster.MeshReport report) {
+        meshStatus = Optional.of(report.status());
+        var self = report.self().observedAt(socket.remoteAddress().hostAddress());
+        submit(new Command.AgentReportedMesh(id, number, self, report.digest()));
     }
 
     private void hello(ToMaster.Hello hello) {

@@ -26,6 +26,7 @@ record SeenChanges(Supplier<ClusterState> state, Sight sight) implements Predica
             case DurableChange.AgentAdmitted c -> true;
             case DurableChange.AgentReadmitted c -> true;
             case DurableChange.AgentIdentified c -> false;
+            case DurableChange.AgentMeshChanged c -> false;
             case DurableChange.AgentMarkedUnreachable c -> true;
             case DurableChange.AgentDeactivated c -> true;
             case DurableChange.AgentDrainStarted c -> true;

@@ -118,6 +118,7 @@ record CommandPolicy(Authority authority, ClusterState state) {
             case Command.AgentReportedVolumes c -> never(command);
             case Command.AgentCountedConnections c -> never(command);
             case Command.AgentMeasuredDisk c -> never(command);
+            case Command.AgentReportedMesh c -> never(command);
             case Command.AgentEstimated c -> never(command);
             case Command.AgentIsAhead c -> never(command);
             case Command.UnregisterAgent c -> never(command);

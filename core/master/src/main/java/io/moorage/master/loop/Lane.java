@@ -43,6 +43,7 @@ public enum Lane {
             case Command.ChangeVolume c -> CALLS;
             case Command.AgentCountedConnections c -> CALLS;
             case Command.AgentMeasuredDisk c -> CALLS;
+            case Command.AgentReportedMesh c -> CALLS;
             case Command.AgentEstimated c -> CALLS;
             case Command.AgentIsAhead c -> CALLS;
             case Command.UnregisterAgent c -> CALLS;

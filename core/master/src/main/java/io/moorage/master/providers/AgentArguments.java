@@ -20,9 +20,14 @@ import java.util.function.Supplier;
  *
  * @param trust empty if the cluster has no secret; agents then need no token
  * @param authenticate whether the masters require authentication, which the agent's port must then require too
+ * @param mesh whether the cluster has a mesh
  */
 public record AgentArguments(
-        HttpConfig http, Supplier<List<MasterAddress>> members, Optional<MasterTrust> trust, boolean authenticate) {
+        HttpConfig http,
+        Supplier<List<MasterAddress>> members,
+        Optional<MasterTrust> trust,
+        boolean authenticate,
+        boolean mesh) {
     private static final int TOKEN_ID_BYTES = 8;
 
     List<String> of(String cluster, ProviderCall.CreateMachine call, boolean reachesLoopback) throws ProviderException {
@@ -37,6 +42,10 @@ public record AgentArguments(
             if (authenticate) {
                 arguments.add("--authenticate");
             }
+        }
+        // A host has room for one member of the mesh, so agents on the master's own host stay outside.
+        if (mesh && !reachesLoopback) {
+            arguments.add("--mesh");
         }
         arguments.add("--resources=" + call.type().resources().toString().replace("; ", ";"));
         // --attributes would read a machine ID such as 12e4 as a number.

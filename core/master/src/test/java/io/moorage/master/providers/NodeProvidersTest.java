@@ -56,6 +56,7 @@ class NodeProvidersTest {
     private Optional<MasterTrust> trust = Optional.empty();
     private HttpConfig http = HTTP;
     private String secretName = "key";
+    private boolean mesh;
 
     @Test
     void shouldGiveEachMachineOneSingleUseTokenOnEveryLeader(@TempDir Path directory) throws IOException {
@@ -78,6 +79,17 @@ class NodeProvidersTest {
         assertThat(tokens.get(0))
                 .extracting(JoinToken::uses, JoinToken::expires, JoinToken::masters)
                 .containsExactly(1, JOIN_BY, List.of("192.0.2.1:5050"));
+    }
+
+    @Test
+    void shouldLetMachinesJoinTheMeshOnlyIfTheClusterHasOne() {
+        call(create("a"));
+        mesh = true;
+        call(create("b"));
+
+        assertThat(requests)
+                .map(request -> request.agentArguments().contains("--mesh"))
+                .containsExactly(false, true);
     }
 
     @Test
@@ -219,7 +231,7 @@ class NodeProvidersTest {
             }
             return Blob.utf8(KEY);
         };
-        return new NodeProviders(find, secrets, new AgentArguments(http, () -> members, trust, false), timeout);
+        return new NodeProviders(find, secrets, new AgentArguments(http, () -> members, trust, false, mesh), timeout);
     }
 
     private final class Recording implements NodeProvider {

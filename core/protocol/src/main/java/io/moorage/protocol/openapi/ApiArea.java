@@ -16,6 +16,7 @@ import io.moorage.protocol.api.LogApi;
 import io.moorage.protocol.api.LoginApi;
 import io.moorage.protocol.api.MaintenanceApi;
 import io.moorage.protocol.api.MembershipApi;
+import io.moorage.protocol.api.MeshApi;
 import io.moorage.protocol.api.MetricsApi;
 import io.moorage.protocol.api.NamedVolumeApi;
 import io.moorage.protocol.api.PeerApi;
@@ -54,7 +55,7 @@ public record ApiArea(String tag, String description, List<Class<?>> declaration
                             CertificateApi.class,
                             AcmeApi.class)),
             new ApiArea("state", "The whole state and its changes", List.of(StateApi.class)),
-            new ApiArea("agents", "Agents and draining", List.of(AgentApi.class)),
+            new ApiArea("agents", "Agents and draining", List.of(AgentApi.class, MeshApi.class)),
             new ApiArea(
                     "monitoring",
                     "Prometheus targets, agent metrics and alerts",

@@ -176,6 +176,10 @@ public final class AgentOptions {
         ip = ip.or(detected);
     }
 
+    void publishAt(String address) {
+        ip = Optional.of(address);
+    }
+
     Optional<String> ip() {
         return ip;
     }

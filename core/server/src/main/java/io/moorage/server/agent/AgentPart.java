@@ -142,6 +142,11 @@ public final class AgentPart {
         return defaults.get().atLeast(5);
     }
 
+    /** Passes the membership to the mesh's plugin. Call it before {@link #start}. */
+    void joinMesh(MeshMembership membership) {
+        host.extensions().joinMesh(membership);
+    }
+
     /** Closes the runtimes of an agent that was not started. */
     public void discard() {
         runtimes.forEach(Containerizer::close);

@@ -107,6 +107,9 @@ public final class AgentVerb extends HostVerb {
     private AgentOptions options = new AgentOptions();
 
     @Mixin
+    private MeshOption mesh = new MeshOption();
+
+    @Mixin
     private DomainOption domain = new DomainOption();
 
     public AgentVerb(Surroundings surroundings) {
@@ -128,12 +131,16 @@ public final class AgentVerb extends HostVerb {
                     "moor agent join TOKEN --no-start");
         }
         var dialled = masters();
+        var meshAddress = mesh.address(data(), dialled, clusterSecret, surroundings());
         if (noStart) {
             answer(Json.object().put("data", data().toString()));
             say("Joined the cluster; the agent's certificate is in '%s'.".formatted(data()));
             return ExitCode.OK;
         }
         options.defaultIpTo(() -> DefaultIp.choose(data(), dialled.servers(), HostAddress::towards));
+        var membership = meshAddress.map(address -> new MeshMembership(
+                address, options.ip().orElse("127.0.0.1"), MeshOption.ips(dialled.listed()), data()));
+        meshAddress.map(MeshAddress::ip).ifPresent(options::publishAt);
         var agent = RunningAgent.start(
                 surroundings(),
                 options.flags(
@@ -146,6 +153,7 @@ public final class AgentVerb extends HostVerb {
                 data(),
                 dialled,
                 seconds("--master-silence", masterSilence),
+                membership,
                 log.open(data(), "agent"));
         Signals.handle("USR1", agent.agent()::unregister);
         answerLine(Json.object().put("port", agent.port()).put("data", data().toString()));

@@ -6,16 +6,18 @@ import io.moorage.cli.client.Surroundings;
 import io.moorage.endpoints.ProcessLog;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** An agent alone. */
 public record RunningAgent(Agent agent, LeftTasks tasks) implements AutoCloseable {
-    public static RunningAgent start(
+    static RunningAgent start(
             Surroundings surroundings,
             AgentFlags flags,
             Path data,
             AgentMasters masters,
             Duration masterSilence,
+            Optional<MeshMembership> mesh,
             ProcessLog log)
             throws InterruptedException {
         DiskRelief.beforeStart(
@@ -23,9 +25,11 @@ public record RunningAgent(Agent agent, LeftTasks tasks) implements AutoCloseabl
         var hostname =
                 flags.hostname().orElseGet(() -> DefaultHostname.ofThisHost().choose(data, false));
         var resources = AgentPart.resources(data, flags.resources());
-        return new RunningAgent(
-                new AgentPart(flags, data, false).start(surroundings, hostname, resources, masters, masterSilence, log),
-                new LeftTasks(data));
+        var part = new AgentPart(flags, data, false);
+        mesh.ifPresent(part::joinMesh);
+        var agent = part.start(surroundings, hostname, resources, masters, masterSilence, log);
+        mesh.ifPresent(membership -> membership.connect(agent));
+        return new RunningAgent(agent, new LeftTasks(data));
     }
 
     /** Completes with a sentence when it cannot go on. */

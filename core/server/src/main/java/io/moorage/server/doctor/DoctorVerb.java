@@ -18,6 +18,7 @@ import io.moorage.cli.usage.OversizedHint;
 import io.moorage.engine.state.RestoreHold;
 import io.moorage.protocol.api.ListApi;
 import io.moorage.protocol.api.LoginApi;
+import io.moorage.protocol.api.MeshApi;
 import io.moorage.protocol.api.PluginApi;
 import io.moorage.protocol.api.RulesApi;
 import io.moorage.protocol.json.RecordReader;
@@ -121,6 +122,10 @@ public final class DoctorVerb extends AskingVerb {
             List.of("backup", "disk", "ingress", "certificate").forEach(type -> problems(master, type));
             new VolumeCheck(text -> good("volume", text), text -> warning("volume", text), text -> bad("volume", text))
                     .run(master, now());
+            Optional.of(master.get(MeshApi.GET_MESH.url()))
+                    .filter(Answer::ok)
+                    .map(answer -> RecordReader.RESPONSE.read(answer.json(), MeshApi.Mesh.class))
+                    .ifPresent(new MeshCheck(text -> good("mesh", text), text -> bad("mesh", text))::run);
             PreemptionCheck.warning(master).ifPresent(warning -> warning("sharing", warning));
             OversizedHint.ofCluster(master).ifPresent(hint -> good("usage", hint));
         }

@@ -3,6 +3,7 @@ package io.moorage.server.master;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.MinAllocatable;
 import io.moorage.api.PluginId;
+import io.moorage.api.mesh.MeshRange;
 import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.cli.client.FailedException;
@@ -158,6 +159,13 @@ public final class MasterOptions {
             description = "hourly prices for usage reports, such as cpus=0.04,mem=0.005,currency=USD (default: none)")
     private Optional<String> prices = Optional.empty();
 
+    @Option(
+            names = "--mesh-range",
+            paramLabel = "CIDR",
+            description = "give agents that have --mesh an address in this network, such as " + MeshRange.DEFAULT
+                    + "; the same on all masters, and used by no site (default: no mesh)")
+    private Optional<String> meshRange = Optional.empty();
+
     @Mixin
     private AlertOptions alerts = new AlertOptions();
 
@@ -197,6 +205,7 @@ public final class MasterOptions {
 
     void checkWithoutFiles(HostVerb verb) {
         alerts.checkWithoutFiles();
+        var unused = meshRange();
         acme.checkWithoutFiles();
         retention.config(backups.config(verb));
     }
@@ -205,6 +214,12 @@ public final class MasterOptions {
         var pluginSettings = verb.pluginSettings();
         var address = MasterAddress.parse(http, "--http");
         var asking = identity.config();
+        if (meshRange.isPresent() && asking.secret().isEmpty()) {
+            throw FailedException.usage(
+                    "Cannot use --mesh-range without --cluster-secret.",
+                    "Anyone could then join the mesh.",
+                    "Create a secret with 'moor cluster init'.");
+        }
         if (gridPort < 1 || gridPort > 65_535) {
             throw FailedException.usage(
                     "Invalid value for --grid-port: %d.".formatted(gridPort),
@@ -271,13 +286,25 @@ public final class MasterOptions {
                 new AgentLinkConfig(
                         patience.pingTimeout(),
                         patience.pingsMissedMax(),
-                        defaults.agentLinks().fileTimeout()),
+                        defaults.agentLinks().fileTimeout(),
+                        meshRange()),
                 defaults.callbackTimeout(),
                 defaults.answerTimeout(),
                 defaults.commitTimeout(),
                 defaults.eventTurnsMax(),
                 defaults.eventChangesMax(),
                 defaults.ring());
+    }
+
+    private Optional<MeshRange> meshRange() {
+        try {
+            return meshRange.map(MeshRange::parse);
+        } catch (IllegalArgumentException malformed) {
+            throw FailedException.usage(
+                    "Invalid value for --mesh-range: '%s'.".formatted(meshRange.orElseThrow()),
+                    String.valueOf(malformed.getMessage()),
+                    "Choose a network that no site uses.");
+        }
     }
 
     private static ClusterDefaults releaseDefaults(String release) {

@@ -56,6 +56,7 @@ final class AgentSetup extends ServiceSetup {
             requireFreePort("http");
         }
         planFirewall();
+        planMesh();
     }
 
     private void checkCluster(Optional<PinnedCluster> cluster) throws IOException {
@@ -90,6 +91,30 @@ final class AgentSetup extends ServiceSetup {
             }
         }
         addPlugin(FIREWALL, PluginDirectory.of(data()));
+    }
+
+    /** Every site can reach the masters' hosts, so their agents are the relays. */
+    private void planMesh() {
+        if (options.mesh) {
+            config.set("mesh", "true");
+        } else if (master.filter(MasterSetup::hasMesh).isPresent()) {
+            config.setIfAbsent("mesh", "true");
+        }
+        if (!config.get("mesh").equals(Optional.of("true"))) {
+            return;
+        }
+        if (master.filter(local -> !local.hasMesh()).isPresent()) {
+            throw rejection(
+                    "This host's master has no mesh.", "Run 'moor setup --mesh' for all services of this host.");
+        }
+        master.ifPresent(local -> config.setIfAbsent("plugin.mesh.relay", "true"));
+        if (Stream.of("wg", "nft", "ip")
+                .anyMatch(name ->
+                        HostCommands.find(name, surroundings.environment()).isEmpty())) {
+            throw rejection(
+                    "The mesh needs the programs wg, nft and ip.",
+                    "Install the packages 'wireguard-tools', 'nftables' and 'iproute2', and 'wireguard-go' if the kernel lacks WireGuard.");
+        }
     }
 
     private Path identity() {

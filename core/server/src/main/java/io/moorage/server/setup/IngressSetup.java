@@ -3,6 +3,7 @@ package io.moorage.server.setup;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.protocol.api.SetupApi;
+import io.moorage.server.agent.MeshAddress;
 import io.moorage.server.discovery.IngressVerb;
 import io.moorage.server.discovery.ProxyVerb;
 import io.moorage.server.options.HostAddress;
@@ -20,6 +21,7 @@ import picocli.CommandLine;
 final class IngressSetup extends ServiceSetup {
     private final Optional<Invitation> invitation;
     private final boolean rejoins;
+    private final boolean onMaster;
     private final Path credential;
     private final Path authority;
 
@@ -28,6 +30,7 @@ final class IngressSetup extends ServiceSetup {
             throws IOException {
         super(HostService.ingress, options, surroundings);
         invitation = given.or(() -> master.map(local -> local.invite(service)));
+        onMaster = given.isEmpty() && master.isPresent();
         config.setIfAbsent("credential", layout.etc("ingress.credential").toString());
         credential = Path.of(config.get("credential").orElseThrow());
         authority = layout.home(service).resolve(".moor/authorities/cluster.pem");
@@ -79,12 +82,23 @@ final class IngressSetup extends ServiceSetup {
     /** The masters return the same credential for the same address, unless it was revoked or lost in a restore. */
     @Override
     void join() throws IOException, InterruptedException {
-        if (hasJoined() && !rejoins) {
+        var agent = read(layout.config(HostService.agent));
+        boolean inMesh = agent.get("mesh").equals(Optional.of("true"));
+        if (hasJoined() && !rejoins && !(inMesh && onMaster)) {
+            if (options.mesh) {
+                warnings.add(
+                        "If the ingress joined before the mesh, protected services reject it: repeat this command with a new token for an ingress in --join.");
+            }
             return;
         }
         var cluster = invitation.orElseThrow().cluster();
-        var address =
-                options.ip.or(() -> HostAddress.towards(cluster.masters())).orElse("127.0.0.1");
+        var address = inMesh
+                ? MeshAddress.obtain(
+                                agent.get("data").map(Path::of).orElse(layout.data(HostService.agent)),
+                                cluster.masters(),
+                                surroundings)
+                        .ip()
+                : options.ip.or(() -> HostAddress.towards(cluster.masters())).orElse("127.0.0.1");
         var request = ApiRequest.of(SetupApi.SET_UP_INGRESS)
                 .with(new SetupApi.IngressJoin(invitation.get().token(), address));
         var issued = JoinRequests.send(cluster, request, surroundings);

@@ -1,5 +1,6 @@
 package io.moorage.server.setup;
 
+import io.moorage.api.mesh.MeshRange;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterAddress;
@@ -59,6 +60,9 @@ final class MasterSetup extends ServiceSetup {
         }
         chooseAddress(hasRun);
         config.setIfAbsent("renew-expired-certificates", "true");
+        if (options.mesh) {
+            config.setIfAbsent("mesh-range", MeshRange.DEFAULT);
+        }
         usesDefaultStore =
                 config.get("archive").isEmpty() && config.get("backups").isEmpty();
         config.setIfAbsent(
@@ -194,6 +198,23 @@ final class MasterSetup extends ServiceSetup {
                         .flatMap(List::stream)
                         .toList(),
                 self.fingerprint());
+    }
+
+    boolean hasMesh() {
+        return config.get("mesh-range").isPresent();
+    }
+
+    /** Returns the command that sets up another host. In a mesh, an ingress needs an agent on its host. */
+    String joinCommand(HostService other) {
+        var line = invite(other).command();
+        if (!hasMesh() || other == HostService.master) {
+            return line;
+        }
+        return other == HostService.agent
+                ? line + " --mesh"
+                : "moor setup agent ingress --join %s --join %s --mesh"
+                        .formatted(
+                                invite(HostService.agent).token(), invite(other).token());
     }
 
     Invitation invite(HostService other) {

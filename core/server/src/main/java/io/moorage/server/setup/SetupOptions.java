@@ -59,6 +59,11 @@ final class SetupOptions {
     boolean noFirewall;
 
     @Option(
+            names = "--mesh",
+            description = "encrypt the tasks' traffic, and connect sites behind NAT; agents need wireguard-tools")
+    boolean mesh;
+
+    @Option(
             names = "--set",
             paramLabel = "SERVICE.FLAG=VALUE",
             description =
@@ -105,6 +110,9 @@ final class SetupOptions {
                     key.matches("(master|agent|ingress)\\.\\w[\\w./-]*"),
                     "'%s' in --set must be a flag's name after 'master.', 'agent.' or 'ingress.'.".formatted(key));
         }
+        require(
+                !mesh || !chosen.contains(HostService.ingress) || chosen.contains(HostService.agent),
+                "An ingress reaches the mesh through an agent on its host. Set up 'agent ingress' together.");
         require(store.filter(String::isBlank).isEmpty(), "--store is empty.");
         require(
                 ip.stream()

@@ -146,7 +146,7 @@ record SetupReport(HostPlan plan, HostLayout layout, Verb console) {
         console.say("\nTo add a host within an hour, run one of these lines on it as root. Keep them private.");
         var lines = json.putObject("join");
         for (var service : HostService.values()) {
-            var line = master.invite(service).command();
+            var line = master.joinCommand(service);
             lines.put(service.name(), line);
             console.say("  " + line);
         }

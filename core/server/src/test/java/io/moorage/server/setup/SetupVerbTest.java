@@ -273,4 +273,27 @@ class SetupVerbTest {
         assertThat(ok(host.setup("ingress")).errors()).isEmpty();
         assertThat(ok(host.setup("--ip=127.0.0.2")).errors()).contains("keeps the address", "--join");
     }
+
+    @Test
+    void shouldPutEveryHostIntoTheMeshAndMakeTheMastersAgentARelay() throws IOException {
+        host.install("wg", "ip");
+
+        var result = ok(host.setup("master", "agent", "ingress", "--mesh"));
+
+        assertThat(host.config("master")).containsEntry("mesh-range", "10.213.0.0/16");
+        assertThat(host.config("agent")).containsEntry("mesh", "true").containsEntry("plugin.mesh.relay", "true");
+        assertThat(result.output())
+                .containsPattern("moor setup agent --join \\S+ --mesh")
+                .containsPattern("moor setup agent ingress --join \\S+ --join \\S+ --mesh");
+    }
+
+    @Test
+    void shouldRejectAMeshThatCouldNotWork() throws IOException {
+        assertThat(host.setup("master", "agent", "--mesh").errors()).contains("'wireguard-tools'");
+        assertThat(host.setup("master", "ingress", "--mesh").errors()).contains("through an agent on its host");
+        assertThat(host.setup("master", "--mesh", "--set=master.mesh-range=10.0.0.0/8")
+                        .errors())
+                .contains("a prefix from 16 to 24");
+        assertThat(host.root).doesNotExist();
+    }
 }

@@ -28,19 +28,26 @@ final class TrialHost {
     final int httpPort = Ports.free();
     private final int httpsPort = Ports.free();
     private final Path plugins;
+    private final Path tools;
     private final Terminal terminal;
 
     TrialHost(Path directory) throws IOException {
         root = directory.resolve("root");
         plugins = directory.resolve("shipped");
         copyZips("plugins/firewall", plugins.resolve("agent"));
-        // Setup only looks for this program.
-        var tools = Files.createDirectories(directory.resolve("bin"));
-        Files.createFile(
-                tools.resolve("nft"),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        tools = Files.createDirectories(directory.resolve("bin"));
+        install("nft");
         terminal = new Terminal(
                 directory.resolve("home"), Map.of("MOOR_PLUGINS", plugins.toString(), "PATH", tools.toString()));
+    }
+
+    /** Setup only looks for these programs. */
+    void install(String... programs) throws IOException {
+        for (var name : programs) {
+            Files.createFile(
+                    tools.resolve(name),
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        }
     }
 
     void shipS3Plugin() throws IOException {

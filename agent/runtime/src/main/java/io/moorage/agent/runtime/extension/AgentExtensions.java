@@ -7,6 +7,7 @@ import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.AgentExtension;
 import io.moorage.api.isolation.ExtensionContext;
 import io.moorage.api.isolation.PortFilter;
+import io.moorage.api.mesh.MeshNetwork;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,6 +52,7 @@ public final class AgentExtensions implements AutoCloseable {
     private Optional<Supplier<List<ContainerConfig>>> known = Optional.empty();
 
     private volatile Optional<PortFilter.Rules> portRules = Optional.empty();
+    private volatile Optional<MeshNetwork.Membership> mesh = Optional.empty();
 
     /** Creates an empty registry that keeps its state below the agent's data directory. */
     public AgentExtensions(Path dataDirectory) {
@@ -78,6 +80,11 @@ public final class AgentExtensions implements AutoCloseable {
         portRules = Optional.of(rules);
     }
 
+    /** Sets the membership for the mesh networks that are opened from now on. */
+    public void joinMesh(MeshNetwork.Membership membership) {
+        mesh = Optional.of(membership);
+    }
+
     /**
      * Opens a plugin's extensions and closes its previous ones. After an exception the previous ones stay. A failed
      * detection is only a {@link #problem}, because it is repeated. Blocks.
@@ -91,6 +98,9 @@ public final class AgentExtensions implements AutoCloseable {
                 opened.add(new LoadedExtension(new GuardedExtension(extension, callTimeout), inventory, host));
                 opened.getLast()
                         .open(new ExtensionContext(state.toString(), dataDirectory.toString(), agentIp), pollInterval);
+                if (extension instanceof MeshNetwork network) {
+                    opened.getLast().guarded().run("join", () -> mesh.ifPresent(network::join));
+                }
                 if (extension instanceof PortFilter filter) {
                     opened.getLast().guarded().run("follow", () -> portRules.ifPresent(filter::follow));
                 }

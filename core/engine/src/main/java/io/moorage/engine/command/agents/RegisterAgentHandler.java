@@ -10,6 +10,7 @@ import io.moorage.api.scheduler.AgentFate;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.engine.change.DurableChange.AgentAdmitted;
 import io.moorage.engine.change.DurableChange.AgentIdentified;
+import io.moorage.engine.change.DurableChange.AgentMeshChanged;
 import io.moorage.engine.change.DurableChange.AgentReadmitted;
 import io.moorage.engine.change.LiveChange.AgentConnected;
 import io.moorage.engine.change.OfferEnd.Cause;
@@ -100,6 +101,9 @@ public final class RegisterAgentHandler implements Handler<RegisterAgent> {
         view.agent(id).ifPresent(known -> replaceLink(view, draft, known, listed, now));
         identify(view, draft, command, id);
         var info = register.info();
+        if (admitted.mesh().filter(peer -> !peer.address().equals(info.ip())).isPresent()) {
+            draft.change(new AgentMeshChanged(id, Optional.empty()));
+        }
         draft.change(new AgentConnected(
                 id,
                 admitted.slot(),

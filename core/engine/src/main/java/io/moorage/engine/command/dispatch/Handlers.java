@@ -101,6 +101,7 @@ import io.moorage.engine.effect.Effect.Refuse;
 import io.moorage.engine.effect.Ticket;
 import io.moorage.engine.machines.PendingUploads;
 import io.moorage.engine.machines.RentedAgents;
+import io.moorage.engine.mesh.MeshFeed;
 import io.moorage.engine.sharing.Sharing;
 import io.moorage.engine.state.RestoreHold;
 import io.moorage.engine.volumes.VolumeController;
@@ -150,6 +151,7 @@ public final class Handlers {
     private final Handler<Explain> explain;
     private final Sharing sharing;
     private final AddressFeed addresses;
+    private final MeshFeed mesh;
     private final VolumeController volumes;
     private final RentedAgents rented;
     private final PendingUploads uploads;
@@ -161,11 +163,13 @@ public final class Handlers {
             Handler<Explain> explain,
             Sharing sharing,
             AddressFeed addresses,
+            MeshFeed mesh,
             RentedAgents rented,
             VolumeController volumes) {
         this.volumes = volumes;
         this.sharing = sharing;
         this.addresses = addresses;
+        this.mesh = mesh;
         this.rented = rented;
         uploads = rented.uploads();
         schedulerCall = new SchedulerCallHandler(sharing, addresses, rented, volumes);
@@ -216,6 +220,7 @@ public final class Handlers {
             case Command.AgentReportedVolumes c -> volumes.reported(view, c, now);
             case Command.ChangeVolume c -> answer(parts, c.ticket(), volumes.handle(view, c.change(), now));
             case Command.AgentCountedConnections c -> parts.accept(addresses.counted(view, c));
+            case Command.AgentReportedMesh c -> parts.accept(mesh.reported(view, c));
             case Command.AgentMeasuredDisk c -> accept(parts, new AgentMeasuredDiskHandler().handle(view, c, now));
             case Command.AgentEstimated c -> accept(parts, new AgentEstimatedHandler().handle(view, c, now));
             case Command.ArchiveProgress c -> uploads.report(c).forEach(agentId -> settleDrain(parts, agentId, now));

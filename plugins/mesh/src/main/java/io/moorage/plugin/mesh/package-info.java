@@ -1,0 +1,5 @@
+/** The agent plugin that connects hosts with WireGuard. */
+@NullMarked
+package io.moorage.plugin.mesh;
+
+import org.jspecify.annotations.NullMarked;
