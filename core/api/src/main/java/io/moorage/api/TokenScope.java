@@ -17,7 +17,9 @@ public enum TokenScope {
     /** Reading routes and their certificates, and delaying the stop of instances. */
     INGRESS,
     /** Reading metrics and their targets. */
-    MONITORING;
+    MONITORING,
+    /** Using the records and checkpoints of the engines in exactly one role. */
+    ENGINE;
 
     /** The capability of masters and agents that renew tokens. */
     public static final String CAPABILITY = "renewed-tokens";

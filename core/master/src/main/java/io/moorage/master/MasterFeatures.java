@@ -29,6 +29,8 @@ import io.moorage.master.bundles.Bundles;
 import io.moorage.master.certificates.AutomaticCertificates;
 import io.moorage.master.certificates.CertificateRoutes;
 import io.moorage.master.certificates.NamedCertificates;
+import io.moorage.master.checkpoints.CheckpointArea;
+import io.moorage.master.checkpoints.CheckpointRoutes;
 import io.moorage.master.console.ConsoleRoutes;
 import io.moorage.master.discovery.DiscoveryRoute;
 import io.moorage.master.events.EventRoutes;
@@ -167,6 +169,7 @@ final class MasterFeatures {
     private final StoreThreads storeThreads;
     private final StoreGate storeGate;
     private final SnapshotArea snapshots;
+    private final CheckpointArea checkpoints;
     private final ProviderZips providerZips;
     private final NodeProviders providers;
     private final UsageReports usageReports;
@@ -280,11 +283,12 @@ final class MasterFeatures {
         history.keepAllWhile(() -> image.decided().held());
         snapshots = new SnapshotArea(loop, resources.archiveStore().map(this::snapshotStore), storeThreads);
         agents.links().openRepositoriesWith(snapshots::open);
+        checkpoints = new CheckpointArea(context, resources.bundleStore(), retention.checkpointQuotaBytes());
         storeGate = new StoreGate(
                 context,
                 grants,
                 storeThreads,
-                Stream.of(Optional.of(bundles), archive, backups, Optional.of(snapshots))
+                Stream.of(Optional.of(bundles), archive, backups, Optional.of(snapshots), Optional.of(checkpoints))
                         .<StoreArea>flatMap(Optional::stream)
                         .toList());
         agents.links().readBundlesWith(bundles::read);
@@ -406,7 +410,8 @@ final class MasterFeatures {
                 () -> history.problem()
                         .or(() -> archive.flatMap(Archive::problem))
                         .or(bundles::problem)
-                        .or(snapshots::problem),
+                        .or(snapshots::problem)
+                        .or(checkpoints::problem),
                 () -> storeBackups.status().problem(),
                 namedVolumes,
                 authority,
@@ -459,6 +464,7 @@ final class MasterFeatures {
                 new BundleRoutes(context, bundles, storeGate),
                 storeGate,
                 new SnapshotGate(snapshots, storeThreads),
+                new CheckpointRoutes(context, checkpoints, storeThreads),
                 new ExecRoutes(context, links),
                 new FileRoutes(vertx, taskFiles),
                 new LogSearchRoutes(taskFiles, history),
@@ -532,6 +538,7 @@ final class MasterFeatures {
         archive.ifPresent(Archive::close);
         bundles.close();
         snapshots.close();
+        checkpoints.close();
         storeThreads.close();
         history.close();
         plugins.host().close();

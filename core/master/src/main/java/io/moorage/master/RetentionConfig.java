@@ -3,6 +3,7 @@ package io.moorage.master;
 import io.moorage.master.archive.ArchiveConfig;
 import io.moorage.master.backup.BackupConfig;
 import io.moorage.master.bundles.BundleConfig;
+import io.moorage.master.checkpoints.CheckpointArea;
 import io.moorage.master.snapshots.SnapshotConfig;
 import io.moorage.master.stores.StoreLocations;
 import io.moorage.master.taskhistory.HistoryConfig;
@@ -14,9 +15,15 @@ public record RetentionConfig(
         Optional<ArchiveConfig> archive,
         BundleConfig bundles,
         Optional<BackupConfig> backups,
-        SnapshotConfig snapshots) {
+        SnapshotConfig snapshots,
+        long checkpointQuotaBytes) {
     public static final RetentionConfig DEFAULT = new RetentionConfig(
-            HistoryConfig.DEFAULT, Optional.empty(), BundleConfig.DEFAULT, Optional.empty(), SnapshotConfig.DEFAULT);
+            HistoryConfig.DEFAULT,
+            Optional.empty(),
+            BundleConfig.DEFAULT,
+            Optional.empty(),
+            SnapshotConfig.DEFAULT,
+            CheckpointArea.DEFAULT_QUOTA_BYTES);
 
     boolean backsUpToArchive() {
         return backsUpTo(archive.map(ArchiveConfig::location));

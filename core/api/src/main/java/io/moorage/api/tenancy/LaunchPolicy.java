@@ -146,7 +146,7 @@ public record LaunchPolicy(
                 .filter(granted -> switch (scope) {
                     case INGRESS -> granted.isIngress(role);
                     case MONITORING -> granted.monitoringRoles().contains(ServiceProtection.topOf(role));
-                    case READ, WRITE -> false;
+                    case READ, WRITE, ENGINE -> false;
                 })
                 .isPresent();
     }

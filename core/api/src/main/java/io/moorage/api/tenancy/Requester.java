@@ -109,7 +109,7 @@ public record Requester(Optional<String> principal, List<Role> roles, LaunchPoli
     /** A task's token must not allow more than its submitter's. */
     private Optional<String> tokenViolation(Role role, TokenScope scope) {
         var start = "Cannot use 'token: %s' in role '%s': ".formatted(scope.word(), role.value());
-        if (users.taskTokensDenied()) {
+        if (users.taskTokensDenied() && scope != TokenScope.ENGINE) {
             return Optional.of(
                     start
                             + "the ACLs allow the principals task:ROLE or task:ROLE/% more than you. Ask an operator to restrict them too.");

@@ -14,9 +14,10 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Chooses and opens the store of bundles: a shared one, or else the directory of a single master. Thread-safe. */
+/** Chooses and opens the store of bundles and checkpoints: a shared one, or else the directory of a single master. Thread-safe. */
 public final class BundleStore implements AutoCloseable {
-    private static final List<String> MOVE_ORDER = List.of("roles", "manifests", "parts");
+    private static final List<String> MOVE_ORDER =
+            List.of("bundles/roles", "bundles/manifests", "bundles/parts", "checkpoints");
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Optional<ObjectStore> shared;
@@ -41,19 +42,19 @@ public final class BundleStore implements AutoCloseable {
         }
         name = opened.isPresent() ? "--bundles" : archive.isPresent() ? "--archive" : "the master's data directory";
         shared = opened.map(StoreZips::store).or(() -> archive);
-        moved = shared.isEmpty() || !Files.isDirectory(this.ownDirectory.resolve("bundles"));
+        moved = shared.isEmpty() || MOVE_ORDER.stream().noneMatch(this::hasOwnDirectory);
     }
 
-    Optional<String> stall() {
+    public Optional<String> stall() {
         return shared.or(() -> opened.map(StoreZips::store)).flatMap(store -> WatchedStore.stall(store, name));
     }
 
-    boolean isShared() {
+    public boolean isShared() {
         return shared.isPresent();
     }
 
     /** Returns the store. The first call may take long, because it moves this master's own bundles into a shared store. */
-    ObjectStore get() throws IOException {
+    public ObjectStore get() throws IOException {
         if (shared.isPresent() && moved) {
             return shared.get();
         }
@@ -75,7 +76,7 @@ public final class BundleStore implements AutoCloseable {
     private void moveOwnBundles(ObjectStore target) throws IOException {
         if (!moved && !isOwnDirectory(target)) {
             for (var directory : MOVE_ORDER) {
-                for (var file : files(ownDirectory.resolve("bundles").resolve(directory))) {
+                for (var file : files(ownDirectory.resolve(directory))) {
                     try (var in = Files.newInputStream(file)) {
                         target.put(ownDirectory.relativize(file).toString(), in, Files.size(file));
                     }
@@ -107,7 +108,7 @@ public final class BundleStore implements AutoCloseable {
     }
 
     /** Returns the free space for bundles if they are on the disk of this master's data. */
-    OptionalLong ownUsableBytes() throws IOException {
+    public OptionalLong ownUsableBytes() throws IOException {
         var existing = ownDirectory;
         while (existing != null && !Files.exists(existing)) {
             existing = existing.getParent();
@@ -119,7 +120,12 @@ public final class BundleStore implements AutoCloseable {
 
     /** Returns whether this master's own directory has ever held a bundle. */
     boolean hasOwnBundles() {
-        return Files.isDirectory(ownDirectory.resolve(BundleKeys.MARKERS));
+        return hasOwnDirectory(BundleKeys.MARKERS);
+    }
+
+    /** Returns whether this master's own directory has ever held an object below the key. */
+    public boolean hasOwnDirectory(String key) {
+        return Files.isDirectory(ownDirectory.resolve(key));
     }
 
     @Override

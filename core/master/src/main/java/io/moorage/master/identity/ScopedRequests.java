@@ -5,7 +5,7 @@ import io.vertx.core.http.HttpServerRequest;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The only requests that tokens for an ingress or for monitoring may send. A new route is closed to them until it is listed here. */
+/** The only requests that tokens for an ingress, monitoring or an engine may send. A new route is closed to them until it is listed here. */
 final class ScopedRequests {
     /** The raw path is matched, so an escape or a dot segment cannot lead to another route. */
     private static final String SEGMENT = "/[\\w-][\\w.-]*";
@@ -25,6 +25,11 @@ final class ScopedRequests {
             "GET /moorage/v1/agents" + SEGMENT + "/metrics",
             "GET /(v2|moorage/v1)/discovery/prometheus");
 
+    private static final Pattern ENGINE = anyOf(
+            "(GET|POST) /moorage/v1/engines/records",
+            "GET /moorage/v1/engines/moorage-flink[.]jar",
+            "(GET|PUT|DELETE) /moorage/v1/store/checkpoints(" + SEGMENT + "){1,2}");
+
     private ScopedRequests() {}
 
     /** Returns why the scope does not allow the request; empty if it does. */
@@ -34,6 +39,7 @@ final class ScopedRequests {
             case READ, WRITE -> true;
             case INGRESS -> INGRESS.matcher(line).matches();
             case MONITORING -> MONITORING.matcher(line).matches();
+            case ENGINE -> ENGINE.matcher(line).matches();
         };
         return allowed
                 ? Optional.empty()

@@ -53,6 +53,8 @@ public record TokenHoldingTask(TokenScope scope, Role role, AgentId agentId, Tas
 
     Caller caller(LaunchPolicy policy) {
         boolean granted = policy.grantsAllRoles(role, scope);
-        return Caller.renewed(PREFIX + role.value(), granted ? List.of() : List.of(role), text(), scope, granted);
+        // The submitter of an engine has already been authorized for all that its token can reach.
+        boolean exempt = granted || scope == TokenScope.ENGINE;
+        return Caller.renewed(PREFIX + role.value(), granted ? List.of() : List.of(role), text(), scope, exempt);
     }
 }

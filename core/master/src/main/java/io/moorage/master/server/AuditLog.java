@@ -50,8 +50,9 @@ public final class AuditLog implements AutoCloseable {
     private static final String ASKED = "audit.asked";
     private static final String MESSAGE = "audit.message";
     private static final Set<HttpMethod> READING = Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
-    /** A proxy reports its requests several times a second, which would push out all other lines. */
-    private static final Pattern LOAD_REPORT = Pattern.compile("/v2/discovery/proxies/[\\w-]+/load");
+    /** Proxies report their requests, and engines renew their leases, so often that they would push out all other lines. */
+    private static final Pattern FREQUENT =
+            Pattern.compile("/v2/discovery/proxies/[\\w-]+/load|/moorage/v1/engines/records");
 
     private static final Logger LOG = LoggerFactory.getLogger(AuditLog.class);
 
@@ -86,9 +87,7 @@ public final class AuditLog implements AutoCloseable {
 
     public void oweIfChanging(RoutingContext context) {
         if (!READING.contains(context.request().method())
-                && !LOAD_REPORT
-                        .matcher(String.valueOf(context.request().path()))
-                        .matches()) {
+                && !FREQUENT.matcher(String.valueOf(context.request().path())).matches()) {
             owe(context);
         }
     }

@@ -86,6 +86,46 @@ public final class StoreApi {
             .or(409, "The volume has no snapshot, or the cluster no store.")
             .returns(VolumeExport.class);
 
+    private static final String CHECKPOINT_FILE = "/store/checkpoints/{directory}/{fileName}";
+    private static final Parameter OWNER =
+            Parameter.text("role", "The role of the engine.").required();
+
+    public static final Operation<Empty, CheckpointFiles> LIST_CHECKPOINT_FILES = Operation.get(
+                    "/store/checkpoints/{directory}", READ, "List the files of an engine's checkpoints")
+            .needs(LEADER)
+            .onStandby(FORWARD)
+            .with(OWNER, Parameter.text("prefix", "The start of their names."))
+            .returns(CheckpointFiles.class);
+
+    public static final Operation<Empty, Void> READ_CHECKPOINT_FILE = Operation.get(
+                    CHECKPOINT_FILE, READ, "Download a file of an engine's checkpoints")
+            .needs(LEADER)
+            .onStandby(FORWARD)
+            .with(OWNER, Parameter.integer("offset", ""))
+            .returns(media("application/octet-stream"));
+
+    public static final Operation<Void, Empty> WRITE_CHECKPOINT_FILE = Operation.put(
+                    CHECKPOINT_FILE, WRITE, "Create or replace a file of an engine's checkpoints")
+            .needs(LEADER)
+            .onStandby(FORWARD)
+            .with(OWNER)
+            .accepts(media("application/octet-stream"))
+            .or(411, "The request has no Content-Length.")
+            .or(409, "The masters have no shared store.")
+            .or(413, "The file exceeds its limit or the quota.")
+            .returns(Empty.class);
+
+    public static final Operation<Empty, Empty> DELETE_CHECKPOINT_FILE = Operation.delete(
+                    CHECKPOINT_FILE, WRITE, "Delete a file of an engine's checkpoints, if it exists")
+            .needs(LEADER)
+            .onStandby(FORWARD)
+            .with(OWNER)
+            .returns(Empty.class);
+
+    public record CheckpointFiles(List<CheckpointFile> files) {}
+
+    public record CheckpointFile(String name, long bytes) {}
+
     public record VolumeExport(
             @Field("Ends after a day, 15 idle minutes, a failover or the volume's next export.")
             String grant,
@@ -116,7 +156,7 @@ public final class StoreApi {
     public record StoreAreaList(List<StoreAreaUse> areas) {}
 
     public record StoreAreaUse(
-            @Field("`bundles`, `archive`, `backups` or `snapshots`.")
+            @Field("`bundles`, `archive`, `backups`, `snapshots` or `checkpoints`.")
             String area,
 
             String role,

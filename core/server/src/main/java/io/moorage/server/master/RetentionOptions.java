@@ -5,6 +5,7 @@ import io.moorage.master.RetentionConfig;
 import io.moorage.master.archive.ArchiveConfig;
 import io.moorage.master.backup.BackupConfig;
 import io.moorage.master.bundles.BundleConfig;
+import io.moorage.master.checkpoints.CheckpointArea;
 import io.moorage.master.snapshots.SnapshotConfig;
 import io.moorage.master.taskhistory.HistoryConfig;
 import io.moorage.server.options.ByteSize;
@@ -91,6 +92,14 @@ final class RetentionOptions {
                     "how often the leader reads all of a volume's snapshots to find damage (default: ${DEFAULT-VALUE})")
     private int verifyHours = (int) SnapshotConfig.DEFAULT.verifyEvery().toHours();
 
+    @Option(
+            names = "--checkpoint-quota",
+            paramLabel = "SIZE",
+            converter = ByteSize.class,
+            description =
+                    "size of the checkpoints of one top-level role's engines, beyond which new ones fail (default: 100GB)")
+    private long checkpointQuota = CheckpointArea.DEFAULT_QUOTA_BYTES;
+
     RetentionConfig config(Optional<BackupConfig> backups) {
         if (days < (archive.isPresent() ? 1 : 0) || days > DAYS_MAX) {
             throw FailedException.usage(
@@ -116,7 +125,8 @@ final class RetentionOptions {
                         new ArchiveConfig(absolute("--archive", location), HostVerb.seconds("--archive-wait", wait))),
                 new BundleConfig(bundles.map(location -> absolute("--bundles", location)), bundleBytes, quotaBytes),
                 backups,
-                snapshots());
+                snapshots(),
+                checkpointQuota);
     }
 
     private SnapshotConfig snapshots() {

@@ -1,0 +1,130 @@
+package io.moorage.master.checkpoints;
+
+import io.moorage.api.Epoch;
+import io.moorage.api.Role;
+import io.moorage.master.bundles.BundleStore;
+import io.moorage.master.server.HttpException;
+import io.moorage.master.server.MasterContext;
+import io.moorage.master.stores.StoreArea;
+import io.moorage.master.taskhistory.PeriodicWork;
+import io.moorage.protocol.api.StoreApi;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * The store's area of checkpoints. A directory is kept while a plugin's state has the key {@code checkpoints/ID}. Thread-safe.
+ */
+public final class CheckpointArea implements StoreArea, AutoCloseable {
+    public static final long DEFAULT_QUOTA_BYTES = 100L << 30;
+
+    private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(30);
+
+    /** What checkpoints must leave free on a disk that also has the registry. */
+    private static final long DISK_RESERVE_BYTES = 1L << 30;
+
+    private final MasterContext master;
+    private final BundleStore store;
+    private final long quotaBytes;
+    private final PeriodicWork sweeper;
+    private Optional<Map.Entry<Epoch, CheckpointCatalog>> current = Optional.empty();
+
+    public CheckpointArea(MasterContext master, BundleStore store, long quotaBytes) {
+        this.master = master;
+        this.store = store;
+        this.quotaBytes = quotaBytes;
+        sweeper = new PeriodicWork("delete unused checkpoints", SWEEP_INTERVAL, this::sweep);
+    }
+
+    @Override
+    public String name() {
+        return CheckpointDirectory.AREA;
+    }
+
+    @Override
+    public List<StoreApi.StoreAreaUse> usage(Predicate<Role> visible) throws IOException {
+        return isUnused()
+                ? List.of()
+                : catalog().usage().entrySet().stream()
+                        .filter(use -> visible.test(use.getKey()))
+                        .map(use -> new StoreApi.StoreAreaUse(
+                                name(),
+                                use.getKey().value(),
+                                use.getValue(),
+                                Optional.of(quotaBytes),
+                                "When the engine replaces them, or with 'moor rm --purge'."))
+                        .sorted(Comparator.comparing(StoreApi.StoreAreaUse::role))
+                        .toList();
+    }
+
+    @Override
+    public Optional<String> stall() {
+        return store.stall();
+    }
+
+    /** Returns what an operator has to fix, if anything. */
+    public Optional<String> problem() {
+        return sweeper.problem();
+    }
+
+    /** Throws an {@link HttpException} if a file would be lost with this master, or would fill its disk. */
+    void requireRoom(long bytes) throws IOException {
+        if (!store.isShared() && !master.peers().others().isEmpty()) {
+            throw new HttpException(
+                    409,
+                    "Several masters need a shared store for checkpoints. Ask an operator to run 'moor setup --store', or to give all masters --archive.");
+        }
+        if (store.ownUsableBytes().orElse(Long.MAX_VALUE) < bytes + DISK_RESERVE_BYTES) {
+            throw new HttpException(
+                    413,
+                    "The master's disk is too full for checkpoints. Ask an operator to free space, or to run 'moor setup --store'.");
+        }
+    }
+
+    /** Another leader may have changed the store, so each leadership has its own catalog. */
+    synchronized CheckpointCatalog catalog() throws IOException {
+        var epoch = master.loop()
+                .published()
+                .epoch()
+                .orElseThrow(() -> new HttpException(503, "This master is not the leader."));
+        if (current.filter(known -> known.getKey().equals(epoch)).isEmpty()) {
+            current = Optional.of(Map.entry(
+                    epoch, new CheckpointCatalog(store.get(), epoch.clusterId().value(), quotaBytes)));
+        }
+        return current.orElseThrow().getValue();
+    }
+
+    /** Returns true if it is certain, without loading the store's plugin, that no checkpoint exists. */
+    private boolean isUnused() {
+        return !store.isShared() && !store.hasOwnDirectory(name());
+    }
+
+    private void sweep() throws IOException {
+        if (isUnused()) {
+            return;
+        }
+        var unused = store.get(); // A standby moves its own checkpoints into a new shared store too.
+        if (master.loop().published().leads()) {
+            catalog().sweep(this::mayBeInUse);
+        }
+    }
+
+    private boolean mayBeInUse(String id) {
+        var published = master.loop().published();
+        var decided = published.state().decided();
+        // After a restore, definitions may still be missing.
+        return !published.leads()
+                || decided.hold().isPresent()
+                || decided.plugins().values().stream()
+                        .anyMatch(plugin -> plugin.entries().containsKey(name() + "/" + id));
+    }
+
+    @Override
+    public void close() {
+        sweeper.close();
+    }
+}

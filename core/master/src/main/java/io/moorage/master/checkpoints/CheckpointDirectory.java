@@ -1,0 +1,46 @@
+package io.moorage.master.checkpoints;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.moorage.api.Role;
+import io.moorage.api.bundle.BundleManifest;
+import io.moorage.api.store.ObjectKeys;
+
+/** The flat directory of one engine. The role is part of its key, so no role can name another's directory. */
+record CheckpointDirectory(Role role, String id) {
+    static final String AREA = "checkpoints";
+
+    /** Has one object for each directory, because a store cannot list directories. */
+    static final String MARKERS = AREA + "/directories";
+
+    CheckpointDirectory {
+        if (!id.matches("[0-9a-f]{16,64}")) {
+            throw new IllegalArgumentException("A directory's ID has 16 to 64 hexadecimal digits in lower case.");
+        }
+    }
+
+    String markerKey() {
+        return MARKERS + "/" + name();
+    }
+
+    String key() {
+        return AREA + "/files/" + name();
+    }
+
+    String key(String file) {
+        if (file.contains("/") || !ObjectKeys.isValid(file)) {
+            throw new IllegalArgumentException(
+                    "A file's name has 1 to 200 letters, digits, dots, hyphens and underscores, and does not start with a dot.");
+        }
+        return key() + "/" + file;
+    }
+
+    /** Returns the top-level role, whose child roles share its quota. */
+    String tenant() {
+        return role.value().split("/", 2)[0];
+    }
+
+    private String name() {
+        return id + "-" + BundleManifest.digest(role.value().getBytes(UTF_8));
+    }
+}
