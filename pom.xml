@@ -47,6 +47,7 @@
     <module>frameworks/marathon-like</module>
     <module>frameworks/chronos-like</module>
     <module>frameworks/batch</module>
+    <module>frameworks/flink</module>
     <module>frameworks/engines</module>
     <module>frameworks/pools</module>
     <module>frameworks/mesos-driver</module>
@@ -123,6 +124,10 @@
     <testcontainers.version>2.0.5</testcontainers.version>
     <!-- The interfaces and messages that the driver in frameworks/mesos-driver implements. -->
     <mesos.version>1.11.0</mesos.version>
+    <!-- The interfaces that frameworks/flink implements, and Flink's copy of Jackson. Neither is shipped. -->
+    <flink.version>2.3.0</flink.version>
+    <flink.jackson.version>2.20.1-21.0</flink.jackson.version>
+    <jsr305.version>3.0.2</jsr305.version>
     <!-- The scheduler classes that frameworks/spark extends, and their Scala and Hadoop. None is shipped. -->
     <spark.version>4.3.0</spark.version>
     <scala.version>2.13.18</scala.version>

@@ -19,6 +19,13 @@
       <artifactId>moorage-framework-common</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- Copied into the jar as a resource. -->
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-flink</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+    </dependency>
     <!-- The master provides these. -->
     <dependency>
       <groupId>io.moorage</groupId>
@@ -80,6 +87,25 @@
             </path>
           </annotationProcessorPaths>
         </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>copy-flink-library</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeScope>provided</includeScope>
+              <includeArtifactIds>moorage-flink</includeArtifactIds>
+              <stripVersion>true</stripVersion>
+              <outputDirectory>${project.build.outputDirectory}/io/moorage/engines/template/flink</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

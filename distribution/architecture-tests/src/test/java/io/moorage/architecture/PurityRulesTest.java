@@ -24,6 +24,7 @@ class PurityRulesTest {
         "io.moorage.batch.engine..",
         "io.moorage.engines.cluster..",
         "io.moorage.engines.model..",
+        "io.moorage.engines.records..",
         "io.moorage.pools.cost..",
         "io.moorage.pools.fleet..",
         "io.moorage.pools.growth..",

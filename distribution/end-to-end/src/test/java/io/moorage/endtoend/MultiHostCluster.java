@@ -302,6 +302,13 @@ final class MultiHostCluster {
         network.drop(others, List.of(number));
     }
 
+    /** Drops all packets between an agent and the masters. It still reaches the other agents. */
+    void isolateFromMasters(TestHost agent) throws IOException, InterruptedException {
+        var masters = masters().stream().map(hosts::indexOf).toList();
+        network.drop(List.of(hosts.indexOf(agent)), masters);
+        network.drop(masters, List.of(hosts.indexOf(agent)));
+    }
+
     void heal() throws IOException, InterruptedException {
         network.heal();
     }

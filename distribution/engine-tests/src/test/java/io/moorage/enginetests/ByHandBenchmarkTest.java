@@ -44,7 +44,12 @@ class ByHandBenchmarkTest {
 
     @Test
     void flink() throws Exception {
-        compare(new Work(Example.of("flink"), "jobmanager", FlinkTest.RUNNING_SUM + " 1000000", "sum=500000500000"));
+        // The processes that are started by hand have no token for high availability.
+        compare(new Work(
+                Example.of("flink").with("{'highAvailability': false}"),
+                "jobmanager",
+                FlinkTest.RUNNING_SUM + " 1000000",
+                "sum=500000500000"));
     }
 
     @Test
@@ -59,7 +64,7 @@ class ByHandBenchmarkTest {
     private void compare(Work work) throws Exception {
         var managed = new ArrayList<Times>();
         var manual = new ArrayList<Times>();
-        try (var host = new OfflineHost(work.example().id())) {
+        try (var host = OfflineHost.with(work.example())) {
             for (int run = 0; run < 2 * PAIRS; run++) {
                 // The sides take turns at going first.
                 if (run % 4 == 0 || run % 4 == 3) {

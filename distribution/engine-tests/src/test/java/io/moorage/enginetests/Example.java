@@ -41,7 +41,9 @@ record Example(ObjectNode json) {
     }
 
     Path installation() {
-        return Shell.CACHE.resolve(id() + "-" + json.path("version").asText());
+        boolean recovers = id().equals("flink") && json.path("highAvailability").asBoolean(true);
+        return Shell.CACHE.resolve(
+                (recovers ? "flink-sql" : id()) + "-" + json.path("version").asText());
     }
 
     /** Has a cluster with network access install the engine, without starting it. */
@@ -56,7 +58,7 @@ record Example(ObjectNode json) {
         shell.run(
                 "moor up --detach --http=127.0.0.1:0 --runtime=process --resources='cpus:4;mem:8192' --data=$HOME/install");
         try {
-            assertThat(shell.run("moor run " + inert)).containsPattern("Installing %s .* MB".formatted(id()));
+            assertThat(shell.run("moor run " + inert)).containsPattern("Installing %s.* MB".formatted(id()));
         } finally {
             shell.run("moor down --purge --data=$HOME/install; rm -rf $HOME/.moor");
         }

@@ -57,6 +57,11 @@ final class OfflineHost implements AutoCloseable {
         return new OfflineHost("127.0.0.1", resources, examples(engines));
     }
 
+    /** Starts a host on 127.0.0.1, with the variant of an engine that the example names. */
+    static OfflineHost with(Example example) throws Exception {
+        return new OfflineHost("127.0.0.1", RESOURCES, List.of(example));
+    }
+
     private static List<Example> examples(String... engines) throws IOException {
         var examples = new ArrayList<Example>();
         for (var engine : engines) {

@@ -58,9 +58,16 @@ record ClusterReport(Clusters clusters, Controller controller, Cluster cluster, 
             var waiting = addComponent(report, component);
             progress = waiting.isPresent() ? waiting : progress;
         }
+        var job = JobReport.of(clusters, cluster, now);
+        if (progress.isEmpty() && job.isPresent()) {
+            progress = job.get().message();
+            Optional.of(job.get().state()).filter(state -> state != State.READY).ifPresent(report::state);
+        }
+        job.ifPresent(found -> found.notes().forEach(report::note));
         new FailureReport(clusters, cluster, now).addTo(report, progress);
         addNotes(report, instances);
-        if (spec.components().values().stream().allMatch(component -> isUsable(component, instances))) {
+        if (job.filter(found -> found.state() != State.READY).isEmpty()
+                && spec.components().values().stream().allMatch(component -> isUsable(component, instances))) {
             report.scaling();
         }
         var variables = new HashMap<>(Map.of(Variables.CLUSTER_ID, cluster.id()));

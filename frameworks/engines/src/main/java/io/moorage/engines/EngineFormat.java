@@ -19,10 +19,12 @@ import io.moorage.workload.json.Problems;
 import io.moorage.workload.kind.Change;
 import io.moorage.workload.kind.KindFormat;
 import io.moorage.workload.kind.RejectedException;
+import io.moorage.workload.kind.Workload;
 import io.moorage.workload.spec.NotifyField;
 import io.moorage.workload.spec.NotifySpec;
 import io.moorage.workload.spec.Origin;
 import io.moorage.workload.spec.SpecReader;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -41,13 +43,16 @@ record EngineFormat(EngineKind kind, Clusters clusters) implements KindFormat {
         EngineKind.checkSize(definition, "fetch");
         var stored = clusters.find(change.id());
         var running = stored.filter(cluster -> cluster.phase() == Cluster.Phase.ACTIVE);
-        var latest = definition.get(TEMPLATE).isObject()
-                ? FormatTemplates.custom(definition.get(TEMPLATE))
-                : FormatTemplates.bundled(Templates.find(values.text(TEMPLATE)).orElseThrow());
+        var recovery = new FlinkRecovery(values, stored);
+        var latest = recovery.template()
+                .orElseGet(() -> definition.get(TEMPLATE).isObject()
+                        ? FormatTemplates.custom(definition.get(TEMPLATE))
+                        : FormatTemplates.bundled(
+                                Templates.find(values.text(TEMPLATE)).orElseThrow()));
         stored.ifPresentOrElse(
                 cluster -> FormatTemplates.keepVolumeNames(cluster.template(), latest),
                 () -> nameVolume(change, definition, latest));
-        var kept = running.flatMap(cluster -> templateToKeep(cluster, definition));
+        var kept = running.filter(recovery::suits).flatMap(cluster -> templateToKeep(cluster, definition));
         var template = kept.orElse(latest);
         var spec = ClusterReader.read(template, definition, values.cursor().problems());
         if (!values.isValid()) {
@@ -66,14 +71,16 @@ record EngineFormat(EngineKind kind, Clusters clusters) implements KindFormat {
                 && definition.get(TEMPLATE).isTextual()
                 && !FormatTemplates.sameSettings(
                         spec, ClusterReader.read(latest, definition, new Problems(Dialect.NATIVE)));
-        return new Prepared(
-                definition,
-                () -> clusters.put(cluster),
-                outdated
-                        ? List.of(
-                                "'%s' keeps an earlier release's template '%s', until a change restarts all its components."
-                                        .formatted(change.id(), values.text(TEMPLATE)))
-                        : List.of());
+        var warnings = new ArrayList<>(recovery.warning().stream().toList());
+        if (outdated) {
+            warnings.add("'%s' keeps an earlier release's template '%s', until a change restarts all its components."
+                    .formatted(change.id(), values.text(TEMPLATE)));
+        }
+        Runnable store = () -> {
+            clusters.put(cluster);
+            clusters.records().submitted(change.id(), change.turn().entropy());
+        };
+        return new Prepared(definition, store, warnings);
     }
 
     /** The name is random because named volumes outlive a purge, after which a new cluster must not find the old metadata. */
@@ -130,7 +137,11 @@ record EngineFormat(EngineKind kind, Clusters clusters) implements KindFormat {
     @Override
     public boolean needsRestart(Turn turn, String id) {
         return clusters.find(id)
-                .filter(cluster -> cluster.phase() != Cluster.Phase.ACTIVE || clusters.hasGivenUp(cluster))
+                .filter(cluster -> cluster.phase() != Cluster.Phase.ACTIVE
+                        || clusters.hasGivenUp(cluster)
+                        || JobReport.of(clusters, cluster, turn.now())
+                                .filter(job -> job.state() == Workload.State.FAILED)
+                                .isPresent())
                 .isPresent();
     }
 

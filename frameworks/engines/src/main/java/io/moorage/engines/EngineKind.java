@@ -64,13 +64,30 @@ record EngineKind(Clusters clusters, Controller controller, Notifier notifier) i
     public Optional<ListEntry> listEntry(Turn turn, String id) {
         return WorkloadKind.super
                 .listEntry(turn, id)
+                .map(row -> stall(turn, id)
+                        .filter(any -> row.observation().condition() == Observation.Condition.HEALTHY)
+                        .map(cause -> row.status(ListEntry.Status.UNHEALTHY, cause))
+                        .orElse(row))
                 .map(row -> clusters.losses().addTo(row, id, turn.now()));
+    }
+
+    private Optional<String> stall(Turn turn, String id) {
+        return clusters.find(id)
+                .flatMap(cluster -> JobReport.of(clusters, cluster, turn.now()))
+                .flatMap(JobReport::stall);
     }
 
     /** Describes a cluster to the notifier. Offers do not show why the agent of a volume is missing. */
     Optional<Observation> observe(Turn turn, String id) {
         return listEntry(turn, id)
                 .map(ListEntry::observation)
+                .map(seen -> seen.outage().isPresent() || stall(turn, id).isEmpty()
+                        ? seen
+                        : new Observation(
+                                seen.condition(),
+                                stall(turn, id).orElseThrow(),
+                                seen.failedTask(),
+                                Optional.of(new Observation.Outage(false, "", 0))))
                 .map(seen -> seen.condition() != Observation.Condition.WAITING
                         ? seen
                         : clusters.volumes().withPrefix(id + "/").stream()

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 /** Connects the master's events and requests to the clusters. */
 final class EnginesScheduler extends BundledScheduler {
     private static final String TEMPLATES_PATH = EnginesSchedulerFactory.PATH + "/templates/";
+    private static final String FLINK_LIBRARY_PATH = EnginesSchedulerFactory.PATH + "/moorage-flink.jar";
     private static final String AFTER_VOLUME_LOSS =
             "A scalable component starts elsewhere with an empty volume; any other is held.";
 
@@ -43,6 +44,9 @@ final class EnginesScheduler extends BundledScheduler {
     @Override
     protected void on(Turn turn, SchedulerEvent event) {
         clusters.losses().on(turn, event, clusters, kind.notifier(), id -> AFTER_VOLUME_LOSS);
+        if (event instanceof SchedulerEvent.Update update) {
+            clusters.records().leases().on(update.status());
+        }
         controller.on(turn, event);
     }
 
@@ -54,7 +58,12 @@ final class EnginesScheduler extends BundledScheduler {
                     .orElseGet(
                             () -> Answer.message(404, "Unknown template. Use one of %s.".formatted(Templates.NAMES)));
         }
-        return KindRoutes.answer(kind, turn, request);
+        if (request.method().equals("GET") && request.path().equals(FLINK_LIBRARY_PATH)) {
+            return new Response(200, Map.of("Content-Type", "application/java-archive"), Templates.flinkLibrary());
+        }
+        return request.path().equals(RecordRoutes.PATH)
+                ? new RecordRoutes(clusters, turn).answer(request)
+                : KindRoutes.answer(kind, turn, request);
     }
 
     @Override
@@ -76,11 +85,18 @@ final class EnginesScheduler extends BundledScheduler {
 
     @Override
     public boolean acceptsWhenFull(Request request, Instant now) {
-        return KindRoutes.addsNothing(kind, new Turn(now, 0), request);
+        // Records have their own limits, and running jobs need them for every checkpoint.
+        return request.path().equals(RecordRoutes.PATH) || KindRoutes.addsNothing(kind, new Turn(now, 0), request);
     }
 
     @Override
     protected void settle(Turn turn) {
+        // A leader that has not renewed its lease hangs or is cut off, which its agent may not notice.
+        for (var lease : clusters.records().leases().removeExpired(turn.now())) {
+            clusters.instances(lease.engine()).stream()
+                    .filter(task -> task.taskId().equals(lease.holder()))
+                    .forEach(task -> controller.replace(turn, task, true));
+        }
         controller.settle(turn);
     }
 }

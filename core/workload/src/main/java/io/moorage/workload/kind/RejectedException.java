@@ -39,7 +39,12 @@ public final class RejectedException extends RuntimeException {
         return new RejectedException(Answer.json(422, json));
     }
 
-    Response response() {
+    /**
+     * Returns the response, for a route that the plugin serves itself.
+     *
+     * @since 0.5
+     */
+    public Response response() {
         return response;
     }
 }

@@ -28,7 +28,7 @@ public record Cluster(
         Phase phase,
         boolean protect) {
 
-    /** Whether the cluster should run. A REMOVED cluster stays stored while it has volumes. */
+    /** Whether the cluster should run. A REMOVED cluster stays stored while it has volumes or records. */
     public enum Phase {
         ACTIVE,
         REMOVED,

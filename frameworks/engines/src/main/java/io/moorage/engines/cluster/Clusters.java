@@ -6,6 +6,7 @@ import io.moorage.engines.model.ClusterReader;
 import io.moorage.engines.model.ClusterSpec;
 import io.moorage.engines.model.Component;
 import io.moorage.engines.model.DemandCodes;
+import io.moorage.engines.records.EngineRecords;
 import io.moorage.engines.template.Supervisor;
 import io.moorage.framework.state.VolumeLosses;
 import io.moorage.workload.Turn;
@@ -47,6 +48,7 @@ public final class Clusters implements VolumeOwner {
     private final StateTable<Starting> starting;
     private final PersistentVolumes volumes;
     private final VolumeLosses losses;
+    private final EngineRecords records;
     private final WorkerEvictions evictions;
     private final RoleUse roles = new RoleUse();
     private final InstanceTracker<String, Instance> tracker =
@@ -78,6 +80,7 @@ public final class Clusters implements VolumeOwner {
         }
         volumes = new PersistentVolumes("engines", store, roles);
         losses = new VolumeLosses(store, volumes);
+        records = new EngineRecords(store);
         evictions = new WorkerEvictions(store.table("evictions", WorkerEvictions.Count.class));
         all().values().forEach(cluster -> roles.add(claim(cluster)));
         tasks.all().values().forEach(tracker::put);
@@ -86,6 +89,10 @@ public final class Clusters implements VolumeOwner {
 
     public Map<String, Cluster> all() {
         return clusters.all();
+    }
+
+    public EngineRecords records() {
+        return records;
     }
 
     public VolumeLosses losses() {
@@ -132,6 +139,7 @@ public final class Clusters implements VolumeOwner {
         regions.remove(cluster.id());
         setStarting(cluster, false);
         losses.forget(cluster.id());
+        records.delete(cluster.id());
         roles.remove(claim(cluster));
         evictions.resetExcept(cluster, Set.of());
         specs.remove(cluster.id());

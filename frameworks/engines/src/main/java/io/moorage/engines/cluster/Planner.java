@@ -212,7 +212,9 @@ record Planner(Clusters clusters, Cluster cluster, Turn turn) {
         if (cluster.phase() != Cluster.Phase.ACTIVE
                 && !keepsName
                 && clusters.instances(cluster.id()).isEmpty()
-                && volumes.withPrefix(prefix).isEmpty()) {
+                && volumes.withPrefix(prefix).isEmpty()
+                && (cluster.phase() == Cluster.Phase.PURGED
+                        || !clusters.records().exist(cluster.id()))) {
             clusters.delete(cluster);
         }
     }

@@ -42,6 +42,9 @@ public final class FormatConversion {
                 .flatMap(name -> conversion.onTemplate(
                         start.deepCopy().set("template", name), FormatTemplates.bundled(template)))
                 .orElseGet(() -> conversion.withOwnTemplate(start.deepCopy()));
+        if (definition.path("template").asText().equals("flink")) {
+            definition.put("highAvailability", false);
+        }
         conversion.spec.protect().ifPresent(protect -> definition.put("protected", protect));
         if (older.findValuesAsText("handOver").contains("true")) {
             // Only an explicit value overrides the default of a cluster that was upgraded.

@@ -135,6 +135,9 @@ record FormatReader(JsonNode template, JsonNode definition) {
         if (merged.at("/volumes/data") instanceof ObjectNode volume && volume.has("size") && !volume.has("name")) {
             FormatTemplates.volumeName(template, name).ifPresent(given -> volume.put("name", given));
         }
+        if (name.equals(JobField.NAME) && JobField.isIn(definition)) {
+            JobField.addTo(merged, definition.get(JobField.NAME));
+        }
         // The highest layer with 'instances' or 'scale' decides, and an omitted 'min' comes from below.
         int count = 1;
         for (var layer : layers) {

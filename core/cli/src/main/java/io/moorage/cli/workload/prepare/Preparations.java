@@ -38,6 +38,7 @@ public final class Preparations {
                 new LocalImages(),
                 new PythonLocks(),
                 new Workdirs(),
+                new JobFiles(),
                 new Uploads());
     }
 

@@ -141,6 +141,41 @@ final class EngineFields {
                     .withoutDefault()
                     .layered());
 
+    private static final List<Field> STREAMING = List.of(
+            Field.flag(
+                            "highAvailability",
+                            "Whether Flink's jobs resume from their last checkpoint after the JobManager is lost. It needs Flink 2.3. If omitted, an existing engine keeps its setting, and a new one has it unless it names another version or configures Flink's own.")
+                    .withoutDefault(),
+            Field.object(
+                    "job",
+                    "The streaming job that Flink keeps running. A changed job starts from a savepoint of the previous one. Each file is a local path, which 'moor run' uploads, or a URL.",
+                    Field.text("jar", 4096, "The job's jar. Its main method must execute one job."),
+                    Field.text(
+                            "sql",
+                            4096,
+                            "Instead of 'jar', a file of SQL statements. Its INSERT statements run as one job."),
+                    Field.text("class", 1024, "The main class, instead of the one in the jar's manifest."),
+                    Field.text("args", 4096, "The arguments of the main method.")
+                            .list(256),
+                    Field.text("libraries", 4096, "Further jars, such as connectors.")
+                            .list(16),
+                    Field.integer(
+                            "parallelism",
+                            1,
+                            32_768,
+                            "The most slots that the job uses. If omitted, it is Flink's 'parallelism.default'."),
+                    Field.text(
+                            "from",
+                            512,
+                            "The savepoint to start from, or 'none' to start without state. It applies once, when it is set or changed."),
+                    Field.flag(
+                            "dropUnusedState",
+                            "Whether a new version may discard the state of operators that it no longer has."),
+                    time(
+                            "timeout",
+                            "5m",
+                            "How long a savepoint may take, and a new version until its first checkpoint.")));
+
     static final FieldTable TABLE = new FieldTable(
             "engine",
             Field.merge(
@@ -160,7 +195,7 @@ final class EngineFields {
                                                                     "The engine's name, under which its installations are cached.")
                                                             .byDefault("engine"))))
                                     .required()),
-                            LAYER),
+                            Field.merge(LAYER, STREAMING)),
                     NotifyField.FIELD));
 
     private EngineFields() {}
