@@ -34,7 +34,7 @@ onnx       | find_onnx        | -                  | -             | access to P
 pytorch    | find_pytorch     | -                  | -             | micromamba (to install PyTorch and Jupyter)
 ray        | python_there     | python3-venv git   | -             | Python with venv (to install Ray)
 ray        | find_ray         | -                  | -             | access to PyPI (for Ray)
-wireguard  | wireguard_there  | wireguard-tools wireguard-go nftables tcpdump iperf3 curl | - | WireGuard with tcpdump and iperf3 (for the mesh)
+wireguard  | wireguard_there  | wireguard-tools wireguard-go nftables iptables tcpdump iperf3 curl | - | WireGuard with tcpdump and iperf3 (for the mesh)
 wireguard  | wirefilter_there | vde-wirefilter vdeplug iproute2 iputils-ping | - | wirefilter with ping (for slow links)
 traefik    | find_traefik     | -                  | -             | micromamba (to install Traefik, grpcurl and gRPC for Python)
 traefik    | pebble_there     | pebble openssl     | -             | Pebble (a test server for ACME)
@@ -77,7 +77,7 @@ python_there() { python3 -c 'import ensurepip' 2>/dev/null && hash git 2>/dev/nu
 
 wirefilter_there() { hash wirefilter vde_plug dpipe ip ping 2>/dev/null; }
 
-wireguard_there() { hash wg wireguard-go nft tcpdump iperf3 curl 2>/dev/null; }
+wireguard_there() { hash wg wireguard-go nft iptables tcpdump iperf3 curl 2>/dev/null; }
 
 buildah_there() { hash buildah slirp4netns runc 2>/dev/null; }
 

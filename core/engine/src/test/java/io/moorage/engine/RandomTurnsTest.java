@@ -16,6 +16,7 @@ import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.VolumeSettings;
+import io.moorage.api.mesh.MeshPeer;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.LaunchRules;
@@ -93,6 +94,7 @@ class RandomTurnsTest {
         new Play(SEEDS, reached).exempt();
         new Play(SEEDS, reached).reclaim();
         new Play(SEEDS, reached).nameVolume();
+        new Play(SEEDS, reached).joinMesh();
         new Play(SEEDS, reached).hold();
         new Play(SEEDS, reached).shareRevocable();
         TestTier.runSeeds(
@@ -139,6 +141,12 @@ class RandomTurnsTest {
             scene.submit(new Command.AgentMeasuredDisk(
                     agent.id(), agent.session(), new DiskAccount(true, Optional.of(1L), List.of(), new TreeMap<>())));
             assertThat(framework.offers()).anyMatch(offer -> offer.resources().anyRevocable());
+        }
+
+        void joinMesh() {
+            var agent = scene.agent("a");
+            var self = new MeshPeer("10.0.0.1", "A".repeat(43) + "=", 5053, "192.168.0.10", "", "", 0);
+            scene.submit(new Command.AgentReportedMesh(agent.id(), agent.session(), self, ""));
         }
 
         void nameVolume() {

@@ -45,6 +45,7 @@ class MarkRulesTest {
             .resideInAnyPackage(
                     "io.moorage.api.scheduler..",
                     "io.moorage.api.isolation..",
+                    "io.moorage.api.mesh..",
                     "io.moorage.api.resource..",
                     "io.moorage.api.allocation..",
                     "io.moorage.api.containerizer..",

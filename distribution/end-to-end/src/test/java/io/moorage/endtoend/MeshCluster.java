@@ -54,7 +54,7 @@ final class MeshCluster {
 
     private static JsonNode setUp(TestHost host, String command) {
         return Json.read(host.output(command + " --root root --output json --set agent.hostname=" + host.name()
-                + " --set 'agent.resources=cpus:4;mem:8192;disk:8192' --set agent.runtime=process"));
+                + " --set 'agent.resources=cpus:4;mem:8192;disk:8192'"));
     }
 
     private void start(TestHost host, String name, JsonNode service) throws IOException {

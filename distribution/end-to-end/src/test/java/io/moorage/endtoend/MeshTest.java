@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 @Tag("scenarios")
 @Tag("root")
+@Tag("docker")
 @Tag("wireguard")
 @Tag("pytorch")
 @Tag("ray")
@@ -39,6 +40,7 @@ class MeshTest {
     private static ThreeSites sites;
     private static MeshCluster cluster;
     private static TestHost shop;
+    private static HostDocker docker;
 
     @BeforeAll
     static void start() throws Exception {
@@ -46,6 +48,10 @@ class MeshTest {
         cluster = new MeshCluster(sites);
         sites.connect();
         sites.delay();
+        // Docker does this to a host, which must not stop a relay.
+        sites.office.output("iptables -P FORWARD DROP");
+        docker = new HostDocker(sites.cloudA);
+        docker.awaitReady();
         cluster.start();
         cluster.startIngress();
         shop = cluster.addTeam("shop");
@@ -59,6 +65,7 @@ class MeshTest {
     @AfterAll
     static void stop() throws Exception {
         cluster.stop();
+        docker.stop();
         sites.remove();
     }
 
@@ -122,6 +129,26 @@ class MeshTest {
 
     @Test
     @Order(3)
+    void shouldReachAContainerInAnotherCloud() throws IOException {
+        sites.cloudA.output(
+                AuthorShell.ROOT.resolve("examples/build-web-image.sh").toString());
+        Files.writeString(shop.home().resolve("image.yaml"), """
+                moorage: 1
+                kind: service
+                id: shop/image
+                image: %s
+                port: 8080
+                health: /
+                constraints: [[hostname, IS, cloud-a]]
+                """.formatted(MultiHostCluster.IMAGE));
+        shop.output("moor run image.yaml");
+
+        assertThat(shop.output(FETCH_BY_NAME.replace("web.shop", "image.shop") + " -i"))
+                .contains("200 OK");
+    }
+
+    @Test
+    @Order(4)
     void shouldTrainAModelInBothClouds() {
         shop.output("cp -r %s training".formatted(AuthorShell.ROOT.resolve("examples/training")));
 
@@ -137,7 +164,7 @@ class MeshTest {
     }
 
     @Test
-    @Order(4)
+    @Order(5)
     void shouldRunARayJobWhoseHeadAndWorkerAreInDifferentClouds() throws IOException {
         Files.writeString(shop.home().resolve("ray.yaml"), """
                 moorage: 1
@@ -163,7 +190,7 @@ class MeshTest {
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     void shouldFindABlockedPortAndAWrongMtu() {
         assertThat(sites.office.run("moor doctor").output()).contains("3 members; 4 paths are direct and 2 relayed");
         assertThat(sites.office.output("moor agents")).contains(cluster.address(sites.cloudA), "1 direct, 1 relayed");
@@ -185,7 +212,7 @@ class MeshTest {
     }
 
     @Test
-    @Order(6)
+    @Order(7)
     void shouldSwitchPathsUnderAnOpenConnection() throws IOException {
         // given
         var address = cluster.address(sites.cloudB);
@@ -209,7 +236,7 @@ class MeshTest {
     }
 
     @Test
-    @Order(7)
+    @Order(8)
     void shouldReturnAfterARebootWhileTheMasterIsDown() throws IOException {
         // given
         var ping = "ping -qc 1 -W 2 " + cluster.address(sites.cloudA);
@@ -238,7 +265,7 @@ class MeshTest {
     }
 
     @Test
-    @Order(8)
+    @Order(9)
     void shouldShutOutAHostThatIsMarkedGoneThoughItKeepsItsKey() throws IOException {
         // given
         var member = cluster.member(sites.cloudB);

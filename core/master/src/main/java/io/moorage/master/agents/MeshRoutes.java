@@ -42,7 +42,7 @@ final class MeshRoutes implements Feature {
                 Answers.refuse(
                         context,
                         403,
-                        "The cluster has no mesh. Run 'moor setup --mesh' on every master's host, or start the masters with --mesh-range.");
+                        "The cluster has no mesh. Run 'moor setup master --mesh' on every master's host first, or start the masters with --mesh-range.");
             } else if (!published.leads()) {
                 Answers.later(context, "This master is not the leader.");
             } else {

@@ -5,7 +5,7 @@ import io.moorage.api.mesh.MeshRange;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.Surroundings;
-import io.moorage.server.plugins.InstallableZip;
+import io.moorage.server.process.BundledPlugins;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -46,13 +46,24 @@ final class MeshOption {
             var address = MeshAddress.obtain(data, masters.listed(), surroundings);
             // A zip of another name is the operator's own version.
             if (Files.exists(zip) || !PluginDirectory.has(data, PLUGIN)) {
-                install(InstallableZip.shipped(PLUGIN, surroundings).file(), zip);
+                install(shipped(surroundings), zip);
             }
             return Optional.of(address);
         } catch (IOException e) {
             throw FailedException.refused(
                     "Cannot update the plugin '%s'.".formatted(zip), e.toString(), "Make the path writable.");
         }
+    }
+
+    private static Path shipped(Surroundings surroundings) {
+        return BundledPlugins.directories(surroundings).stream()
+                .map(directory -> directory.resolve("agent").resolve(PLUGIN + ".zip"))
+                .filter(Files::isRegularFile)
+                .findFirst()
+                .orElseThrow(() -> FailedException.refused(
+                        "Cannot join the mesh.",
+                        "This installation lacks 'plugins/agent/mesh.zip'.",
+                        "Install the whole release."));
     }
 
     private static void install(Path shipped, Path zip) throws IOException {

@@ -28,7 +28,7 @@ record MeshCheck(Consumer<String> good, Consumer<String> bad) {
         }
         if (!mesh.members().isEmpty() && mesh.range().isEmpty()) {
             bad.accept(
-                    "the leader has no --mesh-range, so no agent can join. Run 'moor setup --mesh' on every master's host.");
+                    "the leader has no --mesh-range, so no agent can join. Run 'moor setup master --mesh' on every master's host.");
         }
         if (problems.isEmpty() && !mesh.members().isEmpty()) {
             good.accept("%s; %d paths are direct and %d relayed."
