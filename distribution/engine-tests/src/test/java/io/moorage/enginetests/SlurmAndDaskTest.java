@@ -31,6 +31,7 @@ class SlurmAndDaskTest {
     private static Shell red;
     private static Shell blue;
     private static Path work;
+    private static Example definition;
 
     @BeforeAll
     static void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
@@ -44,7 +45,7 @@ class SlurmAndDaskTest {
         blue = cluster.tenant("blue");
         work = Files.setAttribute(Files.createDirectory(directory.resolve("work")), "unix:mode", 0777);
         // Each host has room for two workers. They never time out, so only a hand-over ends one.
-        var slurm = Example.of("slurm")
+        definition = Example.of("slurm")
                 .with("{'env': {'WORK_DIRECTORY': '%s', 'IDLE_SECONDS': '3600'}}".formatted(work))
                 .with("{'components': {'worker': {'cpus': 3, 'scale': {'max': %d}}}}".formatted(WORKERS));
         var service = new Example(Example.JSON.createObjectNode())
@@ -52,7 +53,7 @@ class SlurmAndDaskTest {
         dask = dask.with("{'components': {'worker': {'cpus': 0.5, 'scale': {'max': 2}}}}");
         red.run("moor run " + service.write(red.home()));
         red.run("moor run " + dask.write(red.home()));
-        var printed = red.run("moor run " + slurm.write(red.home()));
+        var printed = red.run("moor run " + definition.write(red.home()));
         assertThat(printed).contains("ports: protected");
         red.run(printed.replaceAll("(?s).*in this shell: +eval \"\\$\\((.*?)\\)\".*", "$1") + " >$HOME/functions");
     }
@@ -126,6 +127,21 @@ class SlurmAndDaskTest {
         slurm("scontrol release " + job);
 
         Await.atMost(Shell.TIMEOUT).until("the job", () -> Files.exists(work.resolve("kept")));
+    }
+
+    @Test
+    void shouldKeepTheControllerAndAnSrunWhenTheWorkersGrow() throws Exception {
+        var controller = tasks("slurm", "controller");
+        var srun = red.start("exec </dev/null; . $HOME/functions; "
+                + "srun sh -c 'touch waiting; until [ -e grown ]; do sleep 0.1; done; echo outlasted'");
+        Await.atMost(Shell.TIMEOUT).until("the job", () -> Files.exists(work.resolve("waiting")));
+        var grown = definition.with("{'components': {'worker': {'mem': '1600MiB'}}}");
+
+        red.run("moor run --detach " + grown.write(red.home()));
+        slurm("until sbatch --mem 1500 --wrap 'touch grown'; do sleep 1; done");
+
+        assertThat(srun.expect(0)).contains("outlasted");
+        assertThat(tasks("slurm", "controller")).isEqualTo(controller);
     }
 
     @Test
