@@ -71,6 +71,10 @@ def checkpoint():
     return stored.isCheckpointed()
 
 
+def kill_executor(executor):
+    return context._jsc.sc().killExecutor(executor)
+
+
 def read_checkpoint():
     return stored.sum()
 

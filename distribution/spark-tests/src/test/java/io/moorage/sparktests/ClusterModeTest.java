@@ -101,6 +101,41 @@ class ClusterModeTest {
     }
 
     @Test
+    void shouldStartASecondSubmissionWithTheSameLeaseOnlyAfterTheFirst() throws Exception {
+        cluster.addTrimmedAgent("cpus:4;mem:8192");
+        var options = new String[] {
+            "--supervise", "--conf", "spark.moorage.driver.lease=orders", "--conf", "spark.test.note=" + AWKWARD
+        };
+        var first = submit(options);
+        awaitOnlyAttempt();
+
+        var second = submit(options);
+        cluster.await("a second driver", () -> cluster.running().size() == 3);
+        cluster.await(
+                "its message", () -> cluster.output("logs", "--stderr", second).contains("Waiting for another driver"));
+        assertThat(applications()).hasSize(1);
+        spark4(0, "--kill", first);
+        awaitOnlyAttempt();
+
+        driver.finish();
+        cluster.await("a finished job", () -> state(second).equals("succeeded"));
+        var result = RemoteDriver.result(cluster.output("batch", "logs", second, "0"));
+        assertThat(result.path("arguments")).map(JsonNode::asText).containsExactly(AWKWARD, "", "--verbose");
+        assertThat(result.path("note").asText()).isEqualTo(AWKWARD);
+        assertThat(spark4(
+                        1,
+                        "--driver-class-path",
+                        Spark.V4.clientJar().toString(),
+                        "--properties-file",
+                        PROPERTIES,
+                        "--conf",
+                        "spark.moorage.driver.lease=orders",
+                        SCRIPT,
+                        driver.directory.toString()))
+                .contains("Cannot use 'spark.moorage.driver.lease' in client mode");
+    }
+
+    @Test
     void shouldExplainWhatItCannotSubmit() throws Exception {
         assertThat(spark4(1, "--deploy-mode=cluster", "--conf", "spark.hadoop.fs.s3a.secret.key=hunter2", SCRIPT))
                 .contains("Cannot submit 'driver.py': 'spark.hadoop.fs.s3a.secret.key' would be visible")

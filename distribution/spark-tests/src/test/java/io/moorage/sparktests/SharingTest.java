@@ -73,6 +73,63 @@ class SharingTest {
     }
 
     @Test
+    void shouldFinishTasksAndMoveDataWhenExecutorsWithAStopTimeoutAreDrainedOrPreempted() throws Exception {
+        try (var cluster = Cluster.withFrameworks(directory, "--preempt-after=3");
+                var app = start(
+                        Spark.V4,
+                        cluster,
+                        "spark.executor.instances=2",
+                        "spark.moorage.executor.stopTimeout=1h",
+                        "spark.task.maxFailures=1",
+                        "spark.executor.maxNumFailures=1")) {
+            // A local checkpoint cannot be recomputed, and no executor outlasts the drain.
+            assertThat(app.run("checkpoint")).isEqualTo("True");
+            var drained = running(cluster, "spark").getFirst().path("slave_id").asText();
+            cluster.addAgent("process", RESOURCES);
+            app.submit("meet drain");
+            app.process.await("two tasks", () -> reached("drain-0") && reached("drain-1"));
+            var drain = cluster.client("drain", drained);
+            app.process.await("two stops", () -> stops(app) == 2);
+            Files.createFile(directory.resolve("drain.open"));
+            assertThat(app.result()).as("the attempt of each task").isEqualTo("[0, 0]");
+            drain.expectExit(0);
+            assertThat(app.run("read_checkpoint")).isEqualTo("499500");
+
+            app.submit("meet preemption");
+            app.process.await("two tasks", () -> reached("preemption-0") && reached("preemption-1"));
+            cluster.client("priority", "set", "spark", "0", "--preemptible").expectExit(0);
+            cluster.client("priority", "set", "web", "100").expectExit(0);
+            cluster.client("quota", "set", "web", "--guarantee", "cpus=1").expectExit(0);
+            runService(cluster);
+            app.process.await("a third stop", () -> stops(app) == 3);
+            Files.createFile(directory.resolve("preemption.open"));
+            assertThat(app.result()).as("the attempt of each task").isEqualTo("[0, 0]");
+            awaitTasks(app, cluster, "web", 1);
+            assertThat(app.run("read_checkpoint")).isEqualTo("499500");
+
+            // An executor that Spark itself kills must not use up the timeout.
+            var last =
+                    awaitTasks(app, cluster, "spark", 1).getFirst().path("id").asText();
+            assertThat(app.run("kill_executor " + last.substring(last.lastIndexOf('.') + 1)))
+                    .isEqualTo("True");
+            app.process.await(
+                    "its exit",
+                    () -> cluster.tasks().stream()
+                            .anyMatch(task -> task.path("id").asText().equals(last)
+                                    && task.path("state").asText().matches("TASK_(KILLED|FINISHED)")));
+            app.stop();
+        }
+    }
+
+    private static long stops(Application app) throws Exception {
+        return app.process
+                .output()
+                .lines()
+                .filter(line -> line.contains("is being stopped"))
+                .count();
+    }
+
+    @Test
     void shouldTakeBackAnExecutorOfSpark3ForARoleBelowItsFairShare() throws Exception {
         try (var cluster = Cluster.withFrameworks(directory, "--fair-share-after=3");
                 var app = start(Spark.V3, cluster)) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,12 +39,16 @@ final class ApplicationConfig {
             "executor.revocable",
             "executor.interruptible",
             "executor.remoteRegions",
+            "executor.stopTimeout",
+            "driver.lease",
+            "driver.leaseTimeout",
             "driver.tokenSecret",
             "driver.propertiesSecret",
             "docker.image",
             "docker.volumes",
             "docker.parameters");
     private static final int EXECUTORS_DEFAULT = 2;
+    private static final Duration STOP_TIMEOUT_MAX = Duration.ofHours(1);
 
     private final SparkConf conf;
 
@@ -142,6 +147,22 @@ final class ApplicationConfig {
                     .formatted(PREFIX, DECOMMISSION));
         }
         return elastic;
+    }
+
+    /** Returns how long an executor that Moorage stops may finish its tasks and move its data; empty if it exits at once. */
+    Optional<Duration> stopTimeout() {
+        var key = PREFIX + "executor.stopTimeout";
+        var timeout = get(key).map(value -> Duration.ofSeconds(conf.getTimeAsSeconds(key)));
+        if (timeout.filter(time -> time.toSeconds() < 1 || time.compareTo(STOP_TIMEOUT_MAX) > 0)
+                .isPresent()) {
+            throw new IllegalArgumentException(
+                    "Property '%s' must be between 1s and 1h; got '%s'.".formatted(key, conf.get(key)));
+        }
+        if (timeout.isPresent() && (revocable() || !conf.getBoolean(DECOMMISSION, true))) {
+            throw new IllegalArgumentException(
+                    "Cannot use '%s' with revocable executors or '%s=false'.".formatted(key, DECOMMISSION));
+        }
+        return timeout;
     }
 
     /** Returns the number of executors that an elastic application never gives up. */

@@ -32,6 +32,8 @@ final class DriverJob {
             "spark.driver.host",
             "spark.driver.bindAddress",
             ApplicationConfig.DRIVER_ATTEMPT,
+            DriverLease.NAME,
+            DriverLease.TIMEOUT,
             SECRET_FILE,
             TOKEN_SECRET,
             PROPERTIES_SECRET);
@@ -65,10 +67,11 @@ final class DriverJob {
                 submission.host().jar(),
                 config.get(CLASS_PATH).orElse("")));
         arguments.addAll(submission.arguments());
+        var lock = DriverLease.of(submission.conf()).isPresent() ? DriverLease.LOCK : "";
         var job = JsonNodeFactory.instance
                 .objectNode()
                 .put("id", id)
-                .put("command", ShellScript.withArguments(SCRIPT, arguments))
+                .put("command", ShellScript.withArguments(lock + SCRIPT, arguments))
                 .put("array", 1)
                 .put("cpus", config.driverCores())
                 .put("mem", config.driverMib())

@@ -1,6 +1,7 @@
 package io.moorage.spark;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.Locale;
@@ -12,6 +13,7 @@ import java.util.Locale;
  */
 record Drivers(MasterApi master) {
     private static final String JOBS = "/moorage/v1/batch";
+    private static final String WORKLOADS = "/moorage/v1/workloads/batch";
     private static final int NAME_LENGTH_MAX = 24;
 
     String submit(Submission submission) throws IOException {
@@ -20,8 +22,13 @@ record Drivers(MasterApi master) {
         var draft = master.send(
                 "POST", JOBS + "?dryRun=true", DriverJob.of(id, submission).toString());
         var job = DriverJob.of(id, submission.placedAs(draft.path("definition")));
+        var lease = DriverLease.of(submission.conf());
         try {
-            master.send("POST", JOBS, job.toString());
+            if (lease.isPresent()) {
+                master.send("PUT", WORKLOADS, lease.get().addTo(convert(job)).toString());
+            } else {
+                master.send("POST", JOBS, job.toString());
+            }
         } catch (MasterApi.Rejection e) {
             // The request is repeated if its response was lost.
             if (e.status != 409 || !exists(id)) {
@@ -60,6 +67,20 @@ record Drivers(MasterApi master) {
         return "driver-%s-%08x"
                 .formatted(words.substring(0, Math.min(words.length(), NAME_LENGTH_MAX)), random)
                 .replaceAll("-+", "-");
+    }
+
+    /** Only the format {@code moorage: 1} has named volumes. */
+    private ObjectNode convert(ObjectNode job) throws IOException {
+        try {
+            return master.send("PUT", WORKLOADS + "?convert=true", job.toString())
+                    .withObjectProperty("definition");
+        } catch (MasterApi.Rejection e) {
+            if (e.status == 404 || e.status == 405) {
+                throw new IOException(
+                        "'%s' needs masters of release 0.5 or newer. Upgrade them.".formatted(DriverLease.NAME), e);
+            }
+            throw e;
+        }
     }
 
     private JsonNode find(String id) throws IOException {

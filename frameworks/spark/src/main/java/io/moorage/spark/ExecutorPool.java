@@ -20,6 +20,8 @@ final class ExecutorPool {
         CONNECTED,
         /** Leaving for another framework. It is not replaced before it is gone. */
         RETIRING,
+        /** Stopped by its agent, and moving its data. It is replaced at once, so that the data has somewhere to go. */
+        EVACUATING,
         KILLING
     }
 
@@ -67,7 +69,9 @@ final class ExecutorPool {
 
     /** Returns the number of executors to launch; negative if there are too many. */
     int missing() {
-        return Math.min(target, limit) - members.size() + in(Phase.KILLING).size();
+        return Math.min(target, limit)
+                - members.size()
+                + in(Phase.EVACUATING, Phase.KILLING).size();
     }
 
     List<Member> in(Phase... phases) {
@@ -107,10 +111,12 @@ final class ExecutorPool {
         return id;
     }
 
-    /** Changes an executor's phase, and returns false if it is gone or already being killed. */
+    /** Changes an executor's phase, and returns false if it is gone or already being stopped. */
     boolean advance(String id, Phase phase) {
         var member = members.get(id);
-        if (member == null || member.phase() == Phase.KILLING) {
+        if (member == null
+                || member.phase() == Phase.KILLING
+                || (member.phase() == Phase.EVACUATING && phase != Phase.KILLING)) {
             return false;
         }
         members.put(id, new Member(id, member.agent(), phase, member.evictions(), member.revocableSince()));

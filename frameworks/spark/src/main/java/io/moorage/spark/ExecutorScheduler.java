@@ -103,6 +103,13 @@ final class ExecutorScheduler implements InverseOfferScheduler {
         }
     }
 
+    /** Asks for the replacement of an executor that has begun to decommission itself. */
+    synchronized void evacuating(SchedulerDriver driver, String executorId) {
+        if (pool.advance(executorId, Phase.EVACUATING)) {
+            updateDemand(driver);
+        }
+    }
+
     /** Stops launching, and kills the executors that Spark cannot reach yet. */
     synchronized void shutDown(SchedulerDriver driver) {
         resize(driver, 0);
@@ -111,7 +118,8 @@ final class ExecutorScheduler implements InverseOfferScheduler {
 
     synchronized void awaitExits(Duration timeout) throws InterruptedException {
         long deadline = System.nanoTime() + timeout.toNanos();
-        while (!pool.in(Phase.CONNECTED, Phase.RETIRING).isEmpty() && deadline - System.nanoTime() > 0) {
+        while (!pool.in(Phase.CONNECTED, Phase.RETIRING, Phase.EVACUATING).isEmpty()
+                && deadline - System.nanoTime() > 0) {
             TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
         }
     }

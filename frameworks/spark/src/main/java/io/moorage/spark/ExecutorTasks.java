@@ -1,5 +1,6 @@
 package io.moorage.spark;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,8 @@ final class ExecutorTasks {
      * pool's local machine, and then uses the agent's address.
      *
      * <p>Only the JVM may get SIGTERM: a Python worker that died before the JVM began to shut down would count as a failed
-     * task. The JVM therefore runs in a session that the agent spares, and the shell forwards the signal.
+     * task. The JVM therefore runs in a session that the agent spares, and the shell forwards the signal. With a stop timeout,
+     * the shell sends Spark's signal for decommissioning instead.
      */
     private static final String SCRIPT = """
             export SPARK_HOME="${SPARK_HOME:-/opt/spark}" SPARK_LOCAL_DIRS="${SPARK_LOCAL_DIRS:-$MESOS_SANDBOX}"
@@ -45,7 +47,7 @@ final class ExecutorTasks {
             path=$path${HADOOP_CONF_DIR:+:$HADOOP_CONF_DIR}${SPARK_DIST_CLASSPATH:+:$SPARK_DIST_CLASSPATH}
             $(command -v setsid) "$java" -cp "$path" "$@" --hostname "$host" &
             jvm=$!
-            trap 'signalled=1; kill $jvm' TERM
+            trap 'signalled=1; kill -s "${MOORAGE_SPARK_STOP_SIGNAL:-TERM}" $jvm' TERM
             trap signalled=1 USR2
             while signalled=; wait $jvm; status=$?; [ -n "$signalled" ]; do :; done
             exit $status
@@ -65,10 +67,12 @@ final class ExecutorTasks {
     private final SparkContext context;
     private final ApplicationConfig config;
     private final Optional<ContainerInfo> container;
+    private final Optional<Duration> stopTimeout;
 
     ExecutorTasks(SparkContext context, ApplicationConfig config) {
         this.context = context;
         this.config = config;
+        stopTimeout = config.stopTimeout();
         container = config.get("spark.moorage.docker.image")
                 .map(image -> DockerContainers.parse(
                         image,
@@ -84,6 +88,8 @@ final class ExecutorTasks {
                 .setName(context.appName() + " " + executorId)
                 .setCommand(command);
         container.ifPresent(task::setContainer);
+        stopTimeout.ifPresent(
+                timeout -> task.getKillPolicyBuilder().getGracePeriodBuilder().setNanoseconds(timeout.toNanos()));
         return task;
     }
 
@@ -106,7 +112,7 @@ final class ExecutorTasks {
         var conf = context.conf();
         var appId = offer.getFrameworkId().getValue();
         var arguments = new ArrayList<>(List.of(offer.getHostname(), "-Xmx" + config.heapMib() + "m"));
-        if (config.elastic()) {
+        if (config.elastic() || stopTimeout.isPresent()) {
             arguments.addAll(DECOMMISSION_OPTIONS);
         }
         // Spark has already merged its module options and spark.executor.defaultJavaOptions into this property.
@@ -130,6 +136,11 @@ final class ExecutorTasks {
 
     private Map<String, String> environment() {
         var environment = new TreeMap<>(Map.of("MOORAGE_SIGTERM", "session"));
+        if (stopTimeout.isPresent()) {
+            environment.put(
+                    "MOORAGE_SPARK_STOP_SIGNAL",
+                    config.get("spark.executor.decommission.signal").orElse("PWR"));
+        }
         if (container.isEmpty()) {
             // The agent's own runtime may be too new for Spark, or lack modules that it needs.
             environment.put("JAVA_HOME", System.getProperty("java.home"));

@@ -119,7 +119,7 @@ final class Handover {
 
     private Exit exit(Member member, Set<String> withData) {
         return switch (member.phase()) {
-            case RETIRING, KILLING -> Exit.UNDER_WAY;
+            case RETIRING, EVACUATING, KILLING -> Exit.UNDER_WAY;
             case STARTING -> Exit.CANCEL;
             case CONNECTED ->
                 activity.isIdle(member.id()) && !withData.contains(member.id()) ? Exit.STOP : Exit.DECOMMISSION;

@@ -25,6 +25,7 @@ import org.apache.spark.scheduler.cluster.CoarseGrainedSchedulerBackend;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import scala.Option;
+import scala.Tuple2;
 import scala.collection.immutable.Map;
 import scala.collection.immutable.Seq;
 import scala.concurrent.Future;
@@ -46,6 +47,7 @@ final class MoorageBackend extends CoarseGrainedSchedulerBackend {
     private final ExecutorScheduler executors;
     private final SchedulerDriver driver;
     private final CompletableFuture<String> frameworkId = new CompletableFuture<>();
+    private final boolean decommissionsOnStop;
     private volatile boolean stopped;
 
     MoorageBackend(TaskSchedulerImpl tasks, SparkContext context, String masters) {
@@ -54,6 +56,7 @@ final class MoorageBackend extends CoarseGrainedSchedulerBackend {
         this.context = context;
         this.masters = masters;
         config = new ApplicationConfig(context.conf());
+        decommissionsOnStop = config.stopTimeout().isPresent();
         application = new SparkApplication();
         var clock = InstantSource.system();
         activity = new Activity(config.tasksPerExecutor(), clock);
@@ -159,8 +162,27 @@ final class MoorageBackend extends CoarseGrainedSchedulerBackend {
 
     @Override
     public Future<Object> doKillExecutors(Seq<String> ids) {
-        CollectionConverters.asJava(ids).forEach(id -> executors.kill(driver, id));
+        for (var id : CollectionConverters.asJava(ids)) {
+            executors.kill(driver, id);
+            if (decommissionsOnStop) {
+                // Spark does not decommission an executor that it is killing, so the signal alone would have no effect.
+                removeExecutor(id, new ExecutorExited(-1, false, "The driver stopped it."));
+            }
+        }
         return Future.successful(true);
+    }
+
+    @Override
+    public Seq<String> decommissionExecutors(
+            Tuple2<String, ExecutorDecommissionInfo>[] requests, boolean adjustTarget, boolean byExecutor) {
+        var accepted = super.decommissionExecutors(requests, adjustTarget, byExecutor);
+        if (byExecutor && decommissionsOnStop) {
+            for (var request : requests) {
+                LOG.info("Executor {} is being stopped. It finishes its tasks and moves its data.", request._1());
+                executors.evacuating(driver, request._1());
+            }
+        }
+        return accepted;
     }
 
     private void removeEarlierAttempts(String attempt) {

@@ -23,6 +23,11 @@ public final class MoorageCluster implements ExternalClusterManager {
                     "Cannot use %s with Spark %s: it needs Spark 4. Use mesos:// with 'moor classpath mesos'."
                             .formatted(SCHEME, context.version()));
         }
+        // Cluster mode does not pass the property on to its driver.
+        if (DriverLease.of(context.conf()).isPresent()) {
+            throw new IllegalArgumentException(
+                    "Cannot use '%s' in client mode. Submit with '--deploy-mode cluster'.".formatted(DriverLease.NAME));
+        }
         DriverProtection.apply(context, master.substring(SCHEME.length()));
         return new TaskSchedulerImpl(context);
     }

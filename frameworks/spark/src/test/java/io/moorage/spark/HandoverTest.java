@@ -165,6 +165,22 @@ class HandoverTest extends SchedulerFixture {
         expect();
     }
 
+    @Test
+    void shouldReplaceAnEvacuatingExecutorAtOnceAndOnlyOnce() {
+        start(1);
+        effects.clear();
+
+        scheduler.evacuating(driver, "0");
+        scheduler.connected("0");
+        scheduler.reconcileUnsettled(driver);
+        expect("reviveOffers");
+        launchOn("b");
+        report(0, TaskState.TASK_KILLED);
+
+        expect("exited 0");
+        assertThat(requests).containsExactly(1, 0);
+    }
+
     private void start(int executors) {
         scheduler.resize(driver, executors);
         for (int i = 0; i < executors; i++) {
