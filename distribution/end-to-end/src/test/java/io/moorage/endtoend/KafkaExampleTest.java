@@ -34,7 +34,8 @@ class KafkaExampleTest {
     void shouldKeepEveryRecordThroughARestart() throws Exception {
         // given
         cluster = new MultiHostCluster(directory, 1);
-        cluster.start();
+        cluster.startWithOneMaster("");
+        cluster.startProxy();
         kafka = new KafkaBroker(cluster, "numbers");
         kafka.produce("numbers", 20);
         kafka.follow("numbers");

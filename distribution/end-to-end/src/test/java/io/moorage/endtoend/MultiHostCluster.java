@@ -127,6 +127,19 @@ final class MultiHostCluster {
         operator.await("moor agents", "node1", "node2");
     }
 
+    /** Starts only one master, with further flags, and the agents. That leaves more CPU time to heavy tasks. */
+    void startWithOneMaster(String masterFlags) throws IOException {
+        this.masterFlags = masterFlags;
+        Runtime.getRuntime().addShutdownHook(stopAtExit);
+        for (var agent : agents()) {
+            engines.put(agent.name(), new HostDocker(agent));
+        }
+        operator.output("moor cluster init");
+        startMaster(masters().getFirst(), "");
+        joinAgents();
+        createTokens();
+    }
+
     private void startMaster(TestHost master, String flags) throws IOException {
         Files.copy(
                 operator.home().resolve(".moor/cluster.secret"), master.home().resolve("cluster.secret"));
@@ -205,14 +218,14 @@ final class MultiHostCluster {
         return trusting.with("MOOR_TOKEN", token.strip());
     }
 
-    private void startProxy() throws IOException {
+    void startProxy() throws IOException {
         var gateway = signIn(client("proxy"), "proxy");
         var command = "moor proxy --http %s:8000 --dns %s:8053 %s".formatted(GATEWAY, GATEWAY, proxyFlags);
         startServer(gateway, command);
         gateway.await("curl -sS -i %s:8000; cat moor.log".formatted(GATEWAY), " 404 ");
     }
 
-    private void addMasters() throws IOException {
+    void addMasters() throws IOException {
         var added = masters().subList(1, 3);
         for (var master : added) {
             startMaster(master, "--join " + endpoint(masters().getFirst()));

@@ -50,7 +50,8 @@ class SparkStreamFaultsTest {
     void shouldWriteEveryRecordOnceAndNeverRunTwoDrivers() throws Exception {
         // given
         cluster = new MultiHostCluster(directory, 1);
-        cluster.start("--agent-ping-timeout 4", "");
+        cluster.startWithOneMaster("--agent-ping-timeout 4");
+        cluster.startProxy();
         api = new ClusterApi(cluster);
         kafka = new KafkaBroker(cluster, "numbers");
         kafka.produce("numbers", 20);
@@ -120,7 +121,9 @@ class SparkStreamFaultsTest {
         cluster.operator().output("moor reactivate " + agentId);
     }
 
+    /** The other masters join only now, which leaves more CPU time to the drivers' starts. */
     private void failOver() throws IOException {
+        cluster.addMasters();
         var old = api.leader();
         faultAt = Instant.now();
         cluster.server(old).killHard();
