@@ -102,6 +102,34 @@ class MachinesTest {
     }
 
     @Test
+    void shouldSpanRegionsOnlyIfAllowedAndNoRegionSuffices() {
+        var home = agent("home", 2, "eu");
+        var far = agent("far", 3, "us");
+        submitGang("together", 4, "remoteRegions");
+        submitGang("wide", 4, "spanRegions");
+        world.restart();
+        assertThat(world.sharing().demands()).extracting(Demand::spanRegions).containsExactly(false, true);
+        world.request("DELETE", "/moorage/v1/batch/together", "");
+
+        host.start();
+        assertThat(agentsOf("wide")).hasSize(4).contains(home, far);
+
+        host.live().forEach(task -> host.exit(task, 0));
+        submitGang("narrow", 3, "spanRegions");
+        host.start();
+        assertThat(agentsOf("narrow")).containsExactly(far, far, far);
+    }
+
+    private void submitGang(String id, int tasks, String flag) {
+        var response = world.request(
+                "PUT",
+                "/moorage/v1/workloads/job",
+                "{'moorage':1,'kind':'job','id':'%s','command':'x','cpus':1,'array':%d,'gang':true,'%s':true}"
+                        .formatted(id, tasks, flag));
+        assertThat(response.status()).as(response.body().toUtf8()).isEqualTo(201);
+    }
+
+    @Test
     void shouldUseNoAttemptForAnInterruption() {
         var drained = spot("drained", 1);
         submit("job", "'array':1,'interruptible':true");

@@ -10,6 +10,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The masters and the agents {@code a} and {@code b}, with 4 CPUs each, are in the region {@code eu}. */
 class MachinesTest {
@@ -34,6 +36,25 @@ class MachinesTest {
         assertThat(agents()).containsExactly(us, us, us, us);
         assertThat(engine.host.sharing().demands()).singleElement().asString().contains("region equals 'us'");
         assertThat(engine.host.get(EngineHost.PATH + "/c").toString()).contains("worker-2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"remoteRegions, 1", "spanRegions, 2"})
+    void shouldGrowIntoASecondRegionOnlyWithSpanRegions(String flag, int regions) {
+        var us = engine.host.addAgent("us", 13, new FaultDomain("us", "a"));
+        var definition =
+                "{'moorage': 1, 'kind': 'engine', 'id': 'c', '%s': true, 'template': {'components': {'worker': "
+                        + "{'command': 'x', 'cpus': 6, 'scalable': true, 'instances': 2}}}}";
+        var response = engine.host.request("PUT", EngineHost.PATH, definition.replace("%s", flag));
+        assertThat(response.status()).as(response.body().toUtf8()).isEqualTo(201);
+        engine.converge();
+        engine.host.addAgent("asia", 13, new FaultDomain("ap", "a"));
+        engine.host.restart();
+
+        engine.scale(3, "");
+        engine.converge();
+
+        assertThat(agents().stream().distinct()).contains(us).hasSize(regions);
     }
 
     @Test

@@ -78,7 +78,8 @@ final class ServiceScheduler extends BundledScheduler {
         requestScaler = new RequestScaler(engine, requests);
         discovery = new Discovery(
                 engine, requestScaler, proxies, start.config().containsKey(IoCall.AwaitWithdrawal.CONFIG_KEY));
-        addresses = new AddressPublisher(engine.state());
+        addresses = new AddressPublisher(
+                engine.state(), Optional.ofNullable(start.config().get("master_region")));
         autoscaler = new Autoscaler(engine, decisions);
         engine.state().listen(autoscaler);
         var routes = new Api(engine, start.config());

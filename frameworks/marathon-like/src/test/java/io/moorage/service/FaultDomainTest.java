@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.FaultDomain;
 import io.moorage.api.FrameworkCapability;
+import io.moorage.api.TaskState;
+import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.testkit.SchedulerHost;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -30,6 +33,37 @@ class FaultDomainTest {
         assertThat(tasks("zone")).containsExactly("us-a", "us-a");
         assertThat(new ServiceSchedulerFactory().describe().framework().capabilities())
                 .contains(FrameworkCapability.REGION_AWARE);
+    }
+
+    @Test
+    void shouldPublishTheRegionsOfAServiceThatPrefersTheCallersWithoutRestartingIt() {
+        var definition = "{'moorage':1,'kind':'service','id':'web','command':'x','port':80,'instances':2,"
+                + "'constraints':[['@region','UNIQUE']]";
+        assertThat(host.request("PUT", "/moorage/v1/workloads/service", definition + "}")
+                        .status())
+                .isEqualTo(201);
+        host.offer();
+        var tasks = host.live().stream().map(task -> task.info().taskId()).toList();
+        tasks.forEach(task -> host.update(task, TaskState.TASK_RUNNING, Optional.of(true), Optional.empty()));
+        host.settle(3);
+        assertThat(host.addresses().get("/web").ports().getFirst().hostsByRegion())
+                .isEmpty();
+
+        host.request("PUT", "/moorage/v1/workloads/service", definition + ",'preferRegion':true}");
+        host.settle(3);
+        host.restart();
+        host.settle(3);
+
+        var port = host.addresses().get("/web").ports().getFirst();
+        assertThat(port.hostsByRegion())
+                .containsOnlyKeys("", "eu", "us")
+                .containsEntry("", port.hostsByRegion().get("eu"));
+        assertThat(port.addresses())
+                .extracting(ServiceAddresses.Address::host)
+                .containsExactlyInAnyOrder(
+                        port.hostsByRegion().get("eu").getFirst(),
+                        port.hostsByRegion().get("us").getFirst());
+        assertThat(host.live()).extracting(task -> task.info().taskId()).isEqualTo(tasks);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.moorage.api.demand;
 import io.moorage.api.Experimental;
 import io.moorage.api.Role;
 import io.moorage.api.TaskId;
+import io.moorage.api.format.Compatible;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -22,6 +23,7 @@ import java.util.Optional;
  * @param since when the tasks became ready or one of them last started; in the future during a backoff
  * @param timeLimit the time after which a started task is certain to be stopped, which lets it use held resources
  * @param replaces terminated tasks whose resources the master may be holding; see {@link SharingLabels#HOLD_SECONDS}
+ * @param spanRegions whether tasks that start together may be in several regions; since 0.5
  * @since 0.3
  */
 @Experimental(since = "0.3")
@@ -33,7 +35,10 @@ public record Demand(
         int priority,
         Instant since,
         Optional<Duration> timeLimit,
-        List<TaskId> replaces) {
+        List<TaskId> replaces,
+
+        @Compatible("An older master makes room and rents machines for a gang in one region only.")
+        Boolean spanRegions) {
     /** The number of demands that the master keeps for one framework. It ignores further ones. */
     public static final int PER_FRAMEWORK_MAX = 10_000;
 
@@ -58,6 +63,20 @@ public record Demand(
                     "Demand '%s' replaces %d tasks (limit %d).".formatted(id, replaces.size(), REPLACES_MAX));
         }
         timeLimit = timeLimit.filter(Duration::isPositive);
+        spanRegions = Boolean.TRUE.equals(spanRegions);
+    }
+
+    /** Creates a demand whose tasks are in one region if they start together. */
+    public Demand(
+            String id,
+            Role role,
+            List<Shape> shapes,
+            boolean together,
+            int priority,
+            Instant since,
+            Optional<Duration> timeLimit,
+            List<TaskId> replaces) {
+        this(id, role, shapes, together, priority, since, timeLimit, replaces, false);
     }
 
     /** Returns a demand for equal tasks that start independently. */
@@ -71,19 +90,28 @@ public record Demand(
     }
 
     public Demand withPriority(int other) {
-        return new Demand(id, role, shapes, together, other, since, timeLimit, replaces);
+        return new Demand(id, role, shapes, together, other, since, timeLimit, replaces, spanRegions);
     }
 
     public Demand withSince(Instant other) {
-        return new Demand(id, role, shapes, together, priority, other, timeLimit, replaces);
+        return new Demand(id, role, shapes, together, priority, other, timeLimit, replaces, spanRegions);
     }
 
     public Demand withTimeLimit(Optional<Duration> other) {
-        return new Demand(id, role, shapes, together, priority, since, other, replaces);
+        return new Demand(id, role, shapes, together, priority, since, other, replaces, spanRegions);
+    }
+
+    /**
+     * Returns a copy whose tasks may, or may not, start together in several regions.
+     *
+     * @since 0.5
+     */
+    public Demand withSpanRegions(boolean other) {
+        return new Demand(id, role, shapes, together, priority, since, timeLimit, replaces, other);
     }
 
     public Demand replacing(List<TaskId> tasks) {
-        return new Demand(id, role, shapes, together, priority, since, timeLimit, tasks);
+        return new Demand(id, role, shapes, together, priority, since, timeLimit, tasks, spanRegions);
     }
 
     /** Returns the number of waiting tasks. */

@@ -4,9 +4,12 @@ import io.moorage.api.Experimental;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Role;
 import io.moorage.api.format.Compatible;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
@@ -76,6 +79,13 @@ public record ServiceAddresses(String name, Role role, List<Role> visibleTo, Lis
             for (var variable : port.ingressVariables()) {
                 bytes += 20 + variable.length();
             }
+            for (var region : port.hostsByRegion().entrySet()) {
+                bytes += 24
+                        + 3 * region.getKey().length()
+                        + region.getValue().stream()
+                                .mapToInt(host -> 4 + 3 * host.length())
+                                .sum();
+            }
             for (var address : port.addresses()) {
                 bytes += 20 + address.host().length();
             }
@@ -110,6 +120,7 @@ public record ServiceAddresses(String name, Role role, List<Role> visibleTo, Lis
      * @param otherPorts whether the addresses also lead to the instances' undeclared ports. The instances must be
      *     bridged containers. Beyond loopback, they need their image's user, and services must be protected; since 0.5
      * @param queue see {@link #withQueue}; since 0.5
+     * @param hostsByRegion see {@link #preferringRegions}; since 0.5
      */
     public record Port(
             String name,
@@ -123,7 +134,21 @@ public record ServiceAddresses(String name, Role role, List<Role> visibleTo, Lis
             Boolean otherPorts,
 
             @Compatible("An older agent refuses connections while there is no instance, and counts none.")
-            Optional<ConnectionQueue> queue) {
+            Optional<ConnectionQueue> queue,
+
+            @Compatible("An older agent uses all instances alike.")
+            Map<String, List<String>> hostsByRegion) {
+        /** Creates a port whose callers use all addresses alike. */
+        public Port(
+                String name,
+                List<Integer> stablePorts,
+                List<Address> addresses,
+                List<String> ingressVariables,
+                Boolean otherPorts,
+                Optional<ConnectionQueue> queue) {
+            this(name, stablePorts, addresses, ingressVariables, otherPorts, queue, Map.of());
+        }
+
         /** Creates a port that refuses connections while it has no address. */
         public Port(
                 String name,
@@ -148,6 +173,9 @@ public record ServiceAddresses(String name, Role role, List<Role> visibleTo, Lis
             ingressVariables = ingressVariables == null ? List.of() : List.copyOf(ingressVariables);
             otherPorts = Boolean.TRUE.equals(otherPorts);
             queue = queue == null ? Optional.empty() : queue;
+            var hosts = new TreeMap<>(hostsByRegion == null ? Map.<String, List<String>>of() : hostsByRegion);
+            hosts.replaceAll((region, own) -> List.copyOf(own));
+            hostsByRegion = hosts.isEmpty() ? Map.of() : Collections.unmodifiableMap(hosts);
             stablePorts = List.copyOf(stablePorts);
             addresses = List.copyOf(addresses);
             if (!isValidName(name)) {
@@ -167,7 +195,8 @@ public record ServiceAddresses(String name, Role role, List<Role> visibleTo, Lis
          * @since 0.5
          */
         public Port withQueue(ConnectionQueue limits) {
-            return new Port(name, stablePorts, addresses, ingressVariables, otherPorts, Optional.of(limits));
+            return new Port(
+                    name, stablePorts, addresses, ingressVariables, otherPorts, Optional.of(limits), hostsByRegion);
         }
 
         /**
@@ -176,7 +205,17 @@ public record ServiceAddresses(String name, Role role, List<Role> visibleTo, Lis
          * @since 0.5
          */
         public Port withAddresses(List<Address> others) {
-            return new Port(name, stablePorts, others, ingressVariables, otherPorts, queue);
+            return new Port(name, stablePorts, others, ingressVariables, otherPorts, queue, hostsByRegion);
+        }
+
+        /**
+         * Returns a copy whose callers use the hosts of their own region, and the others only if none of those accepts a connection.
+         *
+         * @param hosts the hosts of the addresses by region. Agents without a fault domain look under the empty name.
+         * @since 0.5
+         */
+        public Port preferringRegions(Map<String, List<String>> hosts) {
+            return new Port(name, stablePorts, addresses, ingressVariables, otherPorts, queue, hosts);
         }
 
         public static boolean isValidName(String name) {

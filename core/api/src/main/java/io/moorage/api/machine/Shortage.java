@@ -32,7 +32,8 @@ public record Shortage(
     }
 
     /**
-     * The tasks that need new machines. A gang has one option for each region, without the tasks that fit free resources in that region.
+     * The tasks that need new machines. A gang has one option for each region, without the tasks that fit free resources in that region,
+     * or one for all regions if it may span them.
      * Other demands have at most one.
      */
     @Experimental(since = "0.3")

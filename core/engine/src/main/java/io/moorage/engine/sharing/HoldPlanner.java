@@ -79,8 +79,12 @@ final class HoldPlanner {
             return;
         }
         var failures = failed.computeIfAbsent(work.role(), role -> new HashMap<>());
-        var shape =
-                List.of(waiting.key.frameworkId(), work.gang(), waiting.demand.shapes(), work.history.outlasted.size());
+        var shape = List.of(
+                waiting.key.frameworkId(),
+                work.gang(),
+                work.inOneRegion(),
+                waiting.demand.shapes(),
+                work.history.outlasted.size());
         if (failures.containsKey(shape)) {
             plan.note(waiting, failures.get(shape));
             return;

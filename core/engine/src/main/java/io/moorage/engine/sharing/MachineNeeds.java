@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Works out which machines could serve the work that a {@link ShortageForecast} leaves. Each demand counts against the quotas of later ones. */
@@ -79,10 +80,13 @@ final class MachineNeeds {
     }
 
     private List<Shortage.Option> gangOptions(Work work) {
-        var options = templates.stream()
-                .map(template -> cluster.region(template.agent()))
-                .distinct()
-                .flatMap(region -> gangOption(work, region, true)
+        Stream<Predicate<String>> scopes = work.inOneRegion()
+                ? templates.stream()
+                        .map(template -> cluster.region(template.agent()))
+                        .distinct()
+                        .map(region -> region::equals)
+                : Stream.of(region -> true);
+        var options = scopes.flatMap(region -> gangOption(work, region, true)
                         // If the whole gang fits, the free resources are kept for a guarantee.
                         .flatMap(found ->
                                 found.option().tasks().isEmpty() ? gangOption(work, region, false) : Optional.of(found))
@@ -94,12 +98,12 @@ final class MachineNeeds {
         return options.stream().map(GangOption::option).toList();
     }
 
-    private Optional<GangOption> gangOption(Work work, String region, boolean useFree) {
+    private Optional<GangOption> gangOption(Work work, Predicate<String> region, boolean useFree) {
         Function<Work.Piece, List<MachineTemplate>> inRegion = piece -> usable(work, piece).stream()
-                .filter(template -> cluster.region(template.agent()).equals(region))
+                .filter(template -> region.test(cluster.region(template.agent())))
                 .toList();
         var spaces = cluster.spaces.stream()
-                .filter(space -> useFree && space.region.equals(region))
+                .filter(space -> useFree && region.test(space.region))
                 .toList();
         // Tasks that no template suits get the free resources first.
         var pieces = work.pieces.stream()

@@ -197,7 +197,7 @@ final class Planner {
 
     private boolean isPossible(Work work) {
         return possible.computeIfAbsent(
-                List.of(work.claimant, work.gang(), work.waiting.demand.shapes()),
+                List.of(work.claimant, work.gang(), work.inOneRegion(), work.waiting.demand.shapes()),
                 key -> Placement.possible(work, cluster));
     }
 

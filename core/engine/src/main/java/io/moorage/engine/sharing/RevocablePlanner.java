@@ -179,7 +179,7 @@ final class RevocablePlanner {
         var failed = new HashSet<List<?>>();
         for (var waiting : line) {
             var work = new Work(cluster, waiting, 0);
-            var kind = List.of(work.gang(), waiting.demand.shapes());
+            var kind = List.of(work.gang(), work.inOneRegion(), waiting.demand.shapes());
             while (work.units > 0
                     && evicted < RoomPlanner.VICTIMS_MAX
                     && failed.size() < FAILED_SEARCHES_MAX

@@ -108,7 +108,7 @@ final class RoomPlanner {
 
     /** A search that fails for some work fails for all work of its claimant and kind. */
     private static List<?> kind(Work work) {
-        return List.of(work.gang(), work.overdue, work.waiting.demand.shapes());
+        return List.of(work.gang(), work.inOneRegion(), work.overdue, work.waiting.demand.shapes());
     }
 
     /** From when the work may ask for tasks, and preempt for each reason; empty if it has no such right. */

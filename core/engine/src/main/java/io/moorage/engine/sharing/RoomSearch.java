@@ -224,7 +224,7 @@ final class RoomSearch {
         }
         var options = new PriorityQueue<>(Comparator.comparing(Option::victims, Victims.BEST_FIRST));
         agentsToCompare().stream()
-                .filter(space -> !work.gang() || space.region.equals(scope.getFirst().region))
+                .filter(space -> !work.inOneRegion() || space.region.equals(scope.getFirst().region))
                 .filter(space -> work.mayUse(piece, space))
                 .flatMap(space -> option(piece, space, placement).stream())
                 .limit(Math.max(AGENTS_COMPARED, left))

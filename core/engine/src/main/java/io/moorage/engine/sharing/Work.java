@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One demand during a pass of the planner. It is served in units: one task, or the whole gang. */
@@ -103,16 +104,20 @@ final class Work {
         return waiting.demand.together();
     }
 
-    /** Returns the sets of agents within one of which each unit must be placed: a gang stays in one region. */
+    boolean inOneRegion() {
+        return gang() && !waiting.demand.spanRegions();
+    }
+
+    /** Returns the sets of agents within one of which each unit must be placed. A gang spans regions last, and only if it may. */
     List<List<AgentSpace>> scopes(List<AgentSpace> spaces) {
         if (!gang() || cluster.regions.size() < 2) {
             return List.of(spaces);
         }
-        return cluster.regions.stream()
+        var regions = cluster.regions.stream()
                 .map(region -> spaces.stream()
                         .filter(space -> space.region.equals(region))
-                        .toList())
-                .toList();
+                        .toList());
+        return (inOneRegion() ? regions : Stream.concat(regions, Stream.of(spaces))).toList();
     }
 
     /** Returns whether other tasks may be stopped for the next unit. */

@@ -44,8 +44,13 @@ class MachinePlacementTest {
 
     /** Reports a gang of tasks with one CPU, and returns the agents that the planner offers for it. */
     private List<AgentId> placeGang(FakeFramework framework, int tasks) {
+        return placeGang(framework, tasks, false);
+    }
+
+    private List<AgentId> placeGang(FakeFramework framework, int tasks, boolean spanRegions) {
         var shape = Shape.of(Resources.of(1, 32, 0), tasks);
-        var gang = Demand.gang("gang", new Role("*"), List.of(shape), scene.now());
+        var gang =
+                Demand.gang("gang", new Role("*"), List.of(shape), scene.now()).withSpanRegions(spanRegions);
         framework.call(new SchedulerCall.ReportDemand(List.of(gang), List.of(), true));
         scene.advance(Duration.ofSeconds(2));
         return framework.offers().stream()
@@ -136,5 +141,20 @@ class MachinePlacementTest {
         assertThat(scene.leadership().sharing().remedies().values()).containsExactly(Remedy.of(Remedy.Kind.TOO_LARGE));
         assertThat(pools.shortages(template("eu"), template("us"), template("asia")))
                 .containsExactly("gang: 2 on [eu] | 3 on [us] | 6 on [asia]");
+    }
+
+    @Test
+    void shouldPlaceAndRentForAGangAcrossRegionsIfItMaySpanThem() {
+        var pools = new Surveyor(scene);
+        var home = scene.agent("home");
+        var far = new FakeAgent(scene, "us1")
+                .in("us/a")
+                .has(Resources.of(3, 1024, 0))
+                .register();
+        var framework = global();
+
+        assertThat(placeGang(framework, 9, true)).isEmpty();
+        assertThat(pools.shortages(template("eu"), template("asia"))).containsExactly("gang: 2 on [eu, asia]");
+        assertThat(placeGang(framework, 6, true)).containsExactlyInAnyOrder(home.id(), far.id());
     }
 }

@@ -96,6 +96,7 @@ public final class AgentPart {
         extensions.filterPortsBy(access);
         var plugins = new PluginIsolation(extensions, users);
         secrets = new TaskSecrets(data, users, fileUpdates);
+        flags.domain().ifPresent(domain -> addresses.locate(domain.region()));
         var names = new NamesPart(flags.serviceNames(), data, addresses);
         var cgroups = flags.runtime() == RuntimeChoice.docker
                 ? Optional.<CgroupIsolator>empty()

@@ -84,6 +84,12 @@ public record Gang(
                 && members.stream().allMatch(member -> member.spec().machines().remoteRegions());
     }
 
+    /** Returns whether the members may start in different regions. */
+    boolean spansRegions() {
+        return region.isEmpty()
+                && members.stream().allMatch(member -> member.spec().machines().spanRegions());
+    }
+
     /** Returns whether any member is revocable. */
     boolean revocable() {
         return members.stream().anyMatch(member -> member.spec().claim().revocable());

@@ -86,7 +86,8 @@ public final class GangPlacer {
     }
 
     /**
-     * Keeps each gang in one region, which is the masters' unless all members set {@code remoteRegions}. A region-aware
+     * Keeps each gang in one region, which is the masters' unless all members set {@code remoteRegions}, or in several with {@code spanRegions}.
+     * A region-aware
      * framework calls it before the first submission.
      *
      * @since 0.3

@@ -22,7 +22,8 @@ import java.util.stream.Stream;
 /**
  * Trial placement, which changes neither offers nor volumes. The most restricted members go first. They are spread over
  * the agents if possible, and otherwise packed (first fit decreasing), so an exact fit of mixed sizes can be missed.
- * All members go to one region, the masters' if possible. Rented agents are packed, and used only if the owned ones do not suffice.
+ * All members go to one region, the masters' if possible, unless none suffices and they may span regions.
+ * Rented agents are packed, and used only if the owned ones do not suffice.
  */
 final class GangPlanner {
     /** Less than the whole requirement, so that an exclusion is reported before other agents' failed constraints. */
@@ -86,6 +87,9 @@ final class GangPlanner {
                 return plan;
             }
             failed.add(plan);
+        }
+        if (gang.spansRegions()) {
+            return planIn(Optional.empty(), gang, offers, entropy);
         }
         return Collections.max(
                 failed, Comparator.comparingInt(plan -> plan.placed().size()));

@@ -154,8 +154,9 @@ final class GangQueue {
                 gang.id(),
                 since -> shapes.orElseThrow()
                         .shapes(agents)
-                        .map(all -> entry.details.apply(
-                                Demand.gang(gang.id(), gang.role(), all, since).withPriority(gang.priority())))));
+                        .map(all -> entry.details.apply(Demand.gang(gang.id(), gang.role(), all, since)
+                                .withPriority(gang.priority())
+                                .withSpanRegions(gang.spansRegions())))));
     }
 
     void remove(Turn turn, String id) {

@@ -18,13 +18,24 @@ import java.util.Map;
  *
  * @param remoteRegions whether it may run in other regions; see {@link HomeRegion}
  * @param interruptible whether it may run on machines that their provider can take back
+ * @param spanRegions whether the tasks of a gang or engine may be in several regions at once, which implies {@code remoteRegions}; since 0.5
  */
 @Experimental(since = "0.3")
-public record MachineChoice(boolean remoteRegions, boolean interruptible) {
+public record MachineChoice(boolean remoteRegions, boolean interruptible, boolean spanRegions) {
     public static final MachineChoice DEFAULT = new MachineChoice(false, false);
 
     public static final String REMOTE_REGIONS = "remoteRegions";
     public static final String INTERRUPTIBLE = "interruptible";
+    static final String SPAN_REGIONS = "spanRegions";
+
+    public MachineChoice {
+        remoteRegions |= spanRegions;
+    }
+
+    /** Creates a choice that keeps a gang in one region. */
+    public MachineChoice(boolean remoteRegions, boolean interruptible) {
+        this(remoteRegions, interruptible, false);
+    }
 
     /** Reads the fields {@code remoteRegions} and {@code interruptible} of a workload. */
     public static MachineChoice read(Cursor workload) {

@@ -43,10 +43,18 @@ record TaskFieldReader(Values task, Predicate<String> launchVariables) {
                 constraints(placement),
                 secrets.read(image),
                 new TreeMap<>(),
-                MachineChoice.read(placement.cursor()),
+                machines(placement),
                 TaskOptions.read(task));
         return spec.withFiles(new ConfigFileReader(task.cursor(), spec, launchVariables, secrets.canRestart())
                 .read(textFiles(), volumePaths(spec)));
+    }
+
+    private static MachineChoice machines(Values placement) {
+        var shared = MachineChoice.read(placement.cursor());
+        return new MachineChoice(
+                shared.remoteRegions(),
+                shared.interruptible(),
+                placement.cursor().bool(MachineChoice.SPAN_REGIONS, false));
     }
 
     private TaskCommand command() {

@@ -58,6 +58,9 @@ record TaskFieldWriter(ObjectNode json, TaskSpec spec, Consumer<String> lost) {
         spec.constraints().forEach(this::constraint);
         SpecWriter.revocable(json, spec);
         spec.machines().write(json);
+        if (spec.machines().spanRegions()) {
+            json.put(MachineChoice.SPAN_REGIONS, true);
+        }
         if (spec.claim().reserved() != RoleClaim.Reserved.TOO) {
             lost.accept("'acceptedResourceRoles': tasks use both unreserved resources and those of their role.");
         }

@@ -178,6 +178,16 @@ public final class TaskFields {
     public static final Field REMOTE_REGIONS =
             Field.flag(MachineChoice.REMOTE_REGIONS, "Whether tasks may also run outside the masters' region.");
 
+    /**
+     * For kinds with gangs.
+     *
+     * @since 0.5
+     */
+    public static final Field SPAN_REGIONS = Field.flag(
+                    MachineChoice.SPAN_REGIONS,
+                    "Whether the tasks of a gang or engine may be in several regions at once. It implies 'remoteRegions'.")
+            .withoutDefault();
+
     private TaskFields() {}
 
     private static boolean hasOnlyImages(JsonNode task) {

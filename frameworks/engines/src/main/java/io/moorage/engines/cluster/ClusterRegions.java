@@ -7,7 +7,8 @@ import io.moorage.workload.spec.HomeRegion;
 import java.util.List;
 import java.util.Optional;
 
-/** Keeps a cluster that may use remote regions in the region of its first task, for as long as it has tasks or volumes. */
+/** Keeps a cluster that may use remote regions in the region of its first task, for as long as it has tasks or volumes,
+ * unless all its components set {@code spanRegions}. */
 record ClusterRegions(Clusters clusters, HomeRegion home) {
     /** The stored region of a cluster. A cluster without this record is in the masters' region. */
     public record Region(String name) {}
@@ -16,7 +17,9 @@ record ClusterRegions(Clusters clusters, HomeRegion home) {
     List<Gang> confine(Cluster cluster, List<Gang> launches) {
         if (home.name().isEmpty()
                 || launches.isEmpty()
-                || !clusters.spec(cluster).remoteRegions()) {
+                || !clusters.spec(cluster).remoteRegions()
+                || clusters.spec(cluster).components().values().stream()
+                        .allMatch(component -> component.task().machines().spanRegions())) {
             return launches;
         }
         if (clusters.instances(cluster.id()).isEmpty()

@@ -30,6 +30,7 @@ public final class AddressPublisher implements EngineListener {
     private static final Duration DELAY_PER_INSTANCE = Duration.ofNanos(20_000);
 
     private final ServiceState state;
+    private final Optional<String> home;
     private final TreeSet<AppId> due = new TreeSet<>();
     private final TreeSet<AppId> delayed = new TreeSet<>();
     private final TreeSet<AppId> initial = new TreeSet<>();
@@ -38,7 +39,9 @@ public final class AddressPublisher implements EngineListener {
     private boolean subscribed;
     private boolean complete;
 
-    public AddressPublisher(ServiceState state) {
+    /** @param home the masters' region, if they have one */
+    public AddressPublisher(ServiceState state, Optional<String> home) {
+        this.home = home;
         this.state = state;
         state.listen(this);
     }
@@ -88,7 +91,7 @@ public final class AddressPublisher implements EngineListener {
             var id = (due.isEmpty() ? initial : due).removeFirst();
             initial.remove(id);
             delayed.remove(id);
-            var service = state.app(id).map(app -> AppAddresses.of(state, app));
+            var service = state.app(id).map(app -> AppAddresses.of(state, app, home));
             service.ifPresentOrElse(changed::add, () -> removed.add(id.value()));
             bytes += service.map(ServiceAddresses::sizeBytes).orElse(AppId.LENGTH_MAX);
         }

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -29,7 +30,8 @@ final class AppAddresses {
 
     private AppAddresses() {}
 
-    static ServiceAddresses of(ServiceState state, App app) {
+    /** @param home the masters' region, if they have one */
+    static ServiceAddresses of(ServiceState state, App app, Optional<String> home) {
         var definition = app.definition();
         var all = definition.networking().ports();
         var tcp = IntStream.range(0, all.size())
@@ -77,11 +79,28 @@ final class AppAddresses {
             var queue = new ConnectionQueue(scale.waitSeconds(), scale.queue());
             ports.replaceAll(port -> port.withQueue(queue));
         });
+        if (home.isPresent() && definition.options().preferRegion()) {
+            var hosts = hostsByRegion(instances, home.get());
+            ports.replaceAll(port -> port.preferringRegions(hosts));
+        }
         return new ServiceAddresses(
                 app.id().value(),
                 definition.roles().role(),
                 definition.options().visibleTo(),
                 ports);
+    }
+
+    /** An agent without a fault domain is in the masters' region, as an instance's host and as a caller. */
+    private static Map<String, List<String>> hostsByRegion(List<InstanceAddress> instances, String home) {
+        var hosts = new HashMap<String, List<String>>();
+        for (var instance : instances) {
+            var own = hosts.computeIfAbsent(
+                    instance.instance().place().region().orElse(home), region -> new ArrayList<>());
+            of(instance).forEach(address -> own.add(address.host()));
+        }
+        hosts.replaceAll((region, own) -> own.stream().distinct().sorted().toList());
+        Optional.ofNullable(hosts.get(home)).ifPresent(own -> hosts.put("", own));
+        return hosts;
     }
 
     private static boolean servesOtherPorts(InstanceAddress instance) {

@@ -16,6 +16,7 @@ import io.moorage.workload.json.JsonText;
 import io.moorage.workload.spec.LoadBalancerLabels;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Writes one app of the catalog. */
@@ -29,7 +30,7 @@ final class CatalogJson {
     static ObjectNode writeAlone(
             ServiceState state, App app, Requester caller, List<Proxies.Frontend> frontends, boolean addressLists) {
         var json = write(state, app, addressLists);
-        writePublished(json.putObject("published"), app, AppAddresses.of(state, app), caller);
+        writePublished(json.putObject("published"), app, AppAddresses.of(state, app, Optional.empty()), caller);
         ProtectionJson.write(json, app.definition(), caller.policy());
         if (HostRoutes.ignoresPaths(app)) {
             json.put("pathLabelsIgnored", true);

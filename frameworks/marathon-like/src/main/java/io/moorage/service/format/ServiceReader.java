@@ -217,6 +217,7 @@ public final class ServiceReader {
                 false,
                 List.of(),
                 Map.of(),
+                false,
                 false);
         return new PodDefinition.Container(
                 name,
@@ -303,7 +304,8 @@ public final class ServiceReader {
                 service.flag("everyAgent"),
                 visibleTo,
                 Map.of(),
-                !persistent.isEmpty() && service.is("onVolumeLoss", "hold"));
+                !persistent.isEmpty() && service.is("onVolumeLoss", "hold"),
+                service.flag("preferRegion"));
     }
 
     private static TaskLimits limits(Values task, Sizes sizes) {

@@ -42,6 +42,7 @@ public final class ServiceWriter {
             "onVolumeLoss",
             "after",
             "visibleTo",
+            "preferRegion",
             "notify");
 
     private static final List<String> LIVE_PORT_FIELDS = List.of("routes", "publish", "proxy");
@@ -117,6 +118,9 @@ public final class ServiceWriter {
         app.options()
                 .visibleTo()
                 .forEach(role -> json.withArrayProperty("visibleTo").add(role.value()));
+        if (app.options().preferRegion()) {
+            json.put("preferRegion", true);
+        }
         var labels = new TreeMap<>(app.labels());
         labels.keySet().removeIf(Exposure::replacesLabel);
         if (!app.isNative() && app.networking().mode() != NetworkSpec.Mode.HOST) {

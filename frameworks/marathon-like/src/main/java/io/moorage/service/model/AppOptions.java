@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param pod present if the definition is a pod, whose specification then has the total resources of an instance
  * @param volumeNames the {@code persistent.name} of volumes by their path; only shown
  * @param holdOnVolumeLoss whether an instance whose volumes are lost stays down, instead of starting with empty ones
+ * @param preferRegion whether the service's name leads to instances in the caller's region first
  */
 public record AppOptions(
         Optional<PodDefinition> pod,
@@ -27,7 +28,8 @@ public record AppOptions(
         boolean everyAgent,
         List<Role> visibleTo,
         Map<String, String> volumeNames,
-        boolean holdOnVolumeLoss) {
+        boolean holdOnVolumeLoss,
+        boolean preferRegion) {
     static final String ON_VOLUME_LOSS = "onVolumeLoss";
     private static final String HOLD = "hold";
 
@@ -50,7 +52,8 @@ public record AppOptions(
                 EveryAgent.isSet(app),
                 VisibleTo.read(app),
                 PersistentVolumeJson.readNames(app),
-                app.get(ON_VOLUME_LOSS).asText().equalsIgnoreCase(HOLD));
+                app.get(ON_VOLUME_LOSS).asText().equalsIgnoreCase(HOLD),
+                false);
     }
 
     void write(ObjectNode json) {
@@ -80,13 +83,14 @@ public record AppOptions(
                 everyAgent,
                 visibleTo,
                 volumeNames,
-                holdOnVolumeLoss);
+                holdOnVolumeLoss,
+                preferRegion);
     }
 
     /** Drops the settings whose change restarts no instance. */
     AppOptions withoutDescriptions() {
         return new AppOptions(
-                pod, check, process, externalVolumes, persistentVolumes, everyAgent, List.of(), Map.of(), false);
+                pod, check, process, externalVolumes, persistentVolumes, everyAgent, List.of(), Map.of(), false, false);
     }
 
     /** Adds the settings that agents receive as Docker parameters. */

@@ -22,6 +22,17 @@ public final class AddressBook {
     private volatile Optional<Map<String, ServiceAddresses>> services = Optional.empty();
     private volatile boolean protectedPorts;
     private volatile boolean names;
+    private volatile String region = "";
+
+    /** Sets the region of this agent's fault domain. Call it before the first list of services. */
+    public void locate(String own) {
+        region = own;
+    }
+
+    /** Returns this agent's region, which is empty if it has no fault domain. */
+    public String region() {
+        return region;
+    }
 
     /** Notes that this agent's tasks can reach services by name. */
     public void enableNames() {

@@ -69,9 +69,11 @@ final class Forwarder {
 
     /** Called by one thread. */
     void apply(ForwardingTable next) throws IOException {
-        next.routes()
-                .forEach((virtual, all) -> instances.compute(
-                        virtual, (key, old) -> old != null && old.all().equals(all) ? old : new Instances(all)));
+        next.routes().forEach((virtual, all) -> {
+            var near = next.near().getOrDefault(virtual, Set.of());
+            instances.compute(
+                    virtual, (key, old) -> old != null && old.has(all, near) ? old : new Instances(all, near));
+        });
         table = next;
         var waiting = replaced;
         replaced = new CountDownLatch(1);
@@ -159,7 +161,7 @@ final class Forwarder {
     }
 
     private Instances instancesOf(Endpoint route) {
-        return instances.getOrDefault(route, new Instances(List.of()));
+        return instances.getOrDefault(route, new Instances(List.of(), Set.of()));
     }
 
     /** The latch is read first, so that a waiting connection misses no table. */

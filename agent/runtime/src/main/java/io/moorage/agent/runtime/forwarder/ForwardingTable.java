@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param views the virtual addresses that each role may use, and their {@link #otherPortsOf} if it may use those too
  * @param marked whether connections to instances are marked for the firewall
  * @param queues the routes whose connections are counted, and wait while there is no instance
+ * @param near the hosts whose instances a route tries first
  */
 public record ForwardingTable(
         String listen,
@@ -30,7 +31,8 @@ public record ForwardingTable(
         Map<String, Set<String>> views,
         Set<Grant> grants,
         boolean marked,
-        Map<Endpoint, Queue> queues) {
+        Map<Endpoint, Queue> queues,
+        Map<Endpoint, Set<String>> near) {
     private static final String HEADER = "moorage-forwarding-table 1";
 
     /** A forwarder that cannot mark connections rejects this version, and is therefore replaced. */
@@ -97,6 +99,18 @@ public record ForwardingTable(
         routes = Collections.unmodifiableMap(usable);
         views = Map.copyOf(views);
         grants = Set.copyOf(grants);
+        near = Collections.unmodifiableMap(new HashMap<>(near));
+    }
+
+    public ForwardingTable(
+            String listen,
+            long agentPid,
+            Map<Endpoint, List<Endpoint>> routes,
+            Map<String, Set<String>> views,
+            Set<Grant> grants,
+            boolean marked,
+            Map<Endpoint, Queue> queues) {
+        this(listen, agentPid, routes, views, grants, marked, queues, Map.of());
     }
 
     public ForwardingTable(
@@ -158,6 +172,7 @@ public record ForwardingTable(
         routes.forEach((virtual, instances) -> lines.add(line("route " + virtual, instances)));
         queues.forEach((virtual, queue) ->
                 lines.add(line("queue " + virtual, List.of(queue.service(), queue.waitSeconds(), queue.lengthMax()))));
+        near.forEach((virtual, hosts) -> lines.add(line("near " + virtual, hosts)));
         views.forEach((role, addresses) -> lines.add(line("view " + role, addresses)));
         for (var grant : grants) {
             lines.add(
@@ -194,6 +209,7 @@ public record ForwardingTable(
         var views = new HashMap<String, Set<String>>();
         var grants = new HashSet<Grant>();
         var queues = new HashMap<Endpoint, Queue>();
+        var near = new HashMap<Endpoint, Set<String>>();
         for (var line : text.split("\n", -1)) {
             var words = List.of(line.split(" ", line.startsWith("network ") ? 4 : -1));
             try {
@@ -210,6 +226,7 @@ public record ForwardingTable(
                                 Endpoint.parse(words.get(1)),
                                 new Queue(
                                         words.get(2), Integer.parseInt(words.get(3)), Integer.parseInt(words.get(4))));
+                    case "near" -> near.put(Endpoint.parse(words.get(1)), Set.copyOf(words.subList(2, words.size())));
                     case "view" -> views.put(words.get(1), Set.copyOf(words.subList(2, words.size())));
                     case "user" -> grants.add(new Grant(new User(Integer.parseInt(words.get(2))), words.get(1)));
                     case "network" ->
@@ -220,6 +237,6 @@ public record ForwardingTable(
                 throw new IOException("the forwarding table has a damaged line: " + line, e);
             }
         }
-        return new ForwardingTable(listen, agentPid, routes, views, grants, marked, queues);
+        return new ForwardingTable(listen, agentPid, routes, views, grants, marked, queues, near);
     }
 }

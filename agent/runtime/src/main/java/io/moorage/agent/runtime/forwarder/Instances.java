@@ -12,12 +12,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
-/** Connects to the instances behind one virtual port, in round robin. Thread-safe. */
+/** Connects to the instances behind one virtual port, in round robin, and to near ones first. Thread-safe. */
 final class Instances {
     private static final int SOL_SOCKET = 1;
     private static final int SO_MARK = 36;
@@ -26,14 +27,20 @@ final class Instances {
     private static final Duration AVOIDED = Duration.ofSeconds(5);
 
     private final List<Endpoint> all;
+    private final Set<String> nearHosts;
     private final Map<Endpoint, Long> failedAtNanos = new ConcurrentHashMap<>();
 
     /** Starts at random, so that the hosts do not all choose the first instance after a change. */
     private final AtomicInteger next =
             new AtomicInteger(ThreadLocalRandom.current().nextInt());
 
-    Instances(List<Endpoint> all) {
+    Instances(List<Endpoint> all, Set<String> nearHosts) {
         this.all = all;
+        this.nearHosts = nearHosts;
+    }
+
+    boolean has(List<Endpoint> instances, Set<String> near) {
+        return all.equals(instances) && nearHosts.equals(near);
     }
 
     List<Endpoint> all() {
@@ -51,7 +58,13 @@ final class Instances {
         var failure = new IOException("the service has no healthy instance");
         var groups = candidates();
         for (int attempt = 0; attempt < Math.min(ATTEMPTS_MAX, all.size()); attempt++) {
-            var group = groups.getFirst().isEmpty() ? groups.getLast() : groups.getFirst();
+            // Near instances often fail together, so the last attempt goes to another region.
+            boolean far = attempt == ATTEMPTS_MAX - 1 && !groups.get(1).isEmpty();
+            var group = groups.stream()
+                    .skip(far ? 1 : 0)
+                    .filter(left -> !left.isEmpty())
+                    .findFirst()
+                    .orElseThrow();
             var instance = choice.apply(group);
             group.remove(instance);
             traffic.connecting(instance);
@@ -87,16 +100,20 @@ final class Instances {
                 "mark a socket");
     }
 
-    /** Returns two lists, of which the second has the instances that failed recently. */
+    /** Returns three lists: the near instances, the others, and those of both that failed recently. */
     private List<List<Endpoint>> candidates() {
         failedAtNanos.values().removeIf(at -> System.nanoTime() - at > AVOIDED.toNanos());
-        var preferred = new ArrayList<Endpoint>();
+        var near = new ArrayList<Endpoint>();
+        var others = new ArrayList<Endpoint>();
         var avoided = new ArrayList<Endpoint>();
-        all.forEach(instance -> (failedAtNanos.containsKey(instance) ? avoided : preferred).add(instance));
+        for (var instance : all) {
+            var working = nearHosts.contains(instance.host()) ? near : others;
+            (failedAtNanos.containsKey(instance) ? avoided : working).add(instance);
+        }
         int turn = next.getAndIncrement();
-        Collections.rotate(preferred, turn);
-        Collections.rotate(avoided, turn);
-        return List.of(preferred, avoided);
+        var groups = List.<List<Endpoint>>of(near, others, avoided);
+        groups.forEach(group -> Collections.rotate(group, turn));
+        return groups;
     }
 
     /** A connection to a virtual address would come back with the forwarder's own user, and bypass the caller's view. */

@@ -45,7 +45,7 @@ final class NameState {
     /** The version of the original that each shared hosts file begins with. */
     private final Map<Path, Object> copied = new HashMap<>();
 
-    private ServiceViews views = new ServiceViews(Map.of(), Map.of(), Map.of(), Map.of());
+    private ServiceViews views = new ServiceViews(Map.of(), Map.of(), Map.of(), Map.of(), Map.of());
     private Optional<Map<String, ServiceAddresses>> viewed = Optional.empty();
     private boolean withdrawn;
 
@@ -169,7 +169,8 @@ final class NameState {
                 allowed,
                 grants.collect(Collectors.toSet()),
                 book.protectedPorts(),
-                views.queues()));
+                views.queues(),
+                views.near()));
     }
 
     /** Brings all hosts files up to date, and deletes those that no task uses. */
@@ -231,7 +232,7 @@ final class NameState {
 
     private void computeViews() throws IOException {
         var services = book.services();
-        views = ServiceViews.of(services.orElse(Map.of()).values(), roles(), virtual);
+        views = ServiceViews.of(services.orElse(Map.of()).values(), roles(), virtual, book.region());
         viewed = services;
     }
 

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -26,16 +27,18 @@ import java.util.stream.Stream;
  * @param routes the instances behind the ports of those addresses
  * @param allowed the views of the {@link ForwardingTable}
  * @param queues the routes whose connections may wait
+ * @param near the hosts that routes prefer, because they are in this agent's region
  */
 record ServiceViews(
         Map<Role, SortedMap<String, String>> addresses,
         Map<Endpoint, List<Endpoint>> routes,
         Map<String, Set<String>> allowed,
-        Map<Endpoint, ForwardingTable.Queue> queues) {
+        Map<Endpoint, ForwardingTable.Queue> queues,
+        Map<Endpoint, Set<String>> near) {
     /** Together with the virtual addresses, these must fit the forwarder's BPF map. */
     static final int STABLE_PORTS_MAX = 65_536;
 
-    static ServiceViews of(Collection<ServiceAddresses> all, Set<Role> roles, VirtualAddresses virtual)
+    static ServiceViews of(Collection<ServiceAddresses> all, Set<Role> roles, VirtualAddresses virtual, String region)
             throws IOException {
         var visible = new HashMap<String, ServiceAddresses>();
         var smallestFirst = all.stream()
@@ -54,6 +57,7 @@ record ServiceViews(
         var allowed = new HashMap<String, Set<String>>();
         var routes = new HashMap<Endpoint, List<Endpoint>>();
         var queues = new HashMap<Endpoint, ForwardingTable.Queue>();
+        var near = new HashMap<Endpoint, Set<String>>();
         var assigned = virtual.assign(visible.keySet());
         visible.forEach((name, service) -> {
             var address = assigned.get(name);
@@ -70,6 +74,11 @@ record ServiceViews(
                 });
                 for (var port : service.ports()) {
                     var added = addRoutes(address, port, routes);
+                    Optional.ofNullable(port.hostsByRegion().get(region))
+                            .map(hosts -> hosts.stream()
+                                    .filter(ServiceAddresses.Address::isValidHost)
+                                    .collect(Collectors.toSet()))
+                            .ifPresent(hosts -> added.forEach(route -> near.put(route, hosts)));
                     port.queue()
                             .map(limits ->
                                     new ForwardingTable.Queue(service.name(), limits.waitSeconds(), limits.lengthMax()))
@@ -77,7 +86,7 @@ record ServiceViews(
                 }
             }
         });
-        return new ServiceViews(addresses, routes, allowed, queues);
+        return new ServiceViews(addresses, routes, allowed, queues, near);
     }
 
     /** A service that is visible to all shows strangers only its declared ports. */

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -170,6 +171,18 @@ class NameStateTest {
 
         assertThat(hosts).doesNotExist();
         assertThat(state(book).tasks()).isEmpty();
+    }
+
+    @Test
+    void shouldPreferTheHostsOfTheAgentsRegion() throws IOException {
+        var port = service("/red/db", RED)
+                .ports()
+                .getFirst()
+                .preferringRegions(Map.of("eu", List.of("other"), "us", List.of("node", "no\nhost")));
+        book.locate("us");
+        book.replace(List.of(new ServiceAddresses("/red/db", RED, List.of(), List.of(port))));
+
+        assertThat(state.table().orElseThrow().near().values()).containsExactly(Set.of("node"));
     }
 
     private NameState state(AddressBook source) {

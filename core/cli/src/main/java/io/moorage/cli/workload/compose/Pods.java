@@ -11,7 +11,7 @@ import java.util.Map;
 final class Pods {
     /** The fields that belong to an instance, and not to one of its containers. */
     private static final List<String> INSTANCE_FIELDS = List.of(
-            "moorage kind id role source network constraints interruptible everyAgent scale instances update stopDelay backoff lostAfter after visibleTo labels notify"
+            "moorage kind id role source network constraints interruptible everyAgent scale instances update stopDelay backoff lostAfter after visibleTo preferRegion labels notify"
                     .split(" ", -1));
 
     /** Docker rejects these for a container that joins another's network. */

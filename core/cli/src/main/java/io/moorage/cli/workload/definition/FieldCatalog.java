@@ -31,7 +31,7 @@ record FieldCatalog(SourceMap source, BiConsumer<Integer, String> warnings) {
     /** The paths of the booleans that {@code fields.json} does not type, such as those of pools and engines. */
     private static final Pattern UNTYPED_BOOLEAN = Pattern.compile(
             "(?!(.*\\.)?(env|labels|attributes|settings|secrets|hints|config)\\.)(.*\\.)?(files\\..+\\.template"
-                    + "|interruptible|revocable|remoteRegions|protected|scalable|handOver|workerSizes|separateDemands"
+                    + "|interruptible|revocable|remoteRegions|spanRegions|protected|scalable|handOver|workerSizes|separateDemands"
                     + "|forcePullImage|privileged|executable|extract)\\.");
 
     /** Converts the definition's values in place and reports its unknown keys. */

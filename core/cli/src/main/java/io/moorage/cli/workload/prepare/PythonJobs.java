@@ -26,7 +26,8 @@ record PythonJobs(Definition definition, ObjectNode task, String role) {
     private static final int RESOLVE_MIB = 512;
     private static final int PARTS_MIB = 1024;
     private static final int FORGET_AFTER_SECONDS = 3600;
-    private static final List<String> PLACEMENT = List.of("user", "constraints", "interruptible", "remoteRegions");
+    private static final List<String> PLACEMENT =
+            List.of("user", "constraints", "interruptible", "remoteRegions", "spanRegions");
     private static final List<String> OLDER_FIELDS = List.of("secrets", "container", "networks");
 
     /** Other expressions may need the ports or variables of the workload itself. */

@@ -48,7 +48,8 @@ final class EngineFields {
             Field.flag(
                     "revocable",
                     "Whether workers run on idle resources, from which they can be evicted. Outside 'components', it applies only to scalable components without a volume."),
-            TaskFields.REMOTE_REGIONS);
+            TaskFields.REMOTE_REGIONS,
+            TaskFields.SPAN_REGIONS);
 
     private static final List<Field> PROGRAM = List.of(
             Field.text("version", 64, "The version of the engine that each host installs once."),

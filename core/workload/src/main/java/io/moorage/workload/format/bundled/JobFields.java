@@ -48,6 +48,7 @@ final class JobFields {
                     .toList(),
             TaskFields.REVOCABLE,
             TaskFields.REMOTE_REGIONS,
+            TaskFields.SPAN_REGIONS,
             Field.integer("concurrency", 1, 5_000, "How many tasks run at once.")
                     .byDefault(1_000)
                     .formerly("parallelism"),

@@ -202,6 +202,10 @@ final class ServiceFields {
                             Cursor.NAME_LENGTH_MAX,
                             "Other roles that see the service's name and addresses, or '*' for all. A team can share only IDs of its own, such as TEAM/db.")
                     .list(32),
+            Field.flag(
+                            "preferRegion",
+                            "Whether connections to the service's name go to instances in the caller's region, while one of them accepts.")
+                    .withoutDefault(),
             Field.text("labels", "Labels with text values.").map("NAME", 256),
             Field.object(
                             "overhead",
