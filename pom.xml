@@ -41,6 +41,7 @@
     <module>plugins/local-provider</module>
     <module>plugins/command-provider</module>
     <module>plugins/ec2-provider</module>
+    <module>plugins/gce-provider</module>
     <module>plugins/directory-store</module>
     <module>plugins/s3-store</module>
     <module>frameworks/common</module>
@@ -310,6 +311,34 @@
         <groupId>com.nimbusds</groupId>
         <artifactId>oauth2-oidc-sdk</artifactId>
         <version>${oauth2-oidc-sdk.version}</version>
+      </dependency>
+      <!-- Compute Engine's API, in the gce plugin only. A fifth of the size of google-cloud-compute. It uses the JDK's HTTP client. Apache-2.0. -->
+      <dependency>
+        <groupId>com.google.apis</groupId>
+        <artifactId>google-api-services-compute</artifactId>
+        <version>v1-rev20260807-2.0.0</version>
+        <exclusions>
+          <exclusion>
+            <groupId>com.google.http-client</groupId>
+            <artifactId>google-http-client-apache-v2</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>org.apache.httpcomponents</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <!-- Signs the requests of the gce plugin. BSD-3-Clause. -->
+      <dependency>
+        <groupId>com.google.auth</groupId>
+        <artifactId>google-auth-library-oauth2-http</artifactId>
+        <version>1.58.0</version>
+        <exclusions>
+          <exclusion>
+            <groupId>org.apache.httpcomponents</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <!-- Signs, pages and parses EC2's API, in the ec2 plugin only. Apache-2.0. Importing its BOM would make every build download that. -->
       <dependency>

@@ -42,7 +42,8 @@ cp -R "$root/moor" "$root/README.md" "$root/CHANGELOG.md" "$root/LICENSE" "$root
 "$here/fetch-restic.sh" "$target/content/$name"
 "$here/fetch-uv.sh" "$target/content/$name"
 mkdir -p "$target/content/$name/plugins/optional"
-cp "$root/plugins/ec2-provider/target/ec2.zip" "$root/plugins/s3-store/target/s3.zip" "$target/content/$name/plugins/optional"
+cp "$root/plugins/ec2-provider/target/ec2.zip" "$root/plugins/gce-provider/target/gce.zip" "$root/plugins/s3-store/target/s3.zip" \
+  "$target/content/$name/plugins/optional"
 # The manual refers to these sources by their path in a checkout.
 for example in plugins/example-scheduler plugins/example-crew; do
   mkdir "$target/content/$name/$example"

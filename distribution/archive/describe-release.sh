@@ -19,7 +19,7 @@ inputs=$(cat "${BASH_SOURCE[0]}" "$root/pom.xml" "$root"/*/*/pom.xml | cksum)
 if [ "$(cat "$work/inputs" 2>/dev/null || true)" != "$inputs" ]; then
   rm -f "$work/inputs"
   (cd "$root" && MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" mvn -B -Dmoorage.skipAnalysis \
-    -pl distribution/launcher,frameworks/spark,plugins/ec2-provider,plugins/s3-store -am \
+    -pl distribution/launcher,frameworks/spark,plugins/ec2-provider,plugins/gce-provider,plugins/s3-store -am \
     org.cyclonedx:cyclonedx-maven-plugin:makeAggregateBom) >"$work/maven.log" 2>&1 </dev/null || {
     tail -n 20 "$work/maven.log" >&2
     echo "describe-release: Cannot list the dependencies: Maven failed. Fix the error in $work/maven.log." >&2

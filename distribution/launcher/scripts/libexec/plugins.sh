@@ -9,7 +9,7 @@ run_plugin_command() {
     return
   fi
   local module
-  for module in ec2-provider s3-store; do
+  for module in ec2-provider gce-provider s3-store; do
     if ! is_archive && [[ " $* " == *" install "* && " $* " == *" ${module%-*} "* ]]; then
       find_app built
       with_build_lock add_optional_plugin "${module%-*}" "plugins/$module"

@@ -73,6 +73,8 @@ import io.moorage.master.plugins.http.PluginFeature;
 import io.moorage.master.plugins.replication.PluginReplication;
 import io.moorage.master.providers.AgentArguments;
 import io.moorage.master.providers.NodeProviders;
+import io.moorage.master.providers.ProgramFiles;
+import io.moorage.master.providers.ProgramRoute;
 import io.moorage.master.providers.ProviderZips;
 import io.moorage.master.roles.RoleRoutes;
 import io.moorage.master.roles.SharesRoute;
@@ -454,6 +456,8 @@ final class MasterFeatures {
                         ruleRoutes,
                         issuer,
                         Clock.systemUTC()),
+                new ProgramRoute(
+                        resources.trust().map(MasterTrust::secret), ProgramFiles.ofThisProcess(), Clock.systemUTC()),
                 new AccessRoute(loop, authority, context.gate()),
                 new RightsRoute(plugins.host()),
                 new MembershipRoutes(membership, loop, secrets.exchange()),

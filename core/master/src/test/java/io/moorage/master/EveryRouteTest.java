@@ -65,6 +65,7 @@ class EveryRouteTest {
             // These respond with 404 unless the cluster has a secret.
             "/moorage/v1/cluster/authority",
             "/moorage/v1/cluster/join",
+            "/moorage/v1/cluster/program",
             "/moorage/v1/cluster/setup/master",
             "/moorage/v1/cluster/setup/ingress",
             "/moorage/v1/cluster/renewal",

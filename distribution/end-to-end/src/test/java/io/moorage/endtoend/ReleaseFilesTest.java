@@ -79,6 +79,7 @@ class ReleaseFilesTest {
         assertThat(shipped.keySet())
                 .anyMatch(location -> location.startsWith("bench/quartz"))
                 .anyMatch(location -> location.startsWith("plugins/optional/ec2.zip!/lib/ec2"))
+                .anyMatch(location -> location.startsWith("plugins/optional/gce.zip!/lib/google-api-services-compute"))
                 .anyMatch(location -> location.startsWith("plugins/optional/s3.zip!/lib/s3"));
     }
 

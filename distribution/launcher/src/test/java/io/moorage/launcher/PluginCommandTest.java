@@ -16,7 +16,7 @@ class PluginCommandTest {
     private Path folder;
 
     @ParameterizedTest
-    @CsvSource({"ec2, plugins/ec2-provider", "s3, plugins/s3-store"})
+    @CsvSource({"ec2, plugins/ec2-provider", "gce, plugins/gce-provider", "s3, plugins/s3-store"})
     void shouldBuildAnOptionalPluginOnlyWhenItIsInstalledAndHasChanged(String id, String module) throws Exception {
         // given
         var moor = MoorFolder.checkout(folder).maven("""

@@ -13,13 +13,21 @@ import java.util.List;
  * @param agentArguments the arguments that follow {@code moor agent}. They start with {@code join} and a single-use token, or with
  *     {@code --master=} in a cluster without a secret. Each flag is one argument. The provider adds those that depend on the host,
  *     such as {@code --ip} and {@code --data}
+ * @param installScript commands for {@code sh -e}, run as root, that install Moorage from the masters as {@code /usr/local/bin/moor}. They
+ *     contain the token. Empty if the masters have no cluster secret or run from a source checkout; since 0.5
+ * @see StartupScript
  * @since 0.3
  */
 @Experimental(since = "0.3")
-public record MachineRequest(String id, MachineType type, List<String> agentArguments) {
+public record MachineRequest(String id, MachineType type, List<String> agentArguments, String installScript) {
     public MachineRequest {
         Machine.requireId(id);
         agentArguments = List.copyOf(agentArguments);
+    }
+
+    /** Creates a request for a machine whose image has Moorage. */
+    public MachineRequest(String id, MachineType type, List<String> agentArguments) {
+        this(id, type, agentArguments, "");
     }
 
     /** Omits the join token. */

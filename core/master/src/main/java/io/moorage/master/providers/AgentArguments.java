@@ -54,6 +54,17 @@ public record AgentArguments(
         return arguments;
     }
 
+    /** Returns the commands that install Moorage for an agent with these arguments, or nothing if this master cannot serve it. */
+    String installScript(List<String> arguments, ProgramFiles files) {
+        return trust.filter(any -> files.isRelease())
+                .map(own -> InstallScript.of(
+                        arguments.get(1),
+                        own.authority().certificate(),
+                        http.https().certificate().isPresent(),
+                        arguments.contains("--mesh")))
+                .orElse("");
+    }
+
     /** Returns the addresses at which a new machine can reach the masters. */
     List<String> masters(boolean reachesLoopback) throws ProviderException {
         var all = members.get();

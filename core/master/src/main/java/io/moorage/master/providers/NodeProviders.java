@@ -170,7 +170,13 @@ public final class NodeProviders implements AutoCloseable {
     private Machine create(NodeProvider provider, ProviderContext context, ProviderCall.CreateMachine call)
             throws ProviderException {
         var agent = arguments.of(context.cluster(), call, provider.reachesLoopback());
-        var machine = provider.create(context, new MachineRequest(call.machineId(), call.type(), agent));
+        var machine = provider.create(
+                context,
+                new MachineRequest(
+                        call.machineId(),
+                        call.type(),
+                        agent,
+                        arguments.installScript(agent, ProgramFiles.ofThisProcess())));
         if (!machine.id().equals(call.machineId())) {
             throw new ProviderException(
                     ProviderException.Kind.UNKNOWN,

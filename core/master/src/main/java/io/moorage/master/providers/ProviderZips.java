@@ -29,7 +29,7 @@ public final class ProviderZips implements AutoCloseable {
         var names = search.others();
         throw new ProviderException(
                 ProviderException.Kind.REJECTED,
-                "The leading master has no node provider '%s' (it has: %s). Run 'moor plugin install ZIP', or 'moor plugin install ec2', on each master's host. %s"
+                "The leading master has no node provider '%s' (it has: %s). Run 'moor plugin install ZIP', or 'moor plugin install ec2' or 'gce', on each master's host. %s"
                         .formatted(
                                 name,
                                 names.isEmpty() ? "none" : String.join(", ", names),

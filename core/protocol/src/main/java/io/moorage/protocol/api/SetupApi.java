@@ -3,7 +3,10 @@ package io.moorage.protocol.api;
 import static io.moorage.protocol.Permission.OWN_CREDENTIAL;
 
 import io.moorage.protocol.Confidential;
+import io.moorage.protocol.Content;
+import io.moorage.protocol.Empty;
 import io.moorage.protocol.Operation;
+import io.moorage.protocol.Parameter;
 import io.moorage.protocol.StandbyMode;
 import io.moorage.protocol.json.Field;
 import java.util.Map;
@@ -23,6 +26,19 @@ public final class SetupApi {
             .onStandby(StandbyMode.FORWARD)
             .accepts(IngressJoin.class)
             .commits(IngressSetup.class);
+
+    public static final String JOIN_TOKEN_HEADER = "x-moor-join-token";
+
+    public static final Operation<Empty, Void> GET_PROGRAM = Operation.get(
+                    "/cluster/program",
+                    OWN_CREDENTIAL,
+                    "Download the files of the master's release that an agent needs")
+            .with(Parameter.text(JOIN_TOKEN_HEADER, "A join token that has not expired.")
+                    .in("header")
+                    .required())
+            .with(Parameter.text("cpu", "What 'uname -m' prints on the new machine.")
+                    .required())
+            .returns(Content.media("application/x-tar"));
 
     public record MasterJoin(String token) implements Confidential {}
 

@@ -8,9 +8,11 @@ import io.moorage.api.machine.Machine;
 import io.moorage.api.machine.MachineRequest;
 import io.moorage.api.machine.ProviderContext;
 import io.moorage.api.machine.ProviderException;
+import io.moorage.api.machine.StartupScript;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** The input of the programs, and the output of the list program. */
@@ -41,6 +43,9 @@ final class ProgramJson {
         type.put("interruptible", request.type().interruptible());
         new TreeMap<>(request.type().settings()).forEach(type.putObject("settings")::put);
         request.agentArguments().forEach(input.putArray("agentArguments")::add);
+        if (!request.installScript().isEmpty()) {
+            input.put("startupScript", StartupScript.of(Optional.empty(), request));
+        }
         return input;
     }
 

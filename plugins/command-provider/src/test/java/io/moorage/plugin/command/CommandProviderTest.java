@@ -10,7 +10,7 @@ import io.moorage.api.machine.NodeProvider;
 import io.moorage.api.machine.ProviderContext;
 import io.moorage.api.machine.ProviderException;
 import io.moorage.api.machine.ProviderException.Kind;
-import io.moorage.testkit.machine.NodeProviderContract;
+import io.moorage.testkit.machine.ProviderFaultContract;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -28,11 +28,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the contract against scripts that keep one file for each machine. */
-class CommandProviderTest extends NodeProviderContract {
+class CommandProviderTest extends ProviderFaultContract {
     private static final String FIELDS = """
             read -r input
             field() { value=${input#*\\"$1\\":\\"}; echo "${value%%\\"*}"; }
             pool="${0%/*}/$(field cluster).$(field pool)"
+            fault=$(cat "${0%/*}/fault" 2>/dev/null)
+            case $fault in RATE_LIMIT) exit 11 ;; WRONG_CREDENTIALS) exit 12 ;; esac
             """;
 
     @TempDir
@@ -40,10 +42,18 @@ class CommandProviderTest extends NodeProviderContract {
 
     @BeforeEach
     void writeScripts() throws IOException {
-        script("create", FIELDS + "mkdir -p $pool && echo \"$input\" > $pool/$(field id).$$");
+        script("create", FIELDS + """
+                [ "$fault" != NO_CAPACITY ] || exit 10
+                # Only while the list lags does the ID serve as the idempotency key, so that a needless call shows.
+                [ "$fault" = LAGGING_LIST ] && key=lagging || key=$$
+                mkdir -p $pool && echo "$input" > $pool/$(field id).$key
+                [ "$fault" != LOST_REPLY ] || kill -9 $$
+                """);
         script("delete", FIELDS + "rm -f $pool/$(field id).*");
         script("list", FIELDS + """
+                [ "$fault" != BROKEN_LATER_PAGES ] || { echo '[{"id":"first-page","state":"running"}]'; exit 1; }
                 for file in $pool/*; do
+                  [ "$fault.${file##*.}" != LAGGING_LIST.lagging ] || continue
                   [ -e $file ] && name=${file##*/} && list="$list,{\\"id\\":\\"${name%.*}\\",\\"state\\":\\"running\\"}"
                 done
                 echo "[${list#,}]"
@@ -69,6 +79,25 @@ class CommandProviderTest extends NodeProviderContract {
     @Override
     protected boolean remembersDeletedMachines() {
         return false;
+    }
+
+    @Override
+    protected void inject(Fault fault) throws IOException {
+        Files.writeString(directory.resolve("fault"), fault.name());
+    }
+
+    @Override
+    protected void heal() throws IOException {
+        Files.deleteIfExists(directory.resolve("fault"));
+    }
+
+    @Override
+    protected List<String> running() throws IOException {
+        try (var files = Files.walk(directory)) {
+            return files.filter(file -> directory.relativize(file).getNameCount() == 2)
+                    .map(file -> file.getFileName().toString().replaceFirst("\\..*", ""))
+                    .toList();
+        }
     }
 
     @Test

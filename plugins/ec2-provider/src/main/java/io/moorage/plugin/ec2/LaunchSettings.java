@@ -3,6 +3,7 @@ package io.moorage.plugin.ec2;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.moorage.api.machine.MachineType;
+import io.moorage.api.machine.StartupScript;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -73,7 +74,7 @@ final class LaunchSettings {
             } else if (format != null && !format.pattern().matcher(value).matches()) {
                 problems.add("%s must be %s.".formatted(setting, format.expected()));
             } else if (name.equals(BOOT_SCRIPT)
-                    && UserData.quote(value).getBytes(UTF_8).length > BOOT_SCRIPT_BYTES_MAX) {
+                    && StartupScript.quote(value).getBytes(UTF_8).length > BOOT_SCRIPT_BYTES_MAX) {
                 problems.add("%s exceeds %d bytes when quoted. Let it download a longer script."
                         .formatted(setting, BOOT_SCRIPT_BYTES_MAX));
             }

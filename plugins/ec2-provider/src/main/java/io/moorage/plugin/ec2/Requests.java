@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.moorage.api.machine.MachineRequest;
 import io.moorage.api.machine.ProviderContext;
 import io.moorage.api.machine.ProviderException;
+import io.moorage.api.machine.StartupScript;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -98,8 +99,14 @@ final class Requests {
     }
 
     private static String userData(LaunchSettings settings, MachineRequest machine) throws ProviderException {
-        var script = UserData.script(settings.get(LaunchSettings.BOOT_SCRIPT), machine.agentArguments())
-                .getBytes(UTF_8);
+        var bootScript = settings.get(LaunchSettings.BOOT_SCRIPT);
+        var script = StartupScript.of(bootScript, machine).getBytes(UTF_8);
+        if (script.length > USER_DATA_BYTES_MAX) {
+            // A pool whose image has Moorage may use all the room.
+            script = StartupScript.of(
+                            bootScript, new MachineRequest(machine.id(), machine.type(), machine.agentArguments()))
+                    .getBytes(UTF_8);
+        }
         if (script.length > USER_DATA_BYTES_MAX) {
             throw new ProviderException(
                     ProviderException.Kind.REJECTED,

@@ -31,7 +31,7 @@ import software.amazon.awssdk.services.ec2.model.Instance;
 /** The provider against moto, beyond the contract. {@link MotoTest} runs these. */
 @ExtendWith(FakeEc2.class)
 class Ec2Scenarios {
-    private static final Response NO_INSTANCES =
+    static final Response NO_INSTANCES =
             new Response(200, "<DescribeInstancesResponse><reservationSet/></DescribeInstancesResponse>");
     private static final Response THROTTLED = Response.error(503, "RequestLimitExceeded");
 
@@ -200,7 +200,7 @@ class Ec2Scenarios {
         }
     }
 
-    private static Response pageOfTwo(String request) throws IOException, InterruptedException {
+    static Response pageOfTwo(String request) throws IOException, InterruptedException {
         return FakeEc2.moto(request.replaceFirst("MaxResults=\\d+", "MaxResults=2"));
     }
 

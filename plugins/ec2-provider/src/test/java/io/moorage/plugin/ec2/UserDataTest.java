@@ -2,6 +2,8 @@ package io.moorage.plugin.ec2;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.api.machine.MachineRequest;
+import io.moorage.api.machine.StartupScript;
 import io.moorage.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -73,8 +75,26 @@ class UserDataTest {
         assertThat(directory.resolve("output")).content().contains("no default IPv4 route");
     }
 
+    @Test
+    void shouldInstallMoorageOnlyIfTheImageLacksIt() throws Exception {
+        var request = new MachineRequest("m", Pools.SPOT, List.of(), "cp ip moor\ntouch installed");
+        assertThat(run(Optional.empty(), request)).isZero();
+        assertThat(directory.resolve("installed")).doesNotExist();
+
+        Files.delete(directory.resolve("moor"));
+        Files.delete(directory.resolve("command"));
+
+        assertThat(run(Optional.empty(), request)).isZero();
+        assertThat(directory.resolve("installed")).exists();
+        assertThat(directory.resolve("command")).exists();
+    }
+
     private int run(Optional<String> bootScript, List<String> arguments) throws Exception {
-        var script = Files.writeString(directory.resolve("user-data"), UserData.script(bootScript, arguments));
+        return run(bootScript, new MachineRequest("m", Pools.SPOT, arguments));
+    }
+
+    private int run(Optional<String> bootScript, MachineRequest request) throws Exception {
+        var script = Files.writeString(directory.resolve("user-data"), StartupScript.of(bootScript, request));
         var builder = new ProcessBuilder("/bin/sh", script.toString())
                 .directory(directory.toFile())
                 .redirectErrorStream(true)

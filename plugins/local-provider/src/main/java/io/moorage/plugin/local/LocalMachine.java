@@ -57,7 +57,7 @@ record LocalMachine(Path directory, String cluster, String pool, int slot) {
     }
 
     /** The name is short, because the path of the keeper's socket in this directory is limited to 107 bytes. */
-    private Path data() {
+    Path data() {
         return directory.resolveSibling("_"
                 + UUID.nameUUIDFromBytes(id().getBytes(StandardCharsets.UTF_8))
                         .toString()

@@ -1,7 +1,6 @@
 package io.moorage.plugin.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.moorage.api.Resources;
 import io.moorage.api.machine.Machine;
@@ -12,22 +11,23 @@ import io.moorage.api.machine.ProviderContext;
 import io.moorage.api.machine.ProviderException;
 import io.moorage.api.settings.Settings;
 import io.moorage.testing.Await;
-import io.moorage.testkit.machine.NodeProviderContract;
+import io.moorage.testkit.machine.ProviderFaultContract;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the contract with a script in place of {@code moor}. The end-to-end tests start real agents. */
-class LocalProviderTest extends NodeProviderContract {
+class LocalProviderTest extends ProviderFaultContract {
     private static final ProviderContext POOL = new ProviderContext("cluster", "pool", Map.of());
 
     @TempDir
@@ -67,6 +67,41 @@ class LocalProviderTest extends NodeProviderContract {
         return new MachineType("small", Resources.of(1, 64, 0), false, Map.of());
     }
 
+    /** The provider reads files on its own host, so it has no pages, limits, credentials or replies. */
+    @Override
+    protected Set<Fault> faults() {
+        return Set.of(Fault.NO_CAPACITY);
+    }
+
+    @Override
+    protected void inject(Fault fault) throws IOException {
+        for (int slot = 0; slot < LocalMachine.SLOTS; slot++) {
+            var other = new LocalMachine(directory.resolve("machines/other" + slot), "other", "pool", slot);
+            Files.createDirectories(other.directory());
+            Files.createDirectories(other.data());
+            Files.writeString(
+                    other.directory().resolve("machine.properties"), "cluster=other\npool=pool\nslot=" + slot);
+        }
+    }
+
+    @Override
+    protected void heal() throws IOException {
+        for (int slot = 0; slot < LocalMachine.SLOTS; slot++) {
+            Files.deleteIfExists(directory.resolve("machines/other%d/machine.properties".formatted(slot)));
+        }
+    }
+
+    @Override
+    protected List<String> running() throws IOException {
+        var ids = new ArrayList<String>();
+        try (var entries = Files.list(directory.resolve("machines"))) {
+            for (var entry : entries.toList()) {
+                LocalMachine.read(entry).filter(LocalMachine::hasData).ifPresent(machine -> ids.add(machine.id()));
+            }
+        }
+        return ids;
+    }
+
     @Test
     void shouldGiveLiveMachinesDisjointPortsAndKeepTheTokenOffTheCommandLine() throws ProviderException {
         assertThat(commandLine(create("a")))
@@ -99,19 +134,6 @@ class LocalProviderTest extends NodeProviderContract {
         Files.setLastModifiedTime(machine.resolve("agent.log"), FileTime.fromMillis(1));
         provider().list(POOL);
         assertThat(directory.resolve("machines")).isEmptyDirectory();
-    }
-
-    @Test
-    @Tag("full")
-    @Tag("scenarios")
-    void shouldHaveNoCapacityBeyondItsLimit() throws ProviderException {
-        for (int i = 0; i < LocalMachine.SLOTS; i++) {
-            create("m" + i);
-        }
-
-        assertThat(catchThrowableOfType(ProviderException.class, () -> create("more"))
-                        .kind())
-                .isEqualTo(ProviderException.Kind.NO_CAPACITY);
     }
 
     @Test

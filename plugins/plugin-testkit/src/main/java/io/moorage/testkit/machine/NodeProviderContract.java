@@ -20,12 +20,13 @@ import org.junit.jupiter.api.Test;
  * The contract tests that every node provider must pass. Run them against a fake or a test account. Each test uses new cluster tags and
  * machine IDs, and deletes the machines that it created.
  *
+ * @see ProviderFaultContract
  * @since 0.3
  */
 public abstract class NodeProviderContract {
-    private final String unique = UUID.randomUUID().toString().substring(0, 8);
-    private final String first = "first-" + unique;
-    private final String second = "second-" + unique;
+    final String unique = UUID.randomUUID().toString().substring(0, 8);
+    final String first = "first-" + unique;
+    final String second = "second-" + unique;
     private final Set<Created> created = new LinkedHashSet<>();
 
     private record Created(ProviderContext context, String id) {}
@@ -55,6 +56,7 @@ public abstract class NodeProviderContract {
         for (var machine : created) {
             provider().delete(machine.context(), machine.id());
         }
+        created.clear();
     }
 
     @Test
@@ -131,13 +133,13 @@ public abstract class NodeProviderContract {
         assertThat(live(own())).isEqualTo(repeated.state() == Machine.State.TERMINATED ? List.of() : List.of(first));
     }
 
-    private Machine create(ProviderContext context, String id) throws ProviderException {
+    Machine create(ProviderContext context, String id) throws ProviderException {
         created.add(new Created(context, id));
         var arguments = List.of("join", "not-a-token", "--attributes=moorage.machine:" + id);
         return provider().create(context, new MachineRequest(id, type(), arguments));
     }
 
-    private List<String> live(ProviderContext context) throws ProviderException {
+    List<String> live(ProviderContext context) throws ProviderException {
         awaitConsistency();
         return provider().list(context).stream()
                 .filter(machine -> machine.state() != Machine.State.TERMINATED)
@@ -145,7 +147,7 @@ public abstract class NodeProviderContract {
                 .toList();
     }
 
-    private ProviderContext own() {
+    ProviderContext own() {
         return new ProviderContext("cluster-" + unique, "pool", settings());
     }
 

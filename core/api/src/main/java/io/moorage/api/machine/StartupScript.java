@@ -1,20 +1,31 @@
-package io.moorage.plugin.ec2;
+package io.moorage.api.machine;
 
-import java.util.List;
+import io.moorage.api.Experimental;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The script that cloud-init runs as root at an instance's first boot. */
-final class UserData {
-    private UserData() {}
+/**
+ * The script that starts the agent of a new machine, for a cloud's user data. It needs root and systemd, and installs Moorage from the
+ * masters if the image lacks it.
+ *
+ * @since 0.5
+ */
+@Experimental(since = "0.5")
+public final class StartupScript {
+    private StartupScript() {}
 
-    /** The unit has the properties of the Debian package's agent. A route lookup sends no packet. */
-    static String script(Optional<String> bootScript, List<String> agentArguments) {
+    /**
+     * Returns the script, which contains the join token. Equal arguments give equal scripts.
+     *
+     * @param bootScript the operator's Bash commands, which run first
+     */
+    public static String of(Optional<String> bootScript, MachineRequest request) {
+        // The unit has the properties of the Debian package's agent. A route lookup sends no packet.
         return """
                 #!/bin/sh
                 set -eu
                 %s
-                moor=$(command -v moor) || { echo "Cannot start the agent: moor is not on the PATH." >&2; exit 1; }
+                %smoor=$(command -v moor) || { echo "Cannot start the agent: moor is not on the PATH." >&2; exit 1; }
                 ip=$(ip -4 route get 192.0.2.1 | sed -n 's/.* src \\([0-9.]*\\).*/\\1/p')
                 [ -n "$ip" ] || { echo "Cannot start the agent: the instance has no default IPv4 route." >&2; exit 1; }
                 set -- --ip "$ip" --data /var/lib/moorage/agent
@@ -27,13 +38,23 @@ final class UserData {
                   -- "$moor" agent %s "$@"
                 """.formatted(
                 bootScript.map(script -> "bash -e -c -- " + quote(script)).orElse(""),
-                agentArguments.stream()
+                install(request.installScript()),
+                request.agentArguments().stream()
                         // systemd expands variables in a unit's arguments.
                         .map(argument -> quote(argument.replace("$", "$$")))
                         .collect(Collectors.joining(" ")));
     }
 
-    static String quote(String text) {
+    private static String install(String commands) {
+        return commands.isEmpty() ? "" : """
+                if ! command -v moor >/dev/null; then (
+                %s
+                ); PATH=$PATH:/usr/local/bin; fi
+                """.formatted(commands.strip());
+    }
+
+    /** Returns the text as one word of a POSIX shell. */
+    public static String quote(String text) {
         return "'" + text.replace("'", "'\\''") + "'";
     }
 }
