@@ -7,6 +7,7 @@ import { useHasPools } from '../workloads/catalog';
 
 const COLUMNS: Column<PoolCost>[] = [
   { id: 'pool', title: 'Pool', value: (row) => row.pool },
+  { id: 'provider', title: 'Provider', value: (row) => row.provider ?? '' },
   { id: 'role', title: 'Role', value: (row) => row.role ?? '(boot, idle and unallocated)' },
   { id: 'hours', title: 'Machine-hours', numeric: true, value: (row) => row.machineHours, cell: (row) => formatAmount(row.machineHours) },
   { id: 'cost', title: 'Cost', numeric: true, value: (row) => row.cost, cell: (row) => formatAmount(row.cost) },
@@ -19,7 +20,7 @@ export function MachineCosts({ from, to, role }: { from: string; to: string; rol
   const rows = all.filter((row) => !role || `${row.role ?? ''}/`.startsWith(`${role}/`));
   return rows.length === 0 ? null : (
     <Card title="Rented machines">
-      <ClientTable title="Rented machines" prefix="machines." columns={COLUMNS} rows={rows} rowKey={(row) => `${row.pool} ${row.role ?? ''}`} />
+      <ClientTable title="Rented machines" prefix="machines." columns={COLUMNS} rows={rows} rowKey={(row) => `${row.pool} ${row.provider ?? ''} ${row.role ?? ''}`} />
     </Card>
   );
 }

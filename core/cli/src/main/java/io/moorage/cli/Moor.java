@@ -23,6 +23,7 @@ import io.moorage.cli.maintenance.MaintenanceVerb;
 import io.moorage.cli.membership.ClusterVerb;
 import io.moorage.cli.membership.MastersVerb;
 import io.moorage.cli.migration.ImportVerb;
+import io.moorage.cli.pools.PoolVerb;
 import io.moorage.cli.rebalance.RebalanceVerb;
 import io.moorage.cli.roles.PriorityVerb;
 import io.moorage.cli.roles.QuotaVerb;
@@ -278,6 +279,7 @@ public final class Moor {
         verbs.put("plugin", new ExternalCommand("io.moorage.server.plugins.PluginVerb"));
         verbs.put("frameworks", FrameworksVerb::new);
         verbs.put("agents", AgentsVerb::new);
+        verbs.put("pool", PoolVerb::new);
         verbs.put("alerts", AlertsVerb::new);
         verbs.put("masters", MastersVerb::new);
         verbs.put("drain", DrainVerb::new);

@@ -53,6 +53,19 @@ class NodePoolVerbsTest {
     }
 
     @Test
+    void shouldSumTheCostsOfEachProvider() {
+        master.answerNow(COSTS, 200, """
+                {"rows":[{"pool":"a","provider":"gce","role":"x","machineHours":1,"cost":2},
+                         {"pool":"b","provider":"ec2","role":"x","machineHours":1,"cost":3},
+                         {"pool":"c","provider":"gce","role":null,"machineHours":2,"cost":4}]}""");
+
+        assertThat(terminal.run("usage", "machines").output())
+                .containsPattern("b +x +1.000 +3.0000 +ec2")
+                .containsPattern("SUBTOTAL .* 3.000 +6.0000 +gce")
+                .containsPattern("TOTAL .* 4.000 +9.0000");
+    }
+
+    @Test
     void shouldPrintCostsAsCsvWithoutFormulas() {
         assertThat(terminal.run("usage", "machines", "--csv").output().lines())
                 .startsWith("pool,role,machineHours,cost")

@@ -50,6 +50,7 @@ record PoolKind(Fleet fleet, Controller controller, boolean mastersHaveDomain) i
             throw new RejectedException(422, "The definition exceeds %d characters.".formatted(DEFINITION_CHARS_MAX));
         }
         var spec = PoolReader.read(change.id(), change.role(), definition);
+        var lifetime = PoolReader.lifetime(definition);
         if (spec.domain().isPresent() && !mastersHaveDomain) {
             definition.invalidAt(
                     "domain",
@@ -63,7 +64,7 @@ record PoolKind(Fleet fleet, Controller controller, boolean mastersHaveDomain) i
         ObjectNode stored = definition.node().deepCopy();
         stored.remove("kind");
         return () -> {
-            fleet.define(spec, stored, change.turn().now());
+            fleet.define(spec, stored, lifetime, change.turn().now());
             controller.pollNow();
         };
     }

@@ -35,6 +35,14 @@ record PoolRoutes(Fleet fleet) {
                 .toList();
         var bootSeconds = json.putObject("bootSeconds");
         pools.forEach(pool -> pool.boot().ifPresent(boot -> bootSeconds.put(pool.id(), boot.toMillis() / 1000.0)));
+        var failures = json.putArray("failures");
+        pools.forEach(pool -> fleet.watch(pool)
+                .health()
+                .problems()
+                .forEach((step, message) -> failures.addObject()
+                        .put("pool", pool.id())
+                        .put("step", step)
+                        .put("message", message)));
         pools.stream()
                 .flatMap(pool -> fleet.machines(pool).stream().sorted(Comparator.comparing(Rental::requestedAt)))
                 .forEach(rental -> {
@@ -78,6 +86,7 @@ record PoolRoutes(Fleet fleet) {
                 .rows(from, to)
                 .forEach(row -> list.addObject()
                         .put("pool", row.pool())
+                        .put("provider", row.provider().orElse(null))
                         .put("role", row.role().orElse(null))
                         .put("machineHours", row.amount().machineHours())
                         .put("cost", row.amount().cost()));

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** The plugin on a simulated master, with a cloud and a survey that the test controls. */
 final class PoolHost {
@@ -43,6 +44,7 @@ final class PoolHost {
     final List<ProviderCall.CreateMachine> creates = new ArrayList<>();
     final List<String> deletes = new ArrayList<>();
     Function<IoCall.CallProvider, Optional<ProviderException.Kind>> fault = call -> Optional.empty();
+    Predicate<IoCall.CallProvider> hangs = call -> false;
     boolean complete = true;
     boolean gang;
     Map<String, Resources> overhead = Map.of();
@@ -121,8 +123,11 @@ final class PoolHost {
 
     private void respond() {
         var providers = host.io().providers();
-        while (!providers.calls().isEmpty()) {
-            var call = providers.calls().getFirst();
+        while (!providers.calls().stream().allMatch(hangs)) {
+            var call = providers.calls().stream()
+                    .filter(hangs.negate())
+                    .findFirst()
+                    .orElseThrow();
             if (call.call() instanceof ProviderCall.CreateMachine create) {
                 assertThat(host.committed()).containsKey("machine/" + create.machineId());
                 creates.add(create);

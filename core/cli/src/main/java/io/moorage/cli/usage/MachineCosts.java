@@ -6,7 +6,9 @@ import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.text.Table;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The cost of rented machines, with a row for each pool and role. A row without a role is time that no task used. */
@@ -39,15 +41,28 @@ record MachineCosts(List<JsonNode> rows) {
     }
 
     Table table() {
-        var table = new Table("POOL", "ROLE", "MACHINE-H", "COST");
+        var table = new Table("POOL", "ROLE", "MACHINE-H", "COST", "PROVIDER");
         for (var row : rows) {
             table.row(
                     row.path("pool").asText(),
                     row.path("role").asText("(unused)"),
                     UsageTables.decimal(row.path("machineHours").asDouble(), 3),
-                    UsageTables.decimal(row.path("cost").asDouble(), 4));
+                    UsageTables.decimal(row.path("cost").asDouble(), 4),
+                    row.path("provider").asText(""));
         }
-        return table.row("TOTAL", "", UsageTables.decimal(sum("machineHours"), 3), UsageTables.decimal(sum("cost"), 4));
+        var byProvider = rows.stream()
+                .collect(Collectors.groupingBy(
+                        row -> row.path("provider").asText("(unknown)"), TreeMap::new, Collectors.toList()));
+        if (byProvider.size() > 1) {
+            byProvider.forEach((provider, own) -> new MachineCosts(own).addSum(table, "SUBTOTAL", provider));
+        }
+        addSum(table, "TOTAL", "");
+        return table;
+    }
+
+    private void addSum(Table table, String title, String provider) {
+        table.row(
+                title, "", UsageTables.decimal(sum("machineHours"), 3), UsageTables.decimal(sum("cost"), 4), provider);
     }
 
     Stream<String> csvLines() {

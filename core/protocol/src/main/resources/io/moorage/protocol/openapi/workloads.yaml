@@ -165,6 +165,16 @@ paths:
                     type: object
                     additionalProperties: {type: number}
                     description: By pool, how long its recent machines took to join.
+                  failures:
+                    type: array
+                    description: The steps that have recently failed at each pool's provider.
+                    items:
+                      type: object
+                      required: [pool, step, message]
+                      properties:
+                        pool: {type: string}
+                        step: {type: string, enum: [check, list, delete, create, capacity, join]}
+                        message: {type: string}
   /pools/costs:
     get:
       operationId: getPoolCosts
@@ -202,6 +212,7 @@ components:
       required: [pool, role, machineHours, cost]
       properties:
         pool: {type: string}
+        provider: {type: [string, 'null'], description: Null for costs that only an earlier release recorded.}
         role: {type: [string, 'null'], description: 'Null for boot, idle and unallocated time.'}
         machineHours: {type: number}
         cost: {type: number}

@@ -137,6 +137,7 @@ final class ChangeOptions {
                 "runtimes",
                 "joinTimeoutSeconds",
                 "noticeSeconds",
+                "removeAfterSeconds",
                 "rebalance",
                 "notify"));
         json.path("types")

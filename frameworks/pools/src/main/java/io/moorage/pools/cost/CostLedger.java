@@ -1,12 +1,14 @@
 package io.moorage.pools.cost;
 
+import io.moorage.api.machine.ProviderAccount;
 import io.moorage.api.machine.RentedAgent;
 import io.moorage.workload.clock.StoredTime;
 import io.moorage.workload.state.StateStore;
 import io.moorage.workload.state.StateTable;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +34,10 @@ public final class CostLedger {
     /** The key of time that no role used. No role has this name. */
     private static final String NO_ROLE = "";
 
+    private static final Comparator<Row> ROW_ORDER = Comparator.comparing(Row::pool)
+            .thenComparing(row -> row.provider().orElse(""))
+            .thenComparing(row -> row.role().orElse(NO_ROLE));
+
     private final StateTable<Hour> hours;
     private final StateTable<Progress> progress;
     private final SortedMap<String, Hour> unsaved = new TreeMap<>();
@@ -45,14 +51,18 @@ public final class CostLedger {
         }
     }
 
-    /** The charges of one pool in one hour. */
-    public record Hour(String pool, Map<String, Amount> byRole) {}
+    /** The charges of one pool in one hour. Releases before 0.5 stored no provider. */
+    public record Hour(String pool, Map<String, Amount> byRole, Optional<String> provider) {
+        public Hour {
+            provider = provider == null ? Optional.empty() : provider;
+        }
+    }
 
     /** The time up to which the stored hours include all machines. */
     public record Progress(Instant until) {}
 
     /** A sum of charges. The role is empty for boot, idle and unallocated time. */
-    public record Row(String pool, Optional<String> role, Amount amount) {}
+    public record Row(String pool, Optional<String> provider, Optional<String> role, Amount amount) {}
 
     public CostLedger(StateStore store) {
         hours = store.table("cost", Hour.class);
@@ -80,7 +90,9 @@ public final class CostLedger {
     }
 
     /** Charges a period of one machine. */
-    public void charge(String pool, double pricePerHour, Map<String, Double> shares, Instant from, Instant to) {
+    public void charge(
+            ProviderAccount account, double pricePerHour, Map<String, Double> shares, Instant from, Instant to) {
+        var pool = account.pool();
         var all = new TreeMap<>(shares);
         all.put(
                 NO_ROLE,
@@ -95,7 +107,8 @@ public final class CostLedger {
                             key -> new Hour(
                                     pool,
                                     new TreeMap<>(
-                                            hours.get(key).map(Hour::byRole).orElse(Map.of()))))
+                                            hours.get(key).map(Hour::byRole).orElse(Map.of())),
+                                    Optional.of(account.provider())))
                     .byRole();
             all.forEach((role, share) -> byRole.merge(
                     byRole.size() < ROLES_MAX || byRole.containsKey(role) ? role : NO_ROLE,
@@ -127,21 +140,35 @@ public final class CostLedger {
         }
     }
 
-    /** Sums the hours that overlap the period, by pool and role. */
+    /** Sums the hours that overlap the period, by pool, provider and role. */
     public List<Row> rows(Instant from, Instant to) {
         var first = key(Math.max(0, from.getEpochSecond()) / 3600);
         var end = key(Math.ceilDiv(Math.max(0, to.getEpochSecond()), 3600));
         var selected = new TreeMap<>(hours.all().subMap(first, end));
         selected.putAll(unsaved.subMap(first, end));
-        var sums = new TreeMap<String, Map<String, Amount>>();
-        selected.values()
-                .forEach(hour -> hour.byRole()
-                        .forEach((role, amount) -> sums.computeIfAbsent(hour.pool(), pool -> new TreeMap<>())
-                                .merge(role, amount, Amount::plus)));
-        var rows = new ArrayList<Row>();
-        sums.forEach((pool, byRole) -> byRole.forEach((role, amount) ->
-                rows.add(new Row(pool, role.equals(NO_ROLE) ? Optional.empty() : Optional.of(role), amount))));
-        return rows;
+        var providers = new HashMap<String, String>();
+        var sums = new TreeMap<Row, Amount>(ROW_ORDER);
+        // An hour without a provider counts for the pool's next known one.
+        for (var hour : selected.reversed().values()) {
+            hour.provider().ifPresent(provider -> providers.put(hour.pool(), provider));
+            var provider = Optional.ofNullable(providers.get(hour.pool()));
+            hour.byRole()
+                    .forEach((role, amount) -> sums.merge(
+                            new Row(
+                                    hour.pool(),
+                                    provider,
+                                    role.equals(NO_ROLE) ? Optional.empty() : Optional.of(role),
+                                    amount),
+                            amount,
+                            Amount::plus));
+        }
+        return sums.entrySet().stream()
+                .map(sum -> new Row(
+                        sum.getKey().pool(),
+                        sum.getKey().provider(),
+                        sum.getKey().role(),
+                        sum.getValue()))
+                .toList();
     }
 
     private static String key(long hour) {

@@ -65,6 +65,18 @@ public final class Controller {
             return;
         }
         fleet.charge(turn.now());
+        fleet.pools().stream()
+                .filter(pool -> pool.active()
+                        && pool.removeAt()
+                                .filter(at -> !turn.now().isBefore(at))
+                                .isPresent())
+                .forEach(pool -> {
+                    if (pool.reached() || !fleet.rentals(pool).isEmpty()) {
+                        fleet.remove(pool, Pool.Phase.REMOVED);
+                    } else {
+                        fleet.forget(pool);
+                    }
+                });
         fleet.overhead(survey.overhead());
         for (var pool : fleet.pools()) {
             new Reconciler(fleet, calls, turn, pool).reconcile(agents.getOrDefault(pool.id(), List.of()));

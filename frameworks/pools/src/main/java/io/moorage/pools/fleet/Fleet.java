@@ -114,12 +114,12 @@ public final class Fleet {
     }
 
     /** Creates or replaces a pool. Its settings are checked again, and its delays end. */
-    public void define(PoolSpec spec, JsonNode definition, Instant now) {
+    public void define(PoolSpec spec, JsonNode definition, Optional<Duration> lifetime, Instant now) {
         var old = pool(spec.id());
         boolean reached = old.filter(
                         pool -> pool.reached() && pool.spec().account().equals(spec.account()))
                 .isPresent();
-        put(new Pool(spec, definition, Pool.Phase.ACTIVE, reached, old.flatMap(Pool::boot)));
+        put(new Pool(spec, definition, Pool.Phase.ACTIVE, reached, old.flatMap(Pool::boot), lifetime.map(now::plus)));
         poolWatches.remove(spec.id());
         old.ifPresent(
                 pool -> rentals(pool).forEach(rental -> watch(rental).unserved.clear()));
@@ -207,8 +207,9 @@ public final class Fleet {
                     .filter(agent -> now.isBefore(from.plus(SAMPLE_MAX)))
                     .map(RentedAgent::allocated)
                     .orElse(List.of());
-            costs.charge(
-                    rental.pool(), rental.pricePerHour(), CostLedger.shares(rental.resources(), allocated), from, now);
+            var shares = CostLedger.shares(rental.resources(), allocated);
+            pool(rental.pool())
+                    .ifPresent(pool -> costs.charge(pool.spec().account(), rental.pricePerHour(), shares, from, now));
             watch.chargedUntil = Optional.of(now);
         }
     }

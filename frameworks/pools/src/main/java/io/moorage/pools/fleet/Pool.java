@@ -3,6 +3,7 @@ package io.moorage.pools.fleet;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.pools.model.PoolSpec;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -11,8 +12,19 @@ import java.util.Optional;
  * @param definition the definition as the operator wrote it
  * @param reached whether the provider has ever listed machines with these settings
  * @param boot how long recent machines took to join
+ * @param removeAt when the pool removes itself
  */
-public record Pool(PoolSpec spec, JsonNode definition, Phase phase, boolean reached, Optional<Duration> boot) {
+public record Pool(
+        PoolSpec spec,
+        JsonNode definition,
+        Phase phase,
+        boolean reached,
+        Optional<Duration> boot,
+        Optional<Instant> removeAt) {
+    public Pool {
+        removeAt = removeAt == null ? Optional.empty() : removeAt;
+    }
+
     /** The progress of a pool's removal. */
     public enum Phase {
         ACTIVE,
@@ -33,11 +45,11 @@ public record Pool(PoolSpec spec, JsonNode definition, Phase phase, boolean reac
     }
 
     public Pool in(Phase next) {
-        return new Pool(spec, definition, next, reached, boot);
+        return new Pool(spec, definition, next, reached, boot, removeAt);
     }
 
     Pool asReached() {
-        return new Pool(spec, definition, phase, true, boot);
+        return new Pool(spec, definition, phase, true, boot, removeAt);
     }
 
     Pool withBoot(Duration measured) {
@@ -46,6 +58,7 @@ public record Pool(PoolSpec spec, JsonNode definition, Phase phase, boolean reac
                 definition,
                 phase,
                 reached,
-                Optional.of(boot.map(old -> old.plus(measured).dividedBy(2)).orElse(measured)));
+                Optional.of(boot.map(old -> old.plus(measured).dividedBy(2)).orElse(measured)),
+                removeAt);
     }
 }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Sends the calls to providers and applies their results. One machine has at most one call in progress. */
 final class ProviderCalls {
@@ -22,10 +23,8 @@ final class ProviderCalls {
     private static final Duration CREATE_RETRY = Duration.ofSeconds(4);
     private static final int CREATE_ATTEMPTS_MAX = 3;
 
-    /** Limits the calls about machines, so that a provider that hangs leaves room for the others. */
+    /** Limits a pool's calls about machines. */
     private static final int POOL_CALLS_MAX = 16;
-
-    private static final int CALLS_MAX = 48;
 
     private final Fleet fleet;
     private final Map<String, Pending> pending = new HashMap<>();
@@ -69,21 +68,38 @@ final class ProviderCalls {
     }
 
     private void send(Turn turn, Pool pool, Rental rental, ProviderCall call) {
+        // One call is left for the next list.
         if (!turn.now().isBefore(fleet.watch(rental).callAt)
-                && pending.size() < CALLS_MAX
-                && pending.values().stream()
-                                .filter(other -> other.pool().equals(pool.id()))
-                                .count()
-                        < POOL_CALLS_MAX) {
+                && inProgress(pool) < POOL_CALLS_MAX
+                && room(pool) > (inProgress(pool) == 0 ? 0 : 1)) {
             send(turn, pool, "machine/" + rental.id(), call);
         }
     }
 
     private void send(Turn turn, Pool pool, String id, ProviderCall call) {
-        if (pending.size() < IoCall.CallProvider.IN_FLIGHT_MAX
+        if (room(pool) > 0
                 && pending.putIfAbsent(id, new Pending(pool.id(), fleet.watch(pool), call, turn.now())) == null) {
             turn.io(new IoCall.CallProvider(id, pool.spec().account(), call));
         }
+    }
+
+    /** Returns how many more calls a pool may send. Half of all are set aside in equal parts, so that hung providers cannot take them. */
+    private long room(Pool pool) {
+        var pools = fleet.pools();
+        int part = Math.max(1, IoCall.CallProvider.IN_FLIGHT_MAX / 2 / Math.max(1, pools.size()));
+        var busy = pending.values().stream().collect(Collectors.groupingBy(Pending::pool, Collectors.counting()));
+        long setAside = pools.stream()
+                .filter(other -> !other.id().equals(pool.id()))
+                .mapToLong(other -> Math.max(0, part - busy.getOrDefault(other.id(), 0L)))
+                .sum();
+        long free = IoCall.CallProvider.IN_FLIGHT_MAX - pending.size();
+        return Math.min(free, Math.max(free - setAside, part - inProgress(pool)));
+    }
+
+    private long inProgress(Pool pool) {
+        return pending.values().stream()
+                .filter(call -> call.pool().equals(pool.id()))
+                .count();
     }
 
     /** Applies a result, and returns whether it calls for a survey at once. */
@@ -167,9 +183,14 @@ final class ProviderCalls {
                     }
                     health.failed(ProviderHealth.Step.CREATE, failure.message(), now);
                 }
-                fleet.rental(create.machineId())
-                        .filter(rental -> rental.phase() == Rental.Phase.REQUESTED)
-                        .ifPresent(rental -> createFailed(rental, failure.kind(), now));
+                fleet.rental(create.machineId()).ifPresent(rental -> {
+                    if (rental.phase() == Rental.Phase.REQUESTED) {
+                        createFailed(rental, failure.kind(), now);
+                    } else if (rental.starting() && failure.kind() == ProviderException.Kind.NO_CAPACITY) {
+                        // Some clouds list a machine before they find that they are sold out.
+                        fleet.put(rental.in(Rental.Phase.TERMINATING, now));
+                    }
+                });
             }
         }
     }

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -123,6 +125,14 @@ public final class ProviderHealth {
 
     public boolean listFailed() {
         return failures(Step.LIST) > 0;
+    }
+
+    /** Returns the most fundamental failure of each step, by the step's name in lower case. Only operators may see them. */
+    public Map<String, String> problems() {
+        var problems = new LinkedHashMap<String, String>();
+        failures.forEach(
+                (key, failure) -> problems.putIfAbsent(key.step().name().toLowerCase(Locale.ROOT), failure.message()));
+        return problems;
     }
 
     /** Returns the most fundamental failure. It quotes the provider, so only operators may see it. */

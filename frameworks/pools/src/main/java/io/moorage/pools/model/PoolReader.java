@@ -29,7 +29,7 @@ public final class PoolReader {
 
     private PoolReader() {}
 
-    /** Reads all fields but {@code kind}, {@code id} and {@code role}. */
+    /** Reads all fields but {@code kind}, {@code id}, {@code role} and the {@link #lifetime}. */
     public static PoolSpec read(String id, Role role, Cursor pool) {
         if (!id.matches("[a-z].*")) {
             pool.invalidAt("id", "Must start with a letter.");
@@ -68,6 +68,13 @@ public final class PoolReader {
                     spec.min());
         }
         return spec;
+    }
+
+    /** Reads the time after which the pool removes itself. */
+    public static Optional<Duration> lifetime(Cursor pool) {
+        return pool.has("removeAfterSeconds")
+                ? Optional.of(Duration.ofSeconds(pool.integer("removeAfterSeconds", SECONDS_MAX, 1, SECONDS_MAX)))
+                : Optional.empty();
     }
 
     private static ProviderAccount account(String id, Role role, Cursor pool) {

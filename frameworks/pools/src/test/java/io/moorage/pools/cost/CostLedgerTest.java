@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
+import io.moorage.api.machine.ProviderAccount;
 import io.moorage.api.machine.RentedAgent;
 import io.moorage.workload.state.StateStore;
 import java.time.Duration;
@@ -29,11 +30,11 @@ final class CostLedgerTest {
 
     @Test
     void shouldDeleteOldHours() {
-        ledger.charge("p", 2, Map.of(), NOW.minusSeconds(7200), NOW);
+        ledger.charge(pool("p"), 2, Map.of(), NOW.minusSeconds(7200), NOW);
         ledger.store(NOW);
         assertThat(ledger.rows(NOW.minusSeconds(3600), NOW).getFirst().amount()).isEqualTo(new CostLedger.Amount(1, 2));
         var later = NOW.plus(CostLedger.RETENTION);
-        ledger.charge("q", 2, Map.of(), later.minusSeconds(60), later);
+        ledger.charge(pool("q"), 2, Map.of(), later.minusSeconds(60), later);
         ledger.store(later);
         assertThat(ledger.rows(Instant.MIN, Instant.MAX))
                 .extracting(CostLedger.Row::pool)
@@ -43,14 +44,18 @@ final class CostLedgerTest {
     @Test
     void shouldLimitRolesAndRecords() {
         for (int i = 0; i < 150; i++) {
-            ledger.charge("p", 1, Map.of("r" + i, 1.0), NOW.minusSeconds(3600), NOW);
+            ledger.charge(pool("p"), 1, Map.of("r" + i, 1.0), NOW.minusSeconds(3600), NOW);
         }
         assertThat(ledger.rows(Instant.MIN, NOW)).hasSize(CostLedger.ROLES_MAX + 1);
         for (int i = 0; i < 10; i++) {
-            ledger.charge("q" + i, 1, Map.of(), NOW.minus(Duration.ofHours(2100)), NOW.minusSeconds(3600));
+            ledger.charge(pool("q" + i), 1, Map.of(), NOW.minus(Duration.ofHours(2100)), NOW.minusSeconds(3600));
         }
         ledger.store(NOW);
         assertThat(ledger.rows(Instant.MIN, NOW.minus(Duration.ofHours(2001)))).isEmpty();
         assertThat(ledger.rows(Instant.MIN, NOW.minus(Duration.ofHours(1999)))).isNotEmpty();
+    }
+
+    private static ProviderAccount pool(String id) {
+        return new ProviderAccount("fake", id, Map.of(), Role.DEFAULT, Map.of());
     }
 }
