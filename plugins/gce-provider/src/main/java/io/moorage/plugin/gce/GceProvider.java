@@ -105,16 +105,23 @@ public final class GceProvider implements NodeProvider {
         var action = "terminate machine '%s'".formatted(machineId);
         var name = Instances.name(machineId);
         call(context, action, zone -> {
-            if (zone.get(name)
-                    .flatMap(instance -> Instances.machine(context, instance))
-                    .isPresent()) {
-                delete(zone, name, action);
+            var own = zone.get(name)
+                    .filter(instance -> Instances.machine(context, instance).isPresent());
+            if (own.isPresent()) {
+                try {
+                    delete(zone, name, action);
+                } catch (ProviderException e) {
+                    // A deletion takes a minute, and the pool repeats it for as long as the instance is listed.
+                    if (e.kind() != Kind.THROTTLED || !Instances.isStopping(own.get())) {
+                        throw e;
+                    }
+                }
             }
             return name;
         });
     }
 
-    private static void delete(ZoneClient zone, String name, String action) throws IOException, ProviderException {
+    private static void delete(ZoneClient zone, String name, String action) throws ProviderException {
         Operation operation;
         try {
             operation = zone.delete(name);
@@ -122,7 +129,7 @@ public final class GceProvider implements NodeProvider {
             if (Failures.hasStatus(e, 404)) {
                 return;
             }
-            throw e;
+            throw Failures.of(action, e);
         }
         try {
             operation = zone.await(operation, DELETE_WAIT);

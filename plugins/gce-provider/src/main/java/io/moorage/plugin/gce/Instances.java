@@ -45,7 +45,11 @@ final class Instances {
                         id, instance.getName(), state(instance), Objects.toString(instance.getStatusMessage(), "")));
     }
 
-    /** No status means that the instance is gone: a TERMINATED one is only stopped, and its disk is billed until the pool deletes it. */
+    static boolean isStopping(Instance instance) {
+        return "STOPPING".equals(instance.getStatus()) || "DEPROVISIONING".equals(instance.getStatus());
+    }
+
+    /** A TERMINATED instance is only stopped, and its disk is billed until the pool deletes it. */
     private static State state(Instance instance) {
         return switch (String.valueOf(instance.getStatus())) {
             case "PENDING", "PROVISIONING", "STAGING" -> State.STARTING;

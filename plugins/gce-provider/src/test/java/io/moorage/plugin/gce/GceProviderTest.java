@@ -201,6 +201,8 @@ class GceProviderTest extends ProviderFaultContract {
 
         cloud.on(request -> request.is("DELETE", ""), Response.error(400, "resourceNotReady", "Busy."));
         assertFails(Kind.THROTTLED, "Busy", () -> provider().delete(pool(), "m"));
+        cloud.instances.get("m").put("status", "STOPPING");
+        provider().delete(pool(), "m");
         cloud.on(request -> request.is("DELETE", ""), Response.error(404, "notFound", "Gone."));
         provider().delete(pool(), "m");
         cloud.heal();
