@@ -64,7 +64,9 @@ record Account(Map<String, String> settings) {
         var signer = new HttpCredentialsAdapter(credentials());
         var builder = new Compute.Builder(new NetHttpTransport(), GsonFactory.getDefaultInstance(), request -> {
             signer.initialize(request);
-            request.setConnectTimeout(CONNECT_TIMEOUT_MILLIS)
+            // After a status 401, the signer would ask the key's token_uri for another token.
+            request.setUnsuccessfulResponseHandler(null)
+                    .setConnectTimeout(CONNECT_TIMEOUT_MILLIS)
                     .setReadTimeout(READ_TIMEOUT_MILLIS)
                     .setNumberOfRetries(0)
                     .setLoggingEnabled(false);

@@ -41,6 +41,7 @@ final class FakeGce implements AutoCloseable {
     volatile Function<Request, Response> handler = this::respond;
     volatile Predicate<String> visible = name -> true;
     volatile int pageSize = 500;
+    volatile boolean tokenRequested;
 
     /** The error with which the next operations end. */
     volatile Optional<Failure> operationFailure = Optional.empty();
@@ -78,6 +79,10 @@ final class FakeGce implements AutoCloseable {
 
     FakeGce() throws IOException {
         server.createContext("/", this::serve);
+        server.createContext("/token", exchange -> {
+            tokenRequested = true;
+            exchange.close();
+        });
         server.start();
     }
 

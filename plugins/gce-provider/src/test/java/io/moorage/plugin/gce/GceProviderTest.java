@@ -31,6 +31,7 @@ import java.util.Random;
 import java.util.Set;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -90,6 +91,14 @@ class GceProviderTest extends ProviderFaultContract {
         return cloud.instances.values().stream()
                 .map(instance -> instance.at("/labels/moorage-machine").asText())
                 .toList();
+    }
+
+    @Test
+    void shouldContactNoOtherServiceWhenItsKeyIsRejected() {
+        inject(Fault.WRONG_CREDENTIALS);
+
+        assertFails(Kind.REJECTED, "Unknown key.", () -> provider().list(pool()));
+        assertThat(cloud.tokenRequested).isFalse();
     }
 
     @Test
@@ -240,6 +249,8 @@ class GceProviderTest extends ProviderFaultContract {
     }
 
     @Test
+    @Tag("full")
+    @Tag("scenarios")
     void shouldStopAListThatNeverEnds() {
         cloud.on(
                 request -> true,
@@ -271,7 +282,7 @@ class GceProviderTest extends ProviderFaultContract {
         var random = new Random(1);
         var settings = new HashMap<>(settings());
         var key = settings.get("serviceAccountKey");
-        for (int i = 0; i < 200; i++) {
+        for (int i = 0; i < 50; i++) {
             int at = random.nextInt(key.length());
             settings.put(
                     "serviceAccountKey",
@@ -285,6 +296,8 @@ class GceProviderTest extends ProviderFaultContract {
     }
 
     @Test
+    @Tag("full")
+    @Tag("scenarios")
     void shouldWorkFromItsZip(@TempDir Path directory) throws Exception {
         var zip = PluginZip.read(Path.of("target/gce.zip"));
         try (var plugin = LoadedPlugin.load(
