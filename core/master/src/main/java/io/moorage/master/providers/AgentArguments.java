@@ -1,5 +1,6 @@
 package io.moorage.master.providers;
 
+import io.moorage.api.machine.NodeProvider;
 import io.moorage.api.machine.ProviderCall;
 import io.moorage.api.machine.ProviderException;
 import io.moorage.codec.Sha256;
@@ -30,8 +31,8 @@ public record AgentArguments(
         boolean mesh) {
     private static final int TOKEN_ID_BYTES = 8;
 
-    List<String> of(String cluster, ProviderCall.CreateMachine call, boolean reachesLoopback) throws ProviderException {
-        var masters = masters(reachesLoopback);
+    List<String> of(String cluster, ProviderCall.CreateMachine call, NodeProvider provider) throws ProviderException {
+        var masters = masters(provider.reachesLoopback());
         var arguments = new ArrayList<String>();
         if (trust.isPresent()) {
             var fingerprint = Certificates.fingerprint(trust.get().authority().certificate());
@@ -44,7 +45,7 @@ public record AgentArguments(
             }
         }
         // A host has room for one member of the mesh, so agents on the master's own host stay outside.
-        if (mesh && !reachesLoopback) {
+        if (mesh && !provider.name().equals("local")) {
             arguments.add("--mesh");
         }
         arguments.add("--resources=" + call.type().resources().toString().replace("; ", ";"));

@@ -169,7 +169,7 @@ public final class NodeProviders implements AutoCloseable {
 
     private Machine create(NodeProvider provider, ProviderContext context, ProviderCall.CreateMachine call)
             throws ProviderException {
-        var agent = arguments.of(context.cluster(), call, provider.reachesLoopback());
+        var agent = arguments.of(context.cluster(), call, provider);
         var machine = provider.create(
                 context,
                 new MachineRequest(
