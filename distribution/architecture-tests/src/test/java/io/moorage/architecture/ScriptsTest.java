@@ -50,13 +50,14 @@ class ScriptsTest {
                         "distribution/vm-tests/guest/cgroups",
                         "distribution/vm-tests/guest/control",
                         "distribution/vm-tests/guest/package",
+                        "distribution/vm-tests/guest/slurm",
                         "examples/build-web-image.sh",
                         "examples/pool/run.sh")
                 .directory(root.toFile())
                 .redirectErrorStream(true);
         try (var files = Files.walk(root.resolve("frameworks/engines/src/main/resources"))) {
             files.map(Path::toString)
-                    .filter(path -> path.matches(".*(\\.sh|-install|/bin/[a-z]+)"))
+                    .filter(path -> path.matches(".*(\\.sh|-install|/bin/[a-z-]+)"))
                     .forEach(shellcheck.command()::add);
         }
 

@@ -58,8 +58,10 @@ class FlinkFaultsTest {
     void shouldWriteEveryRecordExactlyOnce() throws Exception {
         // given
         start();
+        checkOtherTenant();
 
         // when
+        survive("a cancelled job", this::cancel);
         survive("a killed JobManager", () -> kill(JOB_MANAGER));
         survive("an upgrade", () -> upgrade("v1"));
         survive("a master failover", this::failOver);
@@ -71,7 +73,7 @@ class FlinkFaultsTest {
         survive("an upgrade that fails", this::failUpgrade);
         survive("a paused JobManager", this::pause);
         survive("a drain of the TaskManager's host", () -> drain(TASK_MANAGER));
-        survive("a cancelled job", this::cancel);
+
         survive("a killed controller", () -> kill(CONTROLLER));
         survive("a partition of the TaskManager's host", () -> partition(TASK_MANAGER, true));
         survive("a killed JobManager and TaskManager", () -> kill(JOB_MANAGER, TASK_MANAGER));
@@ -101,7 +103,6 @@ class FlinkFaultsTest {
         assertThat(faults).isEqualTo(20);
         System.out.printf(
                 "%d records, each once.%n%s", count, cluster.team().output("moor describe stream; moor store"));
-        checkOtherTenant();
     }
 
     private void start() throws Exception {
@@ -215,8 +216,8 @@ class FlinkFaultsTest {
         cluster.operator().output("moor mark-gone " + host.name());
         awaitComponents();
         cluster.replace(host);
-        host.output("moor plugin install firewall");
         awaitAgents();
+        host.output("moor plugin install firewall");
     }
 
     private void pause() {

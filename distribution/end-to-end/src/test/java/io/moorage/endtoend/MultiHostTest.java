@@ -36,6 +36,7 @@ class MultiHostTest {
             "flink.json",
             "hadoop.json",
             "ingress.yaml",
+            "kafka.yaml",
             "ray.json",
             "spark-dispatcher.yaml",
             "stack.yaml",

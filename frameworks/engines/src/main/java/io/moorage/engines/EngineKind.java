@@ -103,7 +103,13 @@ record EngineKind(Clusters clusters, Controller controller, Notifier notifier) i
         checkSize(definition.node(), "uris");
         // ClusterReader rejects unknown fields, after it has merged the definition with its template.
         definition.node().fieldNames().forEachRemaining(definition::get);
-        var template = template(definition);
+        // The template of a later release would restart an unchanged cluster.
+        var template = clusters.find(change.id())
+                .filter(stored -> stored.phase() == Cluster.Phase.ACTIVE
+                        && !clusters.hasGivenUp(stored)
+                        && stored.definition().equals(definition.node()))
+                .map(Cluster::template)
+                .orElseGet(() -> template(definition));
         var spec = ClusterReader.read(template, definition.node(), definition.problems());
         if (!definition.problems().all().isEmpty()) {
             return () -> {};

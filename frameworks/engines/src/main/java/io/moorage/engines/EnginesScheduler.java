@@ -85,8 +85,9 @@ final class EnginesScheduler extends BundledScheduler {
 
     @Override
     public boolean acceptsWhenFull(Request request, Instant now) {
-        // Records have their own limits, and running jobs need them for every checkpoint.
-        return request.path().equals(RecordRoutes.PATH) || KindRoutes.addsNothing(kind, new Turn(now, 0), request);
+        return request.path().equals(RecordRoutes.PATH)
+                ? new RecordRoutes(clusters, new Turn(now, 0)).isModest(request)
+                : KindRoutes.addsNothing(kind, new Turn(now, 0), request);
     }
 
     @Override

@@ -51,13 +51,16 @@ record JobReport(JsonNode status, boolean current, Instant now) {
         };
     }
 
-    /** Returns the current step or problem. The time of a step changes, so that {@code moor run} keeps waiting. */
+    /** Returns the current step or problem. The time of a step changes until its limit, so that {@code moor run} waits that long. */
     Optional<String> message() {
         if (!current) {
             return stall().or(() -> Optional.of("Starting the job"));
         }
+        long limit = status.path("stepSeconds").asLong();
         long seconds = Duration.between(time("since"), now).toSeconds() / STEP_SECONDS * STEP_SECONDS;
-        var elapsed = state() == Workload.State.STARTING && seconds > 0 ? " (%d s)".formatted(seconds) : "";
+        var elapsed = state() == Workload.State.STARTING && seconds > 0
+                ? seconds > limit ? " (over %d s)".formatted(limit) : " (%d s)".formatted(seconds)
+                : "";
         return Optional.of(text("message"))
                 .filter(text -> !text.isEmpty())
                 .map(text -> text + elapsed)

@@ -26,6 +26,7 @@ record RecordRoutes(Clusters clusters, Turn turn) {
 
     private static final int KEY_LENGTH_MAX = 200;
     private static final int ADDRESSES_MAX = 500;
+    private static final int CHARS_WHEN_FULL_MAX = 32 * 1024;
     private static final String TASK_PRINCIPAL = "task:";
 
     Response answer(Request request) {
@@ -42,6 +43,15 @@ record RecordRoutes(Clusters clusters, Turn turn) {
         } catch (RejectedException rejected) {
             return rejected.response();
         }
+    }
+
+    /** Returns whether a request is accepted although the plugin's state is full. Running jobs need that for every checkpoint. */
+    boolean isModest(Request request) {
+        return !(Call.of(request).body() instanceof Parsed.Document(var body))
+                || (body.path("put").isEmpty() && body.path("addresses").isEmpty())
+                || request.body().length()
+                                + clusters.records().chars(body.path("engine").asText())
+                        <= CHARS_WHEN_FULL_MAX;
     }
 
     private Response read(Call call) {

@@ -167,6 +167,10 @@ class ConversionTest {
         upgraded.converge();
         var head = upgraded.task("head-0").info();
 
+        upgraded.host.request("POST", EngineHost.PATH, "{'id': 'c', 'template': 'ray'}");
+        upgraded.converge();
+        assertThat(upgraded.task("head-0").info()).isEqualTo(head);
+
         var response = upgraded.put("'template': 'ray', 'stopTimeout': '10s', 'instances': 2");
         upgraded.converge();
         assertThat(SchedulerHost.json(response).at("/warnings/0").asText())

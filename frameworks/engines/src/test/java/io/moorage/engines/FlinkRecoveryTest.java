@@ -122,6 +122,13 @@ class FlinkRecoveryTest {
     }
 
     @Test
+    void shouldTellTheControllerWhichVariablesAreSecrets() {
+        run(JOB + ", 'env': {'PASSWORD': {'secret': 'kafka'}, 'PLAIN': 'text'}");
+
+        assertThat(engines.env("job-0").get("JOB")).contains("\"secretVariables\":[\"PASSWORD\"]");
+    }
+
+    @Test
     void shouldRejectDefinitionsThatCannotWork() {
         Map.of(
                         "'template': 'ray', 'job': {'jar': 'https://a.example/b'}",

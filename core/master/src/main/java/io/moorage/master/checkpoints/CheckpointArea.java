@@ -76,7 +76,7 @@ public final class CheckpointArea implements StoreArea, AutoCloseable {
         if (!store.isShared() && !master.peers().others().isEmpty()) {
             throw new HttpException(
                     409,
-                    "Several masters need a shared store for checkpoints. Ask an operator to run 'moor setup --store', or to give all masters --archive.");
+                    "Several masters need a shared store for checkpoints. Ask an operator to run 'moor setup --store', or set Flink's 'execution.checkpointing.dir' or 'highAvailability: false'.");
         }
         if (store.ownUsableBytes().orElse(Long.MAX_VALUE) < bytes + DISK_RESERVE_BYTES) {
             throw new HttpException(

@@ -7,6 +7,7 @@ import io.moorage.api.bundle.BundleManifest;
 import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.json.JsonText;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -33,6 +34,15 @@ public final class JobField {
     static void addTo(ObjectNode component, JsonNode job) {
         var sorted = new TreeMap<String, JsonNode>();
         job.forEachEntry(sorted::put);
+        var secrets = JsonText.object().putArray("names");
+        component
+                .path("env")
+                .propertyStream()
+                .filter(variable -> variable.getValue().isObject())
+                .map(Map.Entry::getKey)
+                .sorted()
+                .forEach(secrets::add);
+        sorted.put("secretVariables", secrets);
         component
                 .withObjectProperty("env")
                 .put("JOB", JsonText.object().setAll(sorted).toString());

@@ -58,6 +58,14 @@ public final class EngineRecords {
         return !below(engine + "/").isEmpty();
     }
 
+    /** Returns the size of all of an engine's records. */
+    public long chars(String engine) {
+        return below(engine + "/").entrySet().stream()
+                .mapToLong(entry ->
+                        entry.getKey().length() + entry.getValue().value().length())
+                .sum();
+    }
+
     public Optional<String> get(String engine, String component, String key) {
         return records.get(engine + "/" + component + "/" + key).map(Text::value);
     }

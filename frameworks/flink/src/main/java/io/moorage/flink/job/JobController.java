@@ -16,7 +16,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.apache.flink.api.common.JobID;
-import org.apache.flink.configuration.CheckpointingOptions;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.configuration.GlobalConfiguration;
 import org.apache.flink.core.execution.RecoveryClaimMode;
@@ -40,6 +39,7 @@ public final class JobController {
     private final Lease lease;
     private final JobSettings job;
     private final JobFiles files;
+    private final String version;
     private final StatusWriter status;
     private final HttpClient http = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
@@ -62,7 +62,8 @@ public final class JobController {
         job = JobSettings.ofThisTask();
         var view = task.read("", false, Duration.ofMinutes(10));
         files = new JobFiles(new Path(RecoveryServicesFactory.location(config, view), "job"));
-        status = new StatusWriter(lease, config.get(CheckpointingOptions.CHECKPOINTING_INTERVAL, Duration.ZERO));
+        version = files.version(lease.version(), job.secretValues());
+        status = new StatusWriter(lease, version, job.timeout());
     }
 
     public static void main(String[] ignored) throws IOException, InterruptedException {
@@ -86,7 +87,7 @@ public final class JobController {
     private void tick() throws IOException, InterruptedException {
         var view = task.read(RecoveryServicesFactory.COMPONENT, true, Duration.ZERO);
         var run = Optional.ofNullable(view.records().get(Run.KEY)).map(text -> Json.read(text, Run.class));
-        var wanted = new Run.Point(files.version(lease.version()), job.from(), "");
+        var wanted = new Run.Point(version, job.from(), "");
         var revision = lease.revision();
         boolean rejected = status.rejection(revision).isPresent();
         compiled = compiled || (!rejected && files.isStored(wanted.version()));
@@ -130,7 +131,7 @@ public final class JobController {
     }
 
     private boolean isOverdue() {
-        return waited.compareTo(job.timeout()) > 0;
+        return waited.compareTo(job.timeout().plus(status.checkpointInterval())) > 0;
     }
 
     private void perform(JobPlanner planner, JobPlanner.Step step, Optional<Run> run, Optional<FlinkRest> rest)
@@ -147,9 +148,7 @@ public final class JobController {
             case SUBMIT -> submit(step.start().orElseThrow(), run, require(rest));
             case STOP -> stop(run.orElseThrow().jobId(), require(rest));
             case CANCEL -> require(rest).cancel(run.orElseThrow().jobId());
-            case REJECT ->
-                status.reject(
-                        planner.revision(), causeOfFailure(run.orElseThrow().jobId(), require(rest)));
+            case REJECT -> status.reject(planner.revision(), causeOfFailure(run.orElseThrow(), require(rest)));
         }
     }
 
@@ -157,7 +156,11 @@ public final class JobController {
         return rest.orElseThrow(() -> new IOException("No JobManager leads."));
     }
 
-    private String causeOfFailure(String jobId, FlinkRest rest) throws IOException, InterruptedException {
+    private String causeOfFailure(Run run, FlinkRest rest) throws IOException, InterruptedException {
+        if (run.finished()) {
+            return "The previous job has finished or was stopped by hand. Set 'job.from' to its savepoint, or to 'none'.";
+        }
+        var jobId = run.jobId();
         return rest.result(jobId)
                 .or(() -> status.lastFailureOf(jobId))
                 .orElse(
@@ -182,8 +185,8 @@ public final class JobController {
 
     private void submit(Run.Start start, Optional<Run> previous, FlinkRest rest)
             throws IOException, InterruptedException {
-        var version = start.point().version();
-        if (previous.filter(run -> run.start().point().version().equals(version))
+        var submitted = start.point().version();
+        if (previous.filter(run -> run.start().point().version().equals(submitted))
                 .isPresent()) {
             if (resubmittedAt
                     .filter(at -> System.nanoTime() - at < RESUBMIT_PAUSE.toNanos())
@@ -194,7 +197,10 @@ public final class JobController {
         }
         var local = Files.createTempDirectory("submit");
         try {
-            var graph = files.load(version, local);
+            var graph = files.load(submitted, local);
+            status.checkpointInterval(graph.getCheckpointingSettings()
+                    .getCheckpointCoordinatorConfiguration()
+                    .getCheckpointInterval());
             graph.setJobID(new JobID());
             graph.getJobConfiguration().setString(Run.START, Json.write(start));
             var snapshot = start.point().snapshot();

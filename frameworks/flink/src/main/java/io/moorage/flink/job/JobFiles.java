@@ -1,5 +1,9 @@
 package io.moorage.flink.job;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.moorage.flink.client.Json;
+import io.moorage.flink.client.Masters;
 import io.moorage.flink.recovery.Run;
 import java.io.DataInputStream;
 import java.io.File;
@@ -12,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.flink.core.fs.FileSystem;
@@ -25,9 +30,25 @@ import org.apache.flink.util.InstantiationUtil;
 record JobFiles(Path root) {
     private static final String METADATA = "_metadata";
 
-    /** Returns the location of a compiled version. */
-    String version(String digest) {
-        return new Path(root, "versions/" + digest).toString();
+    /** Returns the location of a compiled version. It contains the secrets that the job has read, so it depends on them. */
+    String version(String digest, List<String> secrets) throws IOException {
+        var name = secrets.isEmpty()
+                ? digest
+                : UUID.nameUUIDFromBytes(
+                                Json.write(List.of(salt(), digest, secrets)).getBytes(UTF_8))
+                        .toString();
+        return new Path(root, "versions/" + name).toString();
+    }
+
+    /** More users can read a version's name than these files, so the name must not help to guess a secret. */
+    private String salt() throws IOException {
+        var file = new Path(root, "salt");
+        if (!root.getFileSystem().exists(file)) {
+            try (var out = root.getFileSystem().create(file, FileSystem.WriteMode.OVERWRITE)) {
+                out.write(UUID.randomUUID().toString().getBytes(UTF_8));
+            }
+        }
+        return Masters.text(root.getFileSystem().open(file));
     }
 
     Path checkpoints() {

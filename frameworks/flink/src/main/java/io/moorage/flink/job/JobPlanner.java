@@ -2,6 +2,7 @@ package io.moorage.flink.job;
 
 import io.moorage.flink.recovery.Run;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -74,6 +75,13 @@ record JobPlanner(Run.Point wanted, String revision, boolean rejected, boolean c
                 .filter(any -> !finished);
         long number = run.start().number();
         if (finished ? !rejected && !point.version().equals(wanted.version()) : isOutdated(run)) {
+            // To Flink, a job that was stopped by hand has finished too. Starting it without state would repeat its
+            // output.
+            if (finished
+                    && !wanted.from().equals(NO_STATE)
+                    && List.of("", point.from()).contains(wanted.from())) {
+                return Step.of(Action.REJECT);
+            }
             return compiled ? submit(number, resume(latest), latest) : Step.of(Action.COMPILE);
         }
         if (!finished && isOnTrial(run) && !rejected) {

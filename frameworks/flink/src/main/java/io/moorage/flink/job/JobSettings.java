@@ -40,6 +40,14 @@ record JobSettings(JsonNode json) {
         return Path.of("job", Integer.toString(number), "content").toAbsolutePath();
     }
 
+    /** Returns the values of the task's variables that are secrets. */
+    List<String> secretValues() {
+        return json.path("secretVariables")
+                .valueStream()
+                .map(name -> Task.variable(name.asText()))
+                .toList();
+    }
+
     String from() {
         return json.path("from").asText();
     }

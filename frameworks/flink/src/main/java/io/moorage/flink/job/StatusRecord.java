@@ -6,6 +6,7 @@ package io.moorage.flink.job;
  * @param since when the message last changed
  * @param progressAt when the job last completed a checkpoint without having failed shortly before; 0 if none is expected
  * @param patienceSeconds how long after that it counts as stalled
+ * @param stepSeconds how long one step of a start may take
  */
 record StatusRecord(
         String revision,
@@ -16,6 +17,7 @@ record StatusRecord(
         long checkpointAt,
         long progressAt,
         long patienceSeconds,
+        long stepSeconds,
         long restarts,
         String lastError) {
     enum State {

@@ -15,26 +15,39 @@ final class StatusWriter {
     private static final String STATUS = "status";
     private static final String RESTARTS = "restarts";
     private static final String REJECTED = "rejected";
+    private static final String INTERVAL = "interval";
     private static final int CAUSE_LENGTH_MAX = 700;
 
     /** A job that fails more often than this is not making progress, even if it completes checkpoints in between. */
     private static final Duration STABLE_AFTER = Duration.ofSeconds(30);
 
     private final Lease lease;
-    private final Duration patience;
+    private final String version;
+    private final Duration timeout;
     private String lastProblem = "";
 
     /** A submission of the definition that has failed. */
-    record Rejection(String revision, String cause) {}
+    record Rejection(String revision, String version, String cause) {}
 
-    StatusWriter(Lease lease, Duration checkpointInterval) {
+    StatusWriter(Lease lease, String version, Duration timeout) {
         this.lease = lease;
-        patience = checkpointInterval.multipliedBy(3).plus(STABLE_AFTER.multipliedBy(2));
+        this.version = version;
+        this.timeout = timeout;
+    }
+
+    /** Returns the time between the checkpoints of the job that was submitted last. Its program may have set it. */
+    Duration checkpointInterval() {
+        return Duration.ofMillis(lease.get(INTERVAL).map(Long::parseLong).orElse(0L));
+    }
+
+    void checkpointInterval(long millis) throws IOException {
+        lease.put(INTERVAL, Long.toString(millis));
     }
 
     Optional<String> rejection(String revision) {
         return read(REJECTED, Rejection.class)
-                .filter(rejection -> rejection.revision().equals(revision))
+                .filter(rejection -> rejection.revision().equals(revision)
+                        && rejection.version().equals(version))
                 .map(Rejection::cause);
     }
 
@@ -43,7 +56,8 @@ final class StatusWriter {
         var text = cause.strip().replaceAll("\\s+", " ");
         lease.put(
                 REJECTED,
-                Json.write(new Rejection(revision, text.substring(0, Math.min(text.length(), CAUSE_LENGTH_MAX)))));
+                Json.write(new Rejection(
+                        revision, version, text.substring(0, Math.min(text.length(), CAUSE_LENGTH_MAX)))));
     }
 
     void observe(String jobId, String session, List<FlinkRest.Failure> failures) throws IOException {
@@ -72,12 +86,13 @@ final class StatusWriter {
 
     void report(JobPlanner planner, JobPlanner.Step step, Optional<Run> run) throws IOException {
         var before = read(STATUS, StatusRecord.class)
-                .orElse(new StatusRecord("", StatusRecord.State.STARTING, "", 0, 0, 0, 0, 0, 0, ""));
+                .orElse(new StatusRecord("", StatusRecord.State.STARTING, "", 0, 0, 0, 0, 0, 0, 0, ""));
         var cause = rejection(planner.revision());
         long now = System.currentTimeMillis();
         var checkpoint = run.flatMap(Run::checkpoint);
         long checkpointAt = checkpoint.map(Run.Snapshot::timeMillis).orElse(before.checkpointAt());
         long progressAt = progressAt(before, planner.revision(), checkpointAt, now);
+        var patience = checkpointInterval().multipliedBy(3).plus(STABLE_AFTER.multipliedBy(2));
         var state = state(planner, step, run);
         // After a submission that has not restarted the job, only a further checkpoint shows that it works.
         if (state == StatusRecord.State.RUNNING
@@ -88,7 +103,10 @@ final class StatusWriter {
             state = StatusRecord.State.STARTING;
         }
         var message = switch (state) {
-            case STARTING -> activity(planner, step, run);
+            case STARTING ->
+                cause.filter(any -> run.isPresent())
+                        .map(text -> "Returning to the previous version, because the new one failed: " + text)
+                        .orElseGet(() -> activity(step));
             case RUNNING -> "";
             case FINISHED -> "The job has finished.";
             case FAILED ->
@@ -114,6 +132,7 @@ final class StatusWriter {
                         checkpointAt,
                         finished ? 0 : progressAt,
                         patience.toSeconds(),
+                        timeout.plus(checkpointInterval()).toSeconds(),
                         restarts().total(),
                         restarts().cause())));
     }
@@ -146,10 +165,7 @@ final class StatusWriter {
         return planner.rejected() && !returning ? StatusRecord.State.FAILED : StatusRecord.State.STARTING;
     }
 
-    private static String activity(JobPlanner planner, JobPlanner.Step step, Optional<Run> run) {
-        if (planner.rejected() && run.isPresent()) {
-            return "Returning to the previous version";
-        }
+    private static String activity(JobPlanner.Step step) {
         return switch (step.action()) {
             case COMPILE -> "Compiling the job";
             case STOP -> "Stopping the job with a savepoint";

@@ -145,8 +145,18 @@ class JobPlannerTest {
                         .afterEnd(finished(PROVEN), NONE)
                         .action())
                 .isEqualTo(Action.WAIT);
-        assertThat(wanting(NEW).afterEnd(finished(PROVEN), NONE).start())
-                .contains(new Start(5, "r1", NEW, Optional.empty()));
+        var afresh = new Point("new", "none", "");
+        assertThat(wanting(afresh).afterEnd(finished(PROVEN), NONE).start())
+                .contains(new Start(5, "r1", afresh, Optional.empty()));
+    }
+
+    @Test
+    void shouldNotSilentlyDropTheStateOfAJobThatWasStoppedByHand() {
+        assertThat(wanting(NEW).afterEnd(finished(PROVEN), NONE).action()).isEqualTo(Action.REJECT);
+        assertThat(rejecting(NEW).afterEnd(finished(PROVEN), NONE).action()).isEqualTo(Action.WAIT);
+        assertThat(submitted(wanting(new Point("new", "s3://mine", "")).afterEnd(finished(PROVEN), NONE))
+                        .snapshot())
+                .isEqualTo("s3://mine");
     }
 
     @Test

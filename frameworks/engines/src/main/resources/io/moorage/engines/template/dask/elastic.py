@@ -5,7 +5,7 @@ import contextlib
 import os
 import time
 from pathlib import Path
-from typing import Union
+from typing import Any, Union
 
 from distributed import Scheduler, Worker
 from distributed.core import Status
@@ -33,7 +33,7 @@ class Scatters:
         self.polled = float("-inf")
         scatter, running = scheduler.handlers["scatter"], scheduler.handlers["ncores_running"]
 
-        async def counted_scatter(**arguments):
+        async def counted_scatter(**arguments: Any) -> Any:
             self.calls += 1
             try:
                 return await scatter(**arguments)
@@ -41,7 +41,7 @@ class Scatters:
                 self.calls -= 1
 
         # A client that sends its data directly to the workers waits by repeating this request.
-        def counted_running(**arguments):
+        def counted_running(**arguments: Any) -> Any:
             threads = running(**arguments)
             if not threads:
                 self.polled = time.monotonic()
