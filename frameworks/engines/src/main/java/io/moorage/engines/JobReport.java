@@ -73,7 +73,7 @@ record JobReport(JsonNode status, boolean current, Instant now) {
                 time("progressAt").plusSeconds(status.path("patienceSeconds").asInt());
         return status.path("progressAt").asLong() == 0 || now.isBefore(deadline)
                 ? Optional.empty()
-                : Optional.of("The job has made no progress since %s. %s"
+                : Optional.of("The job has made no steady progress since %s. %s"
                         .formatted(time("progressAt"), cause())
                         .strip());
     }

@@ -301,13 +301,13 @@ class FlinkRecoveryTest {
             acquire(task("job"));
         }
 
-        assertThat(engines.field("/message")).contains("no progress since");
+        assertThat(engines.field("/message")).contains("no steady progress since");
         assertThat(host.get(EngineHost.PATH + "?view=rows&id=c")
                         .at("/workloads/0/status")
                         .asText())
                 .isEqualTo("unhealthy");
         assertThat(host.io().receiveNotifications(200))
                 .singleElement()
-                .satisfies(body -> assertThat(body.get("message").asText()).contains("no progress since"));
+                .satisfies(body -> assertThat(body.get("message").asText()).contains("no steady progress since"));
     }
 }
