@@ -92,6 +92,11 @@ final class ExecutorScheduler implements InverseOfferScheduler {
         return pool.contains(executorId);
     }
 
+    /** Returns whether an executor is connected, and not leaving. */
+    synchronized boolean stays(String executorId) {
+        return pool.in(Phase.CONNECTED).stream().anyMatch(member -> member.id().equals(executorId));
+    }
+
     synchronized void madeProgress() {
         pool.resetFailures();
     }
@@ -103,7 +108,7 @@ final class ExecutorScheduler implements InverseOfferScheduler {
         }
     }
 
-    /** Asks for the replacement of an executor that has begun to decommission itself. */
+    /** Asks for the replacement of an executor that its agent is stopping. */
     synchronized void evacuating(SchedulerDriver driver, String executorId) {
         if (pool.advance(executorId, Phase.EVACUATING)) {
             updateDemand(driver);

@@ -2,7 +2,9 @@ package io.moorage.spark;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -35,6 +37,7 @@ import scala.jdk.javaapi.CollectionConverters;
 final class MoorageBackend extends CoarseGrainedSchedulerBackend {
     private static final Logger LOG = LoggerFactory.getLogger(MoorageBackend.class);
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration PEER_WAIT_MAX = Duration.ofMinutes(2);
     private static final long RECONCILE_SECONDS = 15;
     private static final long LOSS_REASON_SECONDS = 30;
 
@@ -175,14 +178,38 @@ final class MoorageBackend extends CoarseGrainedSchedulerBackend {
     @Override
     public Seq<String> decommissionExecutors(
             Tuple2<String, ExecutorDecommissionInfo>[] requests, boolean adjustTarget, boolean byExecutor) {
-        var accepted = super.decommissionExecutors(requests, adjustTarget, byExecutor);
-        if (byExecutor && decommissionsOnStop) {
-            for (var request : requests) {
-                LOG.info("Executor {} is being stopped. It finishes its tasks and moves its data.", request._1());
-                executors.evacuating(driver, request._1());
-            }
+        if (!byExecutor || !decommissionsOnStop) {
+            return super.decommissionExecutors(requests, adjustTarget, byExecutor);
         }
-        return accepted;
+        var wait = Collections.min(List.of(config.stopTimeout().orElseThrow().dividedBy(2), PEER_WAIT_MAX));
+        for (var request : requests) {
+            LOG.info("Executor {} is being stopped. It finishes its tasks and moves its data.", request._1());
+            executors.evacuating(driver, request._1());
+            evacuateSoon(request._1(), Instant.now().plus(wait));
+        }
+        return CollectionConverters.asScala(List.<String>of()).toSeq();
+    }
+
+    /** Spark gives an executor's data up if no other can take it at once, so this waits for one until the deadline. */
+    private void evacuateSoon(String executorId, Instant deadline) {
+        CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(() -> {
+            if (stopped || !executors.contains(executorId)) {
+                return;
+            }
+            if (Instant.now().isBefore(deadline)
+                    && !hasStayingBlockManager()
+                    && application.executorsWithData().contains(executorId)) {
+                evacuateSoon(executorId, deadline);
+            } else {
+                var reason = new ExecutorDecommissionInfo("Its agent is stopping it.", Option.empty());
+                decommissionExecutor(executorId, reason, false, false);
+            }
+        });
+    }
+
+    private boolean hasStayingBlockManager() {
+        return CollectionConverters.asJava(context.env().blockManager().master().getMemoryStatus()).keySet().stream()
+                .anyMatch(store -> executors.stays(store.executorId()));
     }
 
     private void removeEarlierAttempts(String attempt) {

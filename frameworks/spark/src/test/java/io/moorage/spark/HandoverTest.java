@@ -174,6 +174,7 @@ class HandoverTest extends SchedulerFixture {
         scheduler.connected("0");
         scheduler.reconcileUnsettled(driver);
         expect("reviveOffers");
+        assertThat(scheduler.stays("0")).isFalse();
         launchOn("b");
         report(0, TaskState.TASK_KILLED);
 
