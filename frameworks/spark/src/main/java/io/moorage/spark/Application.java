@@ -20,6 +20,9 @@ interface Application {
     /** Stops an idle executor at once, or lets a busy one finish its tasks and migrate its data. */
     void retire(String executorId, boolean idle);
 
+    /** Lets an executor that its agent is stopping finish its tasks and migrate its data. Does not block. */
+    void evacuate(String executorId);
+
     void executorExited(String executorId, boolean failed, String reason);
 
     /** Fails the running jobs and stops the application. */

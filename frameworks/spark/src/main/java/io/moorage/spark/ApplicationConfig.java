@@ -87,6 +87,9 @@ final class ApplicationConfig {
         } else {
             label(framework, "moorage.demand", "true");
         }
+        if (stopTimeout().isPresent()) {
+            framework.addCapabilities(Capability.newBuilder().setType(Capability.Type.TASK_KILLING_STATE));
+        }
         if (flag("executor.interruptible", false)) {
             label(framework, "moorage.machines.interruptible", "true");
         }

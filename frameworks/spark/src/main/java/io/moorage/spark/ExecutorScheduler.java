@@ -108,13 +108,6 @@ final class ExecutorScheduler implements InverseOfferScheduler {
         }
     }
 
-    /** Asks for the replacement of an executor that its agent is stopping. */
-    synchronized void evacuating(SchedulerDriver driver, String executorId) {
-        if (pool.advance(executorId, Phase.EVACUATING)) {
-            updateDemand(driver);
-        }
-    }
-
     /** Stops launching, and kills the executors that Spark cannot reach yet. */
     synchronized void shutDown(SchedulerDriver driver) {
         resize(driver, 0);
@@ -224,6 +217,11 @@ final class ExecutorScheduler implements InverseOfferScheduler {
                 // A lost executor has been replaced by the time its agent returns.
                 if (!pool.contains(executorId)) {
                     driver.killTask(status.getTaskId());
+                } else if (status.getState() == TaskState.TASK_KILLING) {
+                    // Only an application with a stop timeout receives this state.
+                    pool.advance(executorId, Phase.EVACUATING);
+                    updateDemand(driver);
+                    application.evacuate(executorId);
                 }
                 return;
             }

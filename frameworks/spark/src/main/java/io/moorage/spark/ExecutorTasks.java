@@ -30,7 +30,7 @@ final class ExecutorTasks {
      *
      * <p>Only the JVM may get SIGTERM: a Python worker that died before the JVM began to shut down would count as a failed
      * task. The JVM therefore runs in a session that the agent spares, and the shell forwards the signal. With a stop timeout,
-     * the shell sends Spark's signal for decommissioning instead.
+     * the shell sends the null signal instead, and the driver decommissions the executor.
      */
     private static final String SCRIPT = """
             export SPARK_HOME="${SPARK_HOME:-/opt/spark}" SPARK_LOCAL_DIRS="${SPARK_LOCAL_DIRS:-$MESOS_SANDBOX}"
@@ -137,9 +137,7 @@ final class ExecutorTasks {
     private Map<String, String> environment() {
         var environment = new TreeMap<>(Map.of("MOORAGE_SIGTERM", "session"));
         if (stopTimeout.isPresent()) {
-            environment.put(
-                    "MOORAGE_SPARK_STOP_SIGNAL",
-                    config.get("spark.executor.decommission.signal").orElse("PWR"));
+            environment.put("MOORAGE_SPARK_STOP_SIGNAL", "0");
         }
         if (container.isEmpty()) {
             // The agent's own runtime may be too new for Spark, or lack modules that it needs.

@@ -27,7 +27,6 @@ import org.apache.spark.scheduler.cluster.CoarseGrainedSchedulerBackend;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import scala.Option;
-import scala.Tuple2;
 import scala.collection.immutable.Map;
 import scala.collection.immutable.Seq;
 import scala.concurrent.Future;
@@ -168,41 +167,28 @@ final class MoorageBackend extends CoarseGrainedSchedulerBackend {
         for (var id : CollectionConverters.asJava(ids)) {
             executors.kill(driver, id);
             if (decommissionsOnStop) {
-                // Spark does not decommission an executor that it is killing, so the signal alone would have no effect.
+                // The executor gets no signal, and Spark does not decommission one that it is killing.
                 removeExecutor(id, new ExecutorExited(-1, false, "The driver stopped it."));
             }
         }
         return Future.successful(true);
     }
 
-    @Override
-    public Seq<String> decommissionExecutors(
-            Tuple2<String, ExecutorDecommissionInfo>[] requests, boolean adjustTarget, boolean byExecutor) {
-        if (!byExecutor || !decommissionsOnStop) {
-            return super.decommissionExecutors(requests, adjustTarget, byExecutor);
-        }
-        var wait = Collections.min(List.of(config.stopTimeout().orElseThrow().dividedBy(2), PEER_WAIT_MAX));
-        for (var request : requests) {
-            LOG.info("Executor {} is being stopped. It finishes its tasks and moves its data.", request._1());
-            executors.evacuating(driver, request._1());
-            evacuateSoon(request._1(), Instant.now().plus(wait));
-        }
-        return CollectionConverters.asScala(List.<String>of()).toSeq();
-    }
-
-    /** Spark gives an executor's data up if no other can take it at once, so this waits for one until the deadline. */
+    /**
+     * Spark gives an executor's data up if no other can take it at once, so this waits for one until the deadline. It also waits
+     * for an executor that is still starting, which Spark cannot decommission yet.
+     */
     private void evacuateSoon(String executorId, Instant deadline) {
         CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(() -> {
             if (stopped || !executors.contains(executorId)) {
                 return;
             }
-            if (Instant.now().isBefore(deadline)
+            boolean waits = Instant.now().isBefore(deadline)
                     && !hasStayingBlockManager()
-                    && application.executorsWithData().contains(executorId)) {
+                    && application.executorsWithData().contains(executorId);
+            var reason = new ExecutorDecommissionInfo("Its agent is stopping it.", Option.empty());
+            if (waits || !decommissionExecutor(executorId, reason, false, false)) {
                 evacuateSoon(executorId, deadline);
-            } else {
-                var reason = new ExecutorDecommissionInfo("Its agent is stopping it.", Option.empty());
-                decommissionExecutor(executorId, reason, false, false);
             }
         });
     }
@@ -300,6 +286,15 @@ final class MoorageBackend extends CoarseGrainedSchedulerBackend {
                 var reason = new ExecutorDecommissionInfo("Released for other work in the cluster.", Option.empty());
                 decommissionExecutor(executorId, reason, false, false);
             }
+        }
+
+        @Override
+        public void evacuate(String executorId) {
+            config.stopTimeout().ifPresent(timeout -> {
+                LOG.info("Executor {} is being stopped. It finishes its tasks and moves its data.", executorId);
+                evacuateSoon(
+                        executorId, Instant.now().plus(Collections.min(List.of(timeout.dividedBy(2), PEER_WAIT_MAX))));
+            });
         }
 
         @Override

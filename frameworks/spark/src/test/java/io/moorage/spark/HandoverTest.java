@@ -170,10 +170,10 @@ class HandoverTest extends SchedulerFixture {
         start(1);
         effects.clear();
 
-        scheduler.evacuating(driver, "0");
+        report(0, TaskState.TASK_KILLING);
         scheduler.connected("0");
         scheduler.reconcileUnsettled(driver);
-        expect("reviveOffers");
+        expect("reviveOffers", "evacuate 0");
         assertThat(scheduler.stays("0")).isFalse();
         launchOn("b");
         report(0, TaskState.TASK_KILLED);

@@ -124,6 +124,11 @@ abstract class SchedulerFixture {
         }
 
         @Override
+        public void evacuate(String executorId) {
+            effects.add("evacuate " + executorId);
+        }
+
+        @Override
         public void executorExited(String executorId, boolean failed, String reason) {
             effects.add("exited " + executorId);
         }
