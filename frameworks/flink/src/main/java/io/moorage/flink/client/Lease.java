@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
@@ -91,19 +92,23 @@ public final class Lease {
         thread.start();
     }
 
+    private Terms terms() {
+        return Objects.requireNonNull(terms.get());
+    }
+
     public boolean isValid() {
-        var current = terms.get();
+        var current = terms();
         return System.nanoTime() - current.sentAt() < current.duration().toNanos();
     }
 
     /** Returns a digest of the settings with which the task was launched. */
     public String version() {
-        return terms.get().version();
+        return terms().version();
     }
 
     /** Returns a text that changes with each submission of the definition. */
     public String revision() {
-        return version() + "/" + terms.get().submissions();
+        return version() + "/" + terms().submissions();
     }
 
     public Optional<String> get(String key) {
@@ -180,7 +185,7 @@ public final class Lease {
 
     private String expiry() {
         return "No master has renewed the lease for %d s."
-                .formatted(terms.get().duration().toSeconds());
+                .formatted(terms().duration().toSeconds());
     }
 
     private void lose(String cause) {

@@ -138,7 +138,7 @@ record JobFiles(Path root) {
                         .getCheckpointId();
                 found.add(new Run.Snapshot(id, directory.toString(), 0));
             } catch (FileNotFoundException incomplete) {
-                continue;
+                // A savepoint without its metadata has committed nothing.
             }
         }
         return found.stream().max(Comparator.comparingLong(Run.Snapshot::id));
