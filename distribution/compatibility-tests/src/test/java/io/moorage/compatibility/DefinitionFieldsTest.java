@@ -134,6 +134,7 @@ class DefinitionFieldsTest {
         var known = knownKeys(json -> {
             List.of("kind", "id", "role").forEach(json::get);
             PoolReader.read("pool", Role.DEFAULT, json);
+            PoolReader.lifetime(json);
             json.rejectUnknown();
         });
 
