@@ -127,7 +127,7 @@ final class CheckpointCatalog {
 
     /** Deletes this cluster's directories that are not in use. Those of another cluster may be needed for its restore. */
     void sweep(Predicate<String> inUse) throws IOException {
-        for (var entry : directories.entrySet()) {
+        for (var entry : Map.copyOf(directories).entrySet()) {
             var directory = entry.getKey();
             if (entry.getValue().clusterId().equals(clusterId) && !inUse.test(directory.id())) {
                 for (var file : list(directory).keySet()) {

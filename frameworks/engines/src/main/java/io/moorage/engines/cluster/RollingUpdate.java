@@ -39,7 +39,7 @@ record RollingUpdate(Stops stops, TaskFactory factory) {
                 .filter(Instance::ready)
                 .sorted(Comparator.comparing(Instance::pinned)
                         .thenComparing(task -> !task.idle())
-                        .thenComparing(task -> task.launch().index()))
+                        .thenComparingInt(task -> task.launch().index()))
                 .limit(Math.max(0, atOnce - away))
                 .forEach(task -> replace(task, component));
     }

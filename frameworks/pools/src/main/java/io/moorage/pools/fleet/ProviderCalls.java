@@ -92,7 +92,7 @@ final class ProviderCalls {
                 .filter(other -> !other.id().equals(pool.id()))
                 .mapToLong(other -> Math.max(0, part - busy.getOrDefault(other.id(), 0L)))
                 .sum();
-        long free = IoCall.CallProvider.IN_FLIGHT_MAX - pending.size();
+        long free = (long) IoCall.CallProvider.IN_FLIGHT_MAX - pending.size();
         return Math.min(free, Math.max(free - setAside, part - inProgress(pool)));
     }
 

@@ -58,7 +58,7 @@ def follow_scheduler(scheduler: Scheduler) -> PeriodicCallback:
     scatters = Scatters(scheduler)
 
     def target() -> int:
-        return max(scheduler.adaptive_target(), int(scatters.waiting()))
+        return int(max(scheduler.adaptive_target(), int(scatters.waiting())))
 
     def state(worker: str, elastic: bool) -> str:
         (permanent.discard if elastic else permanent.add)(worker)
