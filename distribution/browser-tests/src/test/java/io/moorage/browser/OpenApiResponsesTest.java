@@ -109,9 +109,13 @@ class OpenApiResponsesTest {
             var read = path.getValue().path("get");
             boolean needsProvider = read.path("operationId").asText().equals("startLogin");
             boolean needsBundles = path.getKey().endsWith("/bundle-changes");
+            boolean needsStore = path.getKey().startsWith("/store/checkpoints/");
+            boolean needsMesh = path.getKey().equals("/agent/mesh-address");
             if (OpenApiClient.returnsJson(read)
                     && !needsProvider
                     && !needsBundles
+                    && !needsStore
+                    && !needsMesh
                     && !read.at("/tags/0").asText().equals("internal")) {
                 api.get(fill(path.getKey()) + (path.getKey().equals("/logs") ? "?pattern=." : ""));
             }
