@@ -30,10 +30,14 @@ public final class FetchingContainerizer extends ForwardingContainerizer {
     private static final Logger LOG = LoggerFactory.getLogger(FetchingContainerizer.class);
     private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
 
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
+
     private final Fetcher fetcher;
     private final HostUsers users;
     private final Duration progressInterval;
     private final Map<ContainerId, Thread> fetching = new HashMap<>();
+    /** Also has the threads that were interrupted and may still write to a sandbox. */
+    private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
     /** An order that comes twice fetches once. */
     private final Set<ContainerId> begun = new HashSet<>();
 
@@ -112,6 +116,7 @@ public final class FetchingContainerizer extends ForwardingContainerizer {
             var thread = Thread.ofVirtual().name("fetch").unstarted(() -> fetch(config));
             fetching.put(config.containerId(), thread);
             notes.put(config.containerId(), "");
+            threads.add(thread);
             thread.start();
         }
     }
@@ -145,6 +150,8 @@ public final class FetchingContainerizer extends ForwardingContainerizer {
                         "Cannot start container '%s': %s. Fix the error and launch the task again."
                                 .formatted(id.value(), e.getMessage())));
             }
+        } finally {
+            threads.remove(Thread.currentThread());
         }
     }
 
@@ -192,10 +199,21 @@ public final class FetchingContainerizer extends ForwardingContainerizer {
         runtime.remove(containerId);
     }
 
+    /** Waits for the interrupted fetches, so that none writes to a sandbox afterwards. */
     @Override
-    public synchronized void close() {
-        fetching.values().forEach(Thread::interrupt);
-        fetching.clear();
-        runtime.close();
+    public void close() {
+        synchronized (this) {
+            fetching.values().forEach(Thread::interrupt);
+            fetching.clear();
+            runtime.close();
+        }
+        long deadline = System.nanoTime() + CLOSE_TIMEOUT.toNanos();
+        try {
+            for (var thread : threads) {
+                thread.join(Duration.ofNanos(deadline - System.nanoTime()));
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

@@ -26,6 +26,7 @@ import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +46,11 @@ class FetchingContainerizerTest {
     @BeforeEach
     void begin() {
         containerizer.recover(List.of(), heard::add);
+    }
+
+    @AfterEach
+    void close() {
+        containerizer.close();
     }
 
     private ContainerConfig config(String... uris) {
@@ -92,12 +98,11 @@ class FetchingContainerizerTest {
 
     @Test
     void shouldFetchForOneTaskWhileManyOthersWaitForTheirServer() throws Exception {
-        try (var silent = new ServerSocket(0, 100, InetAddress.getLoopbackAddress());
-                var closed = containerizer) {
+        try (var silent = new ServerSocket(0, 100, InetAddress.getLoopbackAddress())) {
             // given
             var slow = config("http://127.0.0.1:%d/x".formatted(silent.getLocalPort()));
             for (int i = 0; i < 40; i++) {
-                closed.launch(new ContainerConfig(
+                containerizer.launch(new ContainerConfig(
                         new ContainerId("slow" + i),
                         slow.frameworkId(),
                         slow.task(),
