@@ -48,8 +48,7 @@ final class TenantHosts implements AutoCloseable {
     Example install(String engine) throws Exception {
         var example = Example.of(engine);
         example.install(outside);
-        var source = Shell.CACHE.resolve(
-                engine + "-" + example.json().path("version").asText());
+        var source = example.installation();
         var home = directory.resolve(engine);
         outside.run("mkdir %2$s; cp -al %1$s/lib %2$s || cp -a %1$s/lib %2$s".formatted(source, home));
         if (engine.equals("ray") || engine.equals("dask")) {

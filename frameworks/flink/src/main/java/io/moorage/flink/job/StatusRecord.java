@@ -20,6 +20,8 @@ record StatusRecord(
         long stepSeconds,
         long restarts,
         String lastError) {
+    static final StatusRecord NONE = new StatusRecord("", State.STARTING, "", 0, 0, 0, 0, 0, 0, 0, "");
+
     enum State {
         STARTING,
         RUNNING,

@@ -18,9 +18,6 @@ final class StatusWriter {
     private static final String INTERVAL = "interval";
     private static final int CAUSE_LENGTH_MAX = 700;
 
-    /** A job that fails more often than this is not making progress, even if it completes checkpoints in between. */
-    private static final Duration STABLE_AFTER = Duration.ofSeconds(30);
-
     private final Lease lease;
     private final String version;
     private final Duration timeout;
@@ -85,94 +82,14 @@ final class StatusWriter {
     }
 
     void report(JobPlanner planner, JobPlanner.Step step, Optional<Run> run) throws IOException {
-        var before = read(STATUS, StatusRecord.class)
-                .orElse(new StatusRecord("", StatusRecord.State.STARTING, "", 0, 0, 0, 0, 0, 0, 0, ""));
-        var cause = rejection(planner.revision());
-        long now = System.currentTimeMillis();
-        var checkpoint = run.flatMap(Run::checkpoint);
-        long checkpointAt = checkpoint.map(Run.Snapshot::timeMillis).orElse(before.checkpointAt());
-        long progressAt = progressAt(before, planner.revision(), checkpointAt, now);
-        var patience = checkpointInterval().multipliedBy(3).plus(STABLE_AFTER.multipliedBy(2));
-        var state = state(planner, step, run);
-        // After a submission that has not restarted the job, only a further checkpoint shows that it works.
-        if (state == StatusRecord.State.RUNNING
-                && checkpointAt == before.checkpointAt()
-                && (before.state() == StatusRecord.State.STARTING
-                        || !before.revision().equals(planner.revision()))
-                && now - progressAt < patience.toMillis()) {
-            state = StatusRecord.State.STARTING;
+        var before = read(STATUS, StatusRecord.class).orElse(StatusRecord.NONE);
+        var status = new JobStatus(
+                        planner, step, run, rejection(planner.revision()), restarts(), checkpointInterval(), timeout)
+                .after(before, System.currentTimeMillis());
+        if (!status.message().equals(before.message()) && !status.message().isEmpty()) {
+            System.out.println(status.message());
         }
-        var message = switch (state) {
-            case STARTING ->
-                cause.filter(any -> run.isPresent())
-                        .map(text -> "Returning to the previous version, because the new one failed: " + text)
-                        .orElseGet(() -> activity(step));
-            case RUNNING -> "";
-            case FINISHED -> "The job has finished.";
-            case FAILED ->
-                (run.filter(one -> one.checkpoint().isPresent() && !one.finished())
-                                        .isPresent()
-                                ? "The new version failed, so the previous one runs: "
-                                : "The job did not start: ")
-                        + cause.orElse("");
-        };
-        boolean finished = step.action() == JobPlanner.Action.WAIT
-                && run.filter(Run::finished).isPresent();
-        if (!message.equals(before.message()) && !message.isEmpty()) {
-            System.out.println(message);
-        }
-        lease.put(
-                STATUS,
-                Json.write(new StatusRecord(
-                        planner.revision(),
-                        state,
-                        message,
-                        message.equals(before.message()) ? before.since() : now,
-                        checkpoint.map(Run.Snapshot::id).orElse(before.checkpoint()),
-                        checkpointAt,
-                        finished ? 0 : progressAt,
-                        patience.toSeconds(),
-                        timeout.plus(checkpointInterval()).toSeconds(),
-                        restarts().total(),
-                        restarts().cause())));
-    }
-
-    /** A submission gives the job time to start, as after a removal. */
-    private long progressAt(StatusRecord before, String revision, long checkpointAt, long now) {
-        boolean advanced = checkpointAt != before.checkpointAt();
-        if (before.progressAt() == 0) {
-            return advanced ? now : 0;
-        }
-        boolean stable = now - restarts().lastAt() > STABLE_AFTER.toMillis();
-        return (advanced && stable) || !before.revision().equals(revision) ? now : before.progressAt();
-    }
-
-    static StatusRecord.State state(JobPlanner planner, JobPlanner.Step step, Optional<Run> run) {
-        if (step.action() != JobPlanner.Action.WAIT) {
-            return StatusRecord.State.STARTING;
-        }
-        boolean works = run.filter(one -> one.checkpoint().isPresent() || one.finished())
-                .isPresent();
-        if (works
-                && run.orElseThrow()
-                        .start()
-                        .point()
-                        .version()
-                        .equals(planner.wanted().version())) {
-            return run.orElseThrow().finished() ? StatusRecord.State.FINISHED : StatusRecord.State.RUNNING;
-        }
-        boolean returning = !works && run.flatMap(one -> one.start().fallback()).isPresent();
-        return planner.rejected() && !returning ? StatusRecord.State.FAILED : StatusRecord.State.STARTING;
-    }
-
-    private static String activity(JobPlanner.Step step) {
-        return switch (step.action()) {
-            case COMPILE -> "Compiling the job";
-            case STOP -> "Stopping the job with a savepoint";
-            case CANCEL -> "Cancelling the job";
-            case SUBMIT -> "Submitting the job";
-            case WAIT, REJECT -> "Waiting for a checkpoint";
-        };
+        lease.put(STATUS, Json.write(status));
     }
 
     private Restarts restarts() {

@@ -112,8 +112,7 @@ class JobPlannerTest {
         var step = rejecting(NEW).afterEnd(lucky, NONE);
 
         assertThat(submitted(step)).isEqualTo(new Point("new", "", "chk-9"));
-        assertThat(StatusWriter.state(
-                        rejecting(NEW), rejecting(NEW).whileActive(lucky, false, true), Optional.of(lucky)))
+        assertThat(JobStatus.state(rejecting(NEW), rejecting(NEW).whileActive(lucky, false, true), Optional.of(lucky)))
                 .isEqualTo(StatusRecord.State.RUNNING);
     }
 
