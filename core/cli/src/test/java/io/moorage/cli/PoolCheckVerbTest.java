@@ -94,10 +94,19 @@ class PoolCheckVerbTest {
     @Test
     void shouldNameBothAMachineThatDoesNotJoinAndThePermissionToReturnIt() {
         master.answerNow(MACHINES, 200, """
-                {"machines":[],"failures":[{"step":"delete","message":"Required 'instances.delete'."},{"step":"join","message":"Too late."}]}""");
+                {"machines":[],"failures":[{"step":"delete","attempts":3,"message":"Required 'instances.delete'."},{"step":"join","message":"Too late."}]}""");
 
         assertThat(check().errors())
                 .contains("step 'join'", "Too late.", "step 'return'", "instances.delete", "billed");
+    }
+
+    @Test
+    void shouldPassAlthoughSingleCallsWereThrottled() {
+        master.answerNow(MACHINES, 200, """
+                {"machines":[{"id":"m","state":"BUSY","providerId":"i","agentId":"A2"}],
+                 "failures":[{"step":"list","attempts":2,"message":"Slow down."},{"step":"delete","attempts":1,"message":"Not ready."}]}""");
+
+        assertThat(check().exitCode()).isZero();
     }
 
     @Test

@@ -146,7 +146,7 @@ class RandomTurnsTest {
         void joinMesh() {
             var agent = scene.agent("a");
             var self = new MeshPeer("10.0.0.1", "A".repeat(43) + "=", 5053, "192.168.0.10", "", "", 0);
-            scene.submit(new Command.AgentReportedMesh(agent.id(), agent.session(), self, ""));
+            scene.submit(new Command.AgentReportedMesh(agent.id(), agent.session(), self, "", Optional.empty()));
         }
 
         void nameVolume() {

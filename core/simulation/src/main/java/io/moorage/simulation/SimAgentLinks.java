@@ -199,7 +199,8 @@ final class SimAgentLinks implements SimLink.End {
                 if (agentId != null) {
                     fromAgent(
                             agentId,
-                            id -> new Command.AgentReportedMesh(id, link.id(), report.self(), report.digest()));
+                            id -> new Command.AgentReportedMesh(
+                                    id, link.id(), report.self(), report.digest(), Optional.empty()));
                 }
             }
             case ToMaster.DiskReport report -> {

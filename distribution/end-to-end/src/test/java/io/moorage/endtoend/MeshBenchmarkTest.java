@@ -68,8 +68,9 @@ class MeshBenchmarkTest {
         sites.cloudA.output("set -- 2 office 'endpoint %s:51820'\n".formatted(ThreeSites.OFFICE_ADDRESS) + script);
     }
 
+    /** The server reopens its port after each client. */
     private static double megabits(TestHost client, String server) {
-        var result = Json.read(client.output("iperf3 --json --time 2 --client " + server));
+        var result = Json.read(client.output("sleep 0.5; iperf3 --json --time 2 --client " + server));
         return Math.rint(result.requiredAt("/end/sum_received/bits_per_second").asDouble() / 1e6);
     }
 

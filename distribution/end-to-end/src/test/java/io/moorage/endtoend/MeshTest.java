@@ -192,7 +192,8 @@ class MeshTest {
     @Test
     @Order(6)
     void shouldFindABlockedPortAndAWrongMtu() {
-        assertThat(sites.office.run("moor doctor").output()).contains("3 members; 4 paths are direct and 2 relayed");
+        assertThat(sites.office.run("moor doctor").output())
+                .contains("3 members; 4 paths are direct and 2 relayed", "'office' is the only relay");
         assertThat(sites.office.output("moor agents")).contains(cluster.address(sites.cloudA), "1 direct, 1 relayed");
 
         sites.drop("ip saddr %s udp dport 5053".formatted(sites.publicAddress(sites.cloudA)));
@@ -239,6 +240,7 @@ class MeshTest {
     @Order(8)
     void shouldReturnAfterARebootWhileTheMasterIsDown() throws IOException {
         // given
+        sites.forward(sites.cloudB, "udp dport 5053");
         var ping = "ping -qc 1 -W 2 " + cluster.address(sites.cloudA);
         var key = cluster.member(sites.cloudB).required("publicKey").asText();
         cluster.service("master").killHard();

@@ -74,6 +74,7 @@ class PoolCheckTest {
         office.await("cat master.log", "listening");
         office.output("moor token create operator --save; moor cluster authority >ca.pem");
         office.await("curl -sS -i --cacert ca.pem https://%s/moorage/v1/ready".formatted(MASTER), " 200 ");
+        office.await("moor agents; cat agent.log", "0 direct");
     }
 
     private void createRelease() throws IOException {

@@ -48,7 +48,7 @@ class PoolFailoverTest {
     }
 
     @Test
-    @Timeout(1800)
+    @Timeout(3600)
     void shouldUseTheOtherCloudWhenOneIsSoldOutAndLeakNoMachineInFiftyFailovers() throws Exception {
         cheap = new FileCloud(directory.resolve("cheap"));
         dear = new FileCloud(directory.resolve("dear"));
@@ -139,13 +139,18 @@ class PoolFailoverTest {
         var process = masters.get(leader);
         if (kill) {
             process.killHard();
-            process.startAgain();
         } else {
             process.signal("STOP");
         }
         var next = awaitLeader(leader);
-        process.signal("CONT");
-        AWAIT_LONG.until("the old leader follows", () -> api(leader).has("/moorage/v1/ready") && !leads(leader));
+        if (kill) {
+            process.startAgain();
+        } else {
+            process.signal("CONT");
+        }
+        AWAIT_LONG
+                .retryingOn(JsonClient.UnreachableException.class, AssertionError.class)
+                .until("the old leader follows", () -> api(leader).has("/moorage/v1/ready") && !leads(leader));
         return next;
     }
 

@@ -39,10 +39,11 @@ record PoolRoutes(Fleet fleet) {
         pools.forEach(pool -> fleet.watch(pool)
                 .health()
                 .problems()
-                .forEach((step, message) -> failures.addObject()
+                .forEach((step, failure) -> failures.addObject()
                         .put("pool", pool.id())
                         .put("step", step)
-                        .put("message", message)));
+                        .put("attempts", failure.count())
+                        .put("message", failure.message())));
         pools.stream()
                 .flatMap(pool -> fleet.machines(pool).stream().sorted(Comparator.comparing(Rental::requestedAt)))
                 .forEach(rental -> {

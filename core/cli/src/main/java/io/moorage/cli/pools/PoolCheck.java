@@ -24,6 +24,7 @@ final class PoolCheck {
     /** Other work on the machine gets five minutes to move, and a cloud takes minutes to delete it. */
     private static final Duration RETURN_MAX = Duration.ofMinutes(20);
 
+    private static final int ATTEMPTS_MAX = 3;
     private static final String FIX_ACCOUNT = "Correct the settings, or grant the permission, and repeat the check.";
 
     private final AskingVerb verb;
@@ -113,10 +114,10 @@ final class PoolCheck {
         pass(connects ? connect(agent, port) : "Skipped, because of --no-connect.", Step.RETURN);
     }
 
-    /** Returns the machine, and fails as soon as the provider does. */
+    /** Returns the machine, and fails if the provider keeps failing. */
     private Optional<JsonNode> machine() {
         var state = machines();
-        for (var failure : state.path("failures")) {
+        for (var failure : lastingFailures(state)) {
             var message = failure.path("message").asText();
             switch (failure.path("step").asText()) {
                 case "check", "list" -> throw failure(Step.ACCOUNT, message, FIX_ACCOUNT);
@@ -132,6 +133,16 @@ final class PoolCheck {
             }
         }
         return state.path("machines").valueStream().findFirst();
+    }
+
+    /** A call that was throttled, or whose response was lost, works when the pool repeats it. */
+    private static List<JsonNode> lastingFailures(JsonNode state) {
+        return state.path("failures")
+                .valueStream()
+                .filter(failure -> failure.path("attempts").asInt() >= ATTEMPTS_MAX
+                        || List.of("capacity", "join")
+                                .contains(failure.path("step").asText()))
+                .toList();
     }
 
     private JsonNode machines() {
@@ -240,7 +251,7 @@ final class PoolCheck {
 
     private Optional<Boolean> returned() {
         var state = machines();
-        for (var failure : state.path("failures")) {
+        for (var failure : lastingFailures(state)) {
             if (List.of("delete", "list").contains(failure.path("step").asText())) {
                 throw failure(
                         step,

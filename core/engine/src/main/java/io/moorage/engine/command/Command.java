@@ -19,6 +19,7 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskKey;
 import io.moorage.api.allocation.Grant;
 import io.moorage.api.mesh.MeshPeer;
+import io.moorage.api.mesh.MeshRange;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.Incarnation;
 import io.moorage.api.tenancy.LaunchPolicy;
@@ -75,8 +76,9 @@ public sealed interface Command {
     /** An agent reported its disk account. */
     record AgentMeasuredDisk(AgentId agentId, long session, DiskAccount account) implements Command {}
 
-    /** An agent claims its place in the mesh. The digest is that of the members which it knows. */
-    record AgentReportedMesh(AgentId agentId, long session, MeshPeer self, String digest) implements Command {}
+    /** An agent claims its place in the mesh. The digest is that of the members which it knows, and the range is the leader's. */
+    record AgentReportedMesh(AgentId agentId, long session, MeshPeer self, String digest, Optional<MeshRange> range)
+            implements Command {}
 
     /** The uploads of the tasks that ended up to a turn are done or no longer awaited, except on the {@code waiting} agents. */
     record ArchiveProgress(long turn, Set<AgentId> waiting) implements Command {

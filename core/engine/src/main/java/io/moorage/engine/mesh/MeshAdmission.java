@@ -14,11 +14,13 @@ import java.util.stream.Stream;
 /** Decides whether an agent may have the address and key that it reports, and which relay number it gets. */
 record MeshAdmission(Decided decided, AdmittedAgent agent, MeshPeer claim) {
     /** Returns why the claim is rejected, if it is. Visits the other agents only for a new address or key. */
-    Optional<String> problem() {
+    Optional<String> problem(Optional<MeshRange> range) {
         if (agent.mesh().filter(this::hasAddressAndKey).isPresent()) {
             return claim.problem();
         }
         return claim.problem()
+                .or(() -> range.filter(own -> !own.isMember(claim.address()))
+                        .map(own -> "its address is not in the masters' range " + own))
                 .or(() -> others().flatMap(other -> conflict(other).stream()).findFirst());
     }
 
@@ -27,10 +29,12 @@ record MeshAdmission(Decided decided, AdmittedAgent agent, MeshPeer claim) {
     }
 
     private Optional<String> conflict(AdmittedAgent other) {
-        // A host that was marked gone could otherwise return under a new ID while its certificate lasts.
-        if (other.gone() && other.identity().isPresent() && baseName(other).equals(baseName(agent))) {
-            return Optional.of("its certificate belongs to agent '%s', which was marked gone"
-                    .formatted(other.id().value()));
+        // A host that is marked gone could otherwise keep its access under another ID while its certificate lasts.
+        if ((other.gone() || other.mesh().isPresent())
+                && other.identity().isPresent()
+                && baseName(other).equals(baseName(agent))) {
+            return Optional.of("its certificate belongs to agent '%s', which %s"
+                    .formatted(other.id().value(), other.gone() ? "was marked gone" : "is a member"));
         }
         return other.mesh()
                 .filter(peer -> peer.address().equals(claim.address())
@@ -47,7 +51,8 @@ record MeshAdmission(Decided decided, AdmittedAgent agent, MeshPeer claim) {
     Result.Outcome outcome() {
         var draft = new Result.Draft();
         int held = agent.mesh().map(MeshPeer::relay).orElse(0);
-        int relay = claim.relay() == 0 ? 0 : held > 0 ? held : takeRelayNumber(draft);
+        // A relay can drop the traffic of others, which a rented machine must not be able to do.
+        int relay = claim.relay() == 0 || agent.machine().isPresent() ? 0 : held > 0 ? held : takeRelayNumber(draft);
         var peer = Optional.of(claim.withRelay(relay));
         if (!peer.equals(agent.mesh())) {
             draft.change(new AgentMeshChanged(agent.id(), peer));

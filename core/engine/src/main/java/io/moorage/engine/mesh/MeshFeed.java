@@ -62,7 +62,7 @@ public final class MeshFeed {
         var admission =
                 new MeshAdmission(view.decided(), view.decided().agent(id).orElseThrow(), command.self());
         var problem = live.get().info().ip().equals(command.self().address())
-                ? admission.problem()
+                ? admission.problem(command.range())
                 : Optional.of("it has registered with another address");
         if (problem.isPresent()) {
             var message = "Cannot admit agent '%s' to the mesh: %s. Join with an empty data directory and a new token."

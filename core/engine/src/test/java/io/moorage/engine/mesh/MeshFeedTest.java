@@ -2,6 +2,8 @@ package io.moorage.engine.mesh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.api.Value;
+import io.moorage.api.machine.MachineAttributes;
 import io.moorage.api.mesh.MeshPeer;
 import io.moorage.api.mesh.MeshRange;
 import io.moorage.codec.RecordCodec;
@@ -127,6 +129,34 @@ class MeshFeedTest {
     }
 
     @Test
+    void shouldRejectASecondMemberWithOneCertificateAndAnAddressOutsideTheRange() {
+        var first = join(0, 0);
+        var twin =
+                new FakeAgent(scene, "twin").shows("name0").at(RANGE.member(1)).register();
+        var outside = new FakeAgent(scene, "outside").at("10.99.0.1").register();
+
+        report(twin, peer(1, 0));
+        report(outside, new MeshPeer("10.99.0.1", key(2), 5053, "10.0.0.1", "", "", 0));
+        scene.advance(ROUND);
+
+        assertRejected(twin, "which is a member");
+        assertRejected(outside, "not in the masters' range");
+        assertThat(members(first)).containsExactly(peer(0, 0));
+    }
+
+    @Test
+    void shouldNotMakeARentedMachineARelay() {
+        var rented = new FakeAgent(scene, "rented")
+                .like(MachineAttributes.MACHINE, new Value.Text("m"))
+                .at(RANGE.member(0))
+                .register();
+
+        report(rented, peer(0, 1));
+
+        assertThat(stored(rented)).contains(peer(0, 0));
+    }
+
+    @Test
     void shouldPassTheNumberOfAnUnreachableRelayToOneThatWaits() {
         var lost = join(0, 1);
         join(1, 1);
@@ -167,7 +197,7 @@ class MeshFeedTest {
 
     private void report(FakeAgent agent, MeshPeer self) {
         scene.submit(new Command.AgentReportedMesh(
-                agent.id(), agent.session(), self, roster(agent).digest()));
+                agent.id(), agent.session(), self, roster(agent).digest(), Optional.of(RANGE)));
     }
 
     private Optional<MeshPeer> stored(FakeAgent agent) {

@@ -403,7 +403,8 @@ final class AgentSession implements FrameSender.Port<ToAgent> {
     private void meshReport(AgentId id, ToMaster.MeshReport report) {
         meshStatus = Optional.of(report.status());
         var self = report.self().observedAt(socket.remoteAddress().hostAddress());
-        submit(new Command.AgentReportedMesh(id, number, self, report.digest()));
+        submit(new Command.AgentReportedMesh(
+                id, number, self, report.digest(), links.config().mesh()));
     }
 
     private void hello(ToMaster.Hello hello) {

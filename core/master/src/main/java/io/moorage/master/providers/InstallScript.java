@@ -13,17 +13,20 @@ final class InstallScript {
     private static final String MESH_PACKAGES = " wireguard-tools iproute2";
 
     /**
-     * At a first boot, the system's own updates often hold apt's locks. A machine without a package mirror still joins, and its agent
-     * reports what it lacks. EC2 limits the size, so the script has no comments.
+     * At a first boot, the system's own updates often hold apt's locks. A machine without a package mirror still starts its agent,
+     * which reports what it lacks. EC2 limits the size, so the script has no comments.
      */
     private static final String TEXT = """
             umask 022
             export DEBIAN_FRONTEND=noninteractive
             packages='@PACKAGES@'
             ! command -v dockerd >/dev/null || packages=$(echo "$packages" | sed 's/ docker.io//')
-            for attempt in 1 2 3 4 5 6; do
-              apt-get -qq update && apt-get -qq -y -o DPkg::Lock::Timeout=120 --no-install-recommends install $packages && break
-              echo "Cannot install the packages $packages (attempt $attempt of 6)." >&2
+            packages_until=$(($(date +%s) + 240))
+            while :; do
+              apt-get -qq update || true
+              apt-get -qq -y -o DPkg::Lock::Timeout=120 --no-install-recommends install $packages && break
+              echo "Cannot install the packages $packages." >&2
+              [ "$(date +%s)" -lt $packages_until ] || break
               sleep 5
             done
             home=/usr/local/lib/moorage/from-masters
@@ -50,6 +53,7 @@ final class InstallScript {
             tar -xf "$work/body" -C "$home"
             ! command -v nft >/dev/null || cp "$home/plugins/agent/firewall.zip" /var/lib/moorage/agent/agent-plugins
             ln -sfn "$home/moor" /usr/local/bin/moor
+            [ ! -f /etc/moor/after-install ] || PATH=$PATH:/usr/local/bin sh -e /etc/moor/after-install
             """;
 
     private InstallScript() {}

@@ -77,7 +77,7 @@ class MeshAddressesTest {
                 .at(address)
                 .register();
         var self = new MeshPeer(address, "%042dA=".formatted(number), 5053, "192.168.0.10", "", "", 0);
-        scene.submit(new Command.AgentReportedMesh(agent.id(), agent.session(), self, ""));
+        scene.submit(new Command.AgentReportedMesh(agent.id(), agent.session(), self, "", Optional.empty()));
         return agent;
     }
 }

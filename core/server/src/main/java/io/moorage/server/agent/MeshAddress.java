@@ -15,6 +15,8 @@ import io.moorage.trust.PeerRole;
 import io.moorage.trust.TrustedPeers;
 import java.io.IOException;
 import java.net.HttpURLConnection;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -56,10 +58,28 @@ public record MeshAddress(String ip, MeshRange range) {
                             "Run 'moor agent join TOKEN --mesh' with a token from 'moor cluster token'."));
             var text = request(sockets(Identity.read(certificate), surroundings), masters, surroundings);
             var address = parse(text);
+            address.requireFreeRange(masters);
             DiskFiles.replace(file(data), text + "\n");
             return address;
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
             throw failure(e.toString(), "Check the files in '%s'.".formatted(data));
+        }
+    }
+
+    /** The mesh's routes would cut this host off from such an address. The address is not stored yet, so another range helps. */
+    private void requireFreeRange(List<MasterAddress> masters) throws IOException {
+        var own = NetworkInterface.networkInterfaces()
+                .filter(device -> !device.getName().startsWith("mesh-"))
+                .flatMap(NetworkInterface::inetAddresses)
+                .map(InetAddress::getHostAddress);
+        var used = Stream.concat(own, MeshOption.ips(masters).stream())
+                .filter(range::contains)
+                .findFirst();
+        if (used.isPresent()) {
+            throw failure(
+                    "This host or a master already uses %s, which is in the mesh's range %s."
+                            .formatted(used.get(), range),
+                    "Give every master a free range with 'moor setup --set master.mesh-range=NETWORK'. First restart the present members with --no-mesh.");
         }
     }
 

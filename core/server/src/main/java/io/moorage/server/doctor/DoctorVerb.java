@@ -125,7 +125,8 @@ public final class DoctorVerb extends AskingVerb {
             Optional.of(master.get(MeshApi.GET_MESH.url()))
                     .filter(Answer::ok)
                     .map(answer -> RecordReader.RESPONSE.read(answer.json(), MeshApi.Mesh.class))
-                    .ifPresent(new MeshCheck(text -> good("mesh", text), text -> bad("mesh", text))::run);
+                    .ifPresent(new MeshCheck(
+                            text -> good("mesh", text), text -> warning("mesh", text), text -> bad("mesh", text))::run);
             PreemptionCheck.warning(master).ifPresent(warning -> warning("sharing", warning));
             OversizedHint.ofCluster(master).ifPresent(hint -> good("usage", hint));
         }

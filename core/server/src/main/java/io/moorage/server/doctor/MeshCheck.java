@@ -7,8 +7,8 @@ import io.moorage.protocol.api.MeshApi;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Reports blocked ports and wrong MTUs in the mesh, and agents that are not in it. */
-record MeshCheck(Consumer<String> good, Consumer<String> bad) {
+/** Reports blocked ports, wrong MTUs and a single relay in the mesh, and agents that are not in it. */
+record MeshCheck(Consumer<String> good, Consumer<String> warning, Consumer<String> bad) {
     private static final int PROBLEMS_MAX = 10;
 
     void run(MeshApi.Mesh mesh) {
@@ -29,6 +29,14 @@ record MeshCheck(Consumer<String> good, Consumer<String> bad) {
         if (!mesh.members().isEmpty() && mesh.range().isEmpty()) {
             bad.accept(
                     "the leader has no --mesh-range, so no agent can join. Run 'moor setup master --mesh' on every master's host.");
+        }
+        var relays = mesh.members().stream()
+                .filter(member -> member.relay() && member.connected())
+                .toList();
+        if (relays.size() == 1 && mesh.members().stream().anyMatch(member -> member.relayed() > 0)) {
+            warning.accept(ControlCharacters.escapeLine(
+                    "'%s' is the only relay, so some hosts lose each other with it. Set agent.plugin.mesh.relay=true on a second host that all can reach."
+                            .formatted(relays.getFirst().hostname())));
         }
         if (problems.isEmpty() && !mesh.members().isEmpty()) {
             good.accept("%s; %d paths are direct and %d relayed."

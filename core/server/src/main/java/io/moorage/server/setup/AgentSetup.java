@@ -107,7 +107,9 @@ final class AgentSetup extends ServiceSetup {
             throw rejection(
                     "This host's master has no mesh.", "Run 'moor setup --mesh' for all services of this host.");
         }
-        master.ifPresent(local -> config.setIfAbsent("plugin.mesh.relay", "true"));
+        if (master.isPresent() || isPresent(HostService.master, layout)) {
+            config.setIfAbsent("plugin.mesh.relay", "true");
+        }
         if (Stream.of("wg", "nft", "ip")
                 .anyMatch(name ->
                         HostCommands.find(name, surroundings.environment()).isEmpty())) {

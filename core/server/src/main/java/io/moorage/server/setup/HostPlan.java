@@ -57,6 +57,12 @@ record HostPlan(List<ServiceSetup> services, Optional<MasterSetup> master, Insta
                 case agent -> new AgentSetup(options, surroundings, invitation.apply(service), master);
                 case ingress -> new IngressSetup(options, surroundings, invitation.apply(service), master);
             };
+            if (service == HostService.agent
+                    && options.mesh
+                    && present.contains(HostService.ingress)
+                    && !chosen.contains(HostService.ingress)) {
+                setup.warnings.add(IngressSetup.JOINED_BEFORE_MESH);
+            }
             var command = setup.command();
             ConfigFile.check(command, layout.config(service), setup.config.text());
             if (command.getCommand() instanceof MasterVerb verb) {

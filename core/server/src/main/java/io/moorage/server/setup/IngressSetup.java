@@ -19,6 +19,9 @@ import picocli.CommandLine;
 
 /** Plans an ingress: the built-in proxy, or Traefik if the setting {@code traefik} names that program. */
 final class IngressSetup extends ServiceSetup {
+    static final String JOINED_BEFORE_MESH =
+            "If the ingress joined before the mesh, protected services reject it. Run the line for an ingress that 'moor setup' prints on a master.";
+
     private final Optional<Invitation> invitation;
     private final boolean rejoins;
     private final boolean onMaster;
@@ -86,8 +89,7 @@ final class IngressSetup extends ServiceSetup {
         boolean inMesh = agent.get("mesh").equals(Optional.of("true"));
         if (hasJoined() && !rejoins && !(inMesh && onMaster)) {
             if (options.mesh) {
-                warnings.add(
-                        "If the ingress joined before the mesh, protected services reject it: repeat this command with a new token for an ingress in --join.");
+                warnings.add(JOINED_BEFORE_MESH);
             }
             return;
         }

@@ -204,17 +204,22 @@ final class MasterSetup extends ServiceSetup {
         return config.get("mesh-range").isPresent();
     }
 
-    /** Returns the command that sets up another host. In a mesh, an ingress needs an agent on its host. */
+    /** Returns the command that sets up another host. In a mesh, an ingress needs an agent on its host, and a master gets one as a relay. */
     String joinCommand(HostService other) {
         var line = invite(other).command();
-        if (!hasMesh() || other == HostService.master) {
+        if (!hasMesh()) {
             return line;
         }
-        return other == HostService.agent
-                ? line + " --mesh"
-                : "moor setup agent ingress --join %s --join %s --mesh"
+        return switch (other) {
+            case master ->
+                "moor setup master agent --join %s --mesh"
+                        .formatted(invite(other).token());
+            case agent -> line + " --mesh";
+            case ingress ->
+                "moor setup agent ingress --join %s --join %s --mesh"
                         .formatted(
                                 invite(HostService.agent).token(), invite(other).token());
+        };
     }
 
     Invitation invite(HostService other) {

@@ -283,8 +283,18 @@ class SetupVerbTest {
         assertThat(host.config("master")).containsEntry("mesh-range", "10.213.0.0/16");
         assertThat(host.config("agent")).containsEntry("mesh", "true").containsEntry("plugin.mesh.relay", "true");
         assertThat(result.output())
+                .containsPattern("moor setup master agent --join \\S+ --mesh")
                 .containsPattern("moor setup agent --join \\S+ --mesh")
                 .containsPattern("moor setup agent ingress --join \\S+ --join \\S+ --mesh");
+    }
+
+    @Test
+    void shouldWarnOfAnIngressThatStaysOutsideTheMesh() throws IOException {
+        host.install("wg", "ip");
+        ok(host.setup("master", "agent", "ingress"));
+        ok(host.setup("master", "--mesh"));
+
+        assertThat(ok(host.setup("agent", "--mesh")).errors()).contains("protected services reject it");
     }
 
     @Test

@@ -46,7 +46,8 @@ public final class ProviderHealth {
 
     private record Key(Step step, String type) {}
 
-    private record Failure(int count, Instant retryAt, String message) {}
+    /** The last of {@code count} failures in a row. */
+    public record Failure(int count, Instant retryAt, String message) {}
 
     private record Setback(int count, Instant last) {}
 
@@ -128,10 +129,10 @@ public final class ProviderHealth {
     }
 
     /** Returns the most fundamental failure of each step, by the step's name in lower case. Only operators may see them. */
-    public Map<String, String> problems() {
-        var problems = new LinkedHashMap<String, String>();
+    public Map<String, Failure> problems() {
+        var problems = new LinkedHashMap<String, Failure>();
         failures.forEach(
-                (key, failure) -> problems.putIfAbsent(key.step().name().toLowerCase(Locale.ROOT), failure.message()));
+                (key, failure) -> problems.putIfAbsent(key.step().name().toLowerCase(Locale.ROOT), failure));
         return problems;
     }
 

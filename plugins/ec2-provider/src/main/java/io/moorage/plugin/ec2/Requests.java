@@ -28,6 +28,9 @@ final class Requests {
     /** EC2's limit, before Base64. */
     static final int USER_DATA_BYTES_MAX = 16 * 1024;
 
+    private static final String NO_ROOM_TO_INSTALL =
+            "echo 'Cannot install Moorage: the bootScript leaves no room for that in the user data.' >&2";
+
     /** EC2's limit for one request. */
     static final int FILTER_VALUES_MAX = 200;
 
@@ -101,11 +104,14 @@ final class Requests {
     private static String userData(LaunchSettings settings, MachineRequest machine) throws ProviderException {
         var bootScript = settings.get(LaunchSettings.BOOT_SCRIPT);
         var script = StartupScript.of(bootScript, machine).getBytes(UTF_8);
-        if (script.length > USER_DATA_BYTES_MAX) {
-            // A pool whose image has Moorage may use all the room.
-            script = StartupScript.of(
-                            bootScript, new MachineRequest(machine.id(), machine.type(), machine.agentArguments()))
-                    .getBytes(UTF_8);
+        // A pool whose image has Moorage may use all the room.
+        for (var install : List.of(NO_ROOM_TO_INSTALL, "")) {
+            if (script.length > USER_DATA_BYTES_MAX) {
+                script = StartupScript.of(
+                                bootScript,
+                                new MachineRequest(machine.id(), machine.type(), machine.agentArguments(), install))
+                        .getBytes(UTF_8);
+            }
         }
         if (script.length > USER_DATA_BYTES_MAX) {
             throw new ProviderException(

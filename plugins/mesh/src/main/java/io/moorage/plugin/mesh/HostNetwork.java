@@ -44,7 +44,7 @@ final class HostNetwork {
             if (!other.getName().startsWith(direct.name())
                     && other.inetAddresses().anyMatch(own -> range.contains(own.getHostAddress()))) {
                 throw new IOException(
-                        "the interface '%s' already has an address in %s. If an earlier agent left it, remove it with 'ip link delete'. Otherwise the masters need another --mesh-range"
+                        "the interface '%s' already has an address in %s. If an earlier agent left it, remove it with 'ip link delete'. Otherwise restart all members with --no-mesh, and give the masters another --mesh-range"
                                 .formatted(other.getName(), range));
             }
         }
