@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -21,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Prints how long a Flink job writes nothing new after its JobManager is killed, with Moorage's high availability and with Flink's
- * ZooKeeper mode. The engines run side by side with TLS, and take turns. It asserts no time.
+ * ZooKeeper mode. The engines run one after another on a cluster with TLS. It asserts no time.
  */
 @Tag("full")
 @Tag("engines")
@@ -53,22 +52,19 @@ class FlinkRecoveryBenchmarkTest {
     void shouldResumeFromACheckpointInEveryMode() throws Exception {
         cluster = new MultiHostCluster(directory);
         cluster.configure("--resources 'cpus:8;mem:16384;disk:8192'", "");
-        cluster.start("--archive " + Files.createDirectory(directory.resolve("store")), "");
+        cluster.startWithOneMaster("--archive " + Files.createDirectory(directory.resolve("store")));
+        cluster.operator().await("moor agents", "node1", "node2");
         flink = new FlinkStream(cluster);
         startZooKeeper();
         var seconds = new LinkedHashMap<String, List<Double>>();
         for (var id : List.of("moorage", "zookeeper", "standby")) {
             start(id);
             seconds.put(id, new ArrayList<>());
-        }
-
-        for (int round = 0; round < ROUNDS; round++) {
-            var order = new ArrayList<>(seconds.keySet());
-            Collections.rotate(order, round);
-            for (var id : order) {
+            for (int round = 0; round < ROUNDS; round++) {
                 seconds.get(id).add(measure(id));
                 System.out.println("Seconds until output resumes: " + seconds);
             }
+            cluster.team().output("moor rm --force --purge " + id);
         }
         System.out.println("Load average: " + Files.readString(Path.of("/proc/loadavg")));
     }
