@@ -95,7 +95,7 @@ class HdfsRecoveryTest {
                     instances: ${var.DATANODES}
                     volumes: {data: {size: 256MiB}}
                     constraints: [[hostname, IS, node2]]
-                  resourcemanager: {instances: 0}
+                  resourcemanager: {command: exec sleep 3600, ready: "", monitor: "", mem: 64MiB}
                   nodemanager: {instances: 0}
                 """.formatted(home));
     }
