@@ -32,6 +32,8 @@ import picocli.CommandLine.Parameters;
             "'moor token revoke NAME' withdraws the access."
         })
 public final class TeamVerb extends OwnerVerb {
+    private static final int ATTEMPTS_MAX = 20;
+
     enum Action {
         add
     }
@@ -83,7 +85,10 @@ public final class TeamVerb extends OwnerVerb {
                         user.orElse(name), Ttl.parse(ttl).toSeconds(), Optional.empty(), Optional.of(List.of(name))));
         var masters = masters();
         var fingerprint = fingerprint();
-        grant(role);
+        int attempt = 1;
+        while (!grant(role, attempt == ATTEMPTS_MAX)) {
+            attempt++;
+        }
         var created = require(request);
         var line = "moor connect %s --ca %s --token %s".formatted(masters, fingerprint, created.token());
         var expiry = created.details().expiresAt().truncatedTo(ChronoUnit.SECONDS);
@@ -139,7 +144,8 @@ public final class TeamVerb extends OwnerVerb {
                         "Run this on a master's host, in a cluster from 'moor setup' or with --cluster-secret."));
     }
 
-    private void grant(Role role) {
+    /** Returns false if the edit must be repeated, because another team or an ingress has changed the policy meanwhile. */
+    private boolean grant(Role role, boolean last) {
         var rules = require(ApiRequest.of(RulesApi.GET_RULES));
         var reserved = reserveIds(rules.launchPolicyText(), role);
         var policy = reserved.orElse(rules.launchPolicyText());
@@ -148,7 +154,7 @@ public final class TeamVerb extends OwnerVerb {
                 .or(() -> withUsers)
                 .or(() -> reserved);
         if (edited.isPresent()) {
-            require(ApiRequest.of(RulesApi.APPLY_RULES)
+            var response = send(ApiRequest.of(RulesApi.APPLY_RULES)
                     .with(new RulesApi.RuleTexts(
                             edited,
                             Optional.empty(),
@@ -156,11 +162,16 @@ public final class TeamVerb extends OwnerVerb {
                             Optional.empty(),
                             Optional.of(rules.version()),
                             Optional.empty())));
+            if (response.conflict() && !last) {
+                return false;
+            }
+            response.orFail(failure(), "Fix the error above and retry.");
         }
         if (withUsers.isPresent() && !json()) {
             note("Added '%s' to the launch policy's 'image_users': its images keep their users from their next update."
                     .formatted(name));
         }
+        return true;
     }
 
     private Optional<String> reserveIds(String policy, Role role) {

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -131,6 +132,21 @@ class SetupEndToEndTest {
                 .at("/services/0"));
         PROCESSES.add(proxy);
         Await.until("the proxy has its routes", proxy::output, output -> output.contains("Proxy listening"));
+    }
+
+    @Test
+    void shouldKeepEveryTeamOfSeveralThatAreAddedAtOnce() throws Exception {
+        var names = List.of("red", "green", "blue", "black");
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var added = names.stream()
+                    .map(name -> threads.submit(() -> first.run("team", "add", name)))
+                    .toList();
+            for (var result : added) {
+                ok(result.get());
+            }
+        }
+
+        assertThat(first.run("rules", "show", "launch-policy").output()).contains(names);
     }
 
     @Test
