@@ -80,17 +80,17 @@ class HandOverTest {
     void shouldNotUseUpARayTasksRetriesWhenItsWorkerIsKilled() throws Exception {
         try (var host = new OfflineHost("ray")) {
             // given
-            var ray = host.run(Example.of("ray").with("{'components': {'worker': {'scale': {'min': 1, 'max': 1}}}}"));
+            var ray = host.run(Example.of("ray")
+                    .with("{'stopTimeout': '3s', 'components': {'worker': {'scale': {'min': 1, 'max': 1}}}}"));
             var brake = Files.createFile(host.file("brake"));
             var job = submit(ray, "stubborn.py");
 
-            // when its worker is killed, with the grace period of a preemption, more often than the task may be retried
+            // when its worker is killed more often than the task may be retried
             for (int kills = 0; kills < 2; kills++) {
                 job.await("a busy worker", () -> markedWorkers(ray) == 1);
                 var worker = ray.tasks("worker").getFirst();
-                host.shell.run("moor scale --force ray 0");
-                assertThat(host.processes(worker)).isEmpty();
-                host.shell.run("moor scale ray 1");
+                host.shell.run("moor restart --force " + worker);
+                host.await("the worker's end", () -> host.processes(worker).isEmpty());
             }
             job.await("a busy worker", () -> markedWorkers(ray) == 1);
             Files.delete(brake);
