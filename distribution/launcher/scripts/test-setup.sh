@@ -140,8 +140,9 @@ find_ray() {
   local directory=$root/.build/ray
   if [ -x "$directory/bin/ray" ]; then return; fi
   [ "$setup" != no ] && [ -z "${MOOR_NO_SETUP:-}" ] || return 1
+  # The tasks of a team cannot read a Python in the home directory of root.
   say "moor: installing Ray into .build/ray (log: .build/setup.log)."
-  { python3 -m venv "$directory" && "$directory/bin/pip" install 'ray[default]==2.60.0'; } >>"$root/.build/setup.log" 2>&1 </dev/null
+  { /usr/bin/python3 -m venv "$directory" && "$directory/bin/pip" install 'ray[default]==2.60.0'; } >>"$root/.build/setup.log" 2>&1 </dev/null
 }
 
 # The guide that serves a model runs without a network.
