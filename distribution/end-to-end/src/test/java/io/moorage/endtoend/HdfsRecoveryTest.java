@@ -49,7 +49,7 @@ class HdfsRecoveryTest {
         team.await("moor describe hdfs", "hdfs.namenode-0");
         cluster.operator().output("moor reactivate node2");
         team.output("moor run --timeout 220 hdfs.yaml --var DATANODES=1");
-        hadoop("seq 300000 | bin/hadoop fs -put - /before");
+        hadoop("seq 300000 | bin/hadoop fs -Ddfs.blocksize=1m -put - /before");
         var volume = find(team.output("moor volume list"), "hdfs-namenode-\\w+");
         team.output("moor volume snapshot " + volume);
         hadoop("echo lost | bin/hadoop fs -put - /after");
@@ -63,12 +63,16 @@ class HdfsRecoveryTest {
                 described -> Pattern.compile("namenode +running .*node2")
                         .matcher(described)
                         .find());
+        // HDFS has found a block that is newer than its metadata, and waits for the loss to be accepted.
+        var namenode = namenode();
+        team.await("moor exec %s -- bin/hadoop dfsadmin -report".formatted(namenode), "future generation stamps");
+        hadoop("bin/hadoop dfsadmin -safemode forceExit");
         team.output("moor run --timeout 220 hdfs.yaml --var DATANODES=1");
 
         // then
         assertThat(hadoop("bin/hadoop fs -cat /before | cksum")).contains(team.output("seq 300000 | cksum"));
-        assertThat(hadoop("echo new | bin/hadoop fs -put - /new; bin/hadoop fs -ls /"))
-                .contains("/before", "/new")
+        assertThat(hadoop("echo new | bin/hadoop fs -put - /new; bin/hadoop fs -ls /; bin/hadoop fs -cat /new"))
+                .contains("/before", "/new", "\nnew\n")
                 .doesNotContain("/after");
     }
 
@@ -101,8 +105,11 @@ class HdfsRecoveryTest {
     }
 
     private String hadoop(String script) {
-        var task = find(team.output("moor describe hdfs"), "hdfs\\.namenode-\\S+(?= +namenode +running)");
-        return team.output("moor exec %s -- sh -ec '%s'".formatted(task, script));
+        return team.output("moor exec %s -- sh -ec '%s'".formatted(namenode(), script));
+    }
+
+    private String namenode() {
+        return find(team.output("moor describe hdfs"), "hdfs\\.namenode-\\S+(?= +namenode +running)");
     }
 
     private static String find(String text, String pattern) {
