@@ -65,7 +65,7 @@ class HdfsRecoveryTest {
                         .find());
         // HDFS has found a block that is newer than its metadata, and waits for the loss to be accepted.
         var namenode = namenode();
-        team.await("moor exec %s -- bin/hadoop dfsadmin -report".formatted(namenode), "future generation stamps");
+        team.await("moor exec %s -- bin/hadoop dfsadmin -report".formatted(namenode), "generation stamps in future");
         hadoop("bin/hadoop dfsadmin -safemode forceExit");
         team.output("moor run --timeout 220 hdfs.yaml --var DATANODES=1");
 
