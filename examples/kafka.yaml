@@ -2,12 +2,13 @@
 # The agents must run as root, with their data outside /root. On Debian: apt-get install openjdk-17-jre-headless maven
 #
 #   moor up --detach --authenticate --data /var/lib/moorage --archive /var/lib/moorage-store
+#   moor plugin install firewall --data /var/lib/moorage
 #   export MOOR_TOKEN=$(moor token create developer --role shop)
 #   moor run examples/kafka.yaml
 #   moor exec /kafka -- ./tool TopicCommand --create --topic orders
 #   moor exec /kafka -- ./tool consumer.ConsoleConsumer --topic orders --from-beginning --timeout-ms 5000
 #   moor rm /kafka
-#   moor volume destroy kafka
+#   moor volume destroy kafka    # once its task has stopped
 #
 # The first start downloads Kafka from Maven Central. '--var JARS=DIR' uses the jars in that directory of the agents instead.
 # The broker has no password, so use protect_services where teams share a cluster. It keeps records for seven days.

@@ -14,6 +14,8 @@ kind: engine
 id: totals
 template: flink
 version: 2.3.0
+components:
+  taskmanager: {cpus: 0.5}
 job:
   sql: totals.sql
   libraries:

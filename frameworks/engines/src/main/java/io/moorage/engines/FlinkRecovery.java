@@ -39,6 +39,8 @@ record FlinkRecovery(Values values, Optional<Cluster> stored) {
         var older = Templates.extended("flink", "recovery.json");
         if (!values.has(JobField.NAME)) {
             older.withObjectProperty("components").remove(JobField.NAME);
+        } else {
+            older.remove("hints");
         }
         if (!setting("state.checkpoints.dir").isEmpty()) {
             // Flink would prefer the template's newer name of this setting.

@@ -25,7 +25,8 @@ final class PoolCheck {
     private static final Duration RETURN_MAX = Duration.ofMinutes(20);
 
     private static final int ATTEMPTS_MAX = 3;
-    private static final String FIX_ACCOUNT = "Correct the settings, or grant the permission, and repeat the check.";
+    private static final String FIX_ACCOUNT =
+            "Check the provider's plugin, settings and permissions, and that the masters reach the cloud.";
 
     private final AskingVerb verb;
     private final Trial trial;
@@ -246,7 +247,7 @@ final class PoolCheck {
         step = Step.RETURN;
         remove();
         await(RETURN_MAX, this::returned, this::poolMessage);
-        pass("The provider lists no machine of the temporary pool.", step);
+        pass("The temporary pool is removed, and has no machine left.", step);
     }
 
     private Optional<Boolean> returned() {

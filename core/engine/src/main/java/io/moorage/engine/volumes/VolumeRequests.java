@@ -362,8 +362,9 @@ record VolumeRequests(
         var source = volume.source().filter(any -> volume.holder().isEmpty() && volume.generation() == 1);
         return VolumeFacts.unacknowledgedTasks(view.state(), volume)
                 .findFirst()
-                .map(task -> conflict("task '%s' mounts it. Remove it from its workloads first"
-                        .formatted(task.key().taskId().value())))
+                .map(task -> conflict(
+                        "task '%s' mounts it. Remove it from its workloads, and wait until their tasks have stopped"
+                                .formatted(task.key().taskId().value())))
                 .or(() -> waiting.restarting(volume)
                         .map(workload -> conflict(
                                 "workload '%s' is about to start, and would get an empty volume. Stop or remove it first"

@@ -22,17 +22,24 @@ select_java() {
   fail 70 "Supported Java versions: $ENGINE_JAVA. Found:${found:- none}."
 }
 
+# The home of a team's process task is its sandbox, which the next task does not have.
+has_temporary_home() { [ -z "$MESOS_CONTAINER_NAME" ] && [ "$(cd "$user_home" && pwd -P)" = "$(pwd -P)" ]; }
+
+make_private() {
+  mkdir -m 700 "$1" 2>/dev/null
+  [ "$(stat -c %u:%a "$1")" = "$(id -u):700" ]
+}
+
 # Installs the engine once per user and host. HOME is the user's, so that pip and Maven find their settings.
 install_engine() {
   user_home=$(getent passwd "$(id -u)" | cut -d: -f6)
+  cache=/var/tmp/moorage-engines-$(id -u)
   if [ -n "$ENGINE_CACHE" ]; then
     cache=$ENGINE_CACHE
-  elif [ -w "$user_home" ]; then
+  elif [ -w "$user_home" ] && ! { has_temporary_home && make_private "$cache"; }; then
     cache=$user_home/.cache/moorage/engines
   else
-    cache=/var/tmp/moorage-engines-$(id -u)
-    mkdir -m 700 "$cache" 2>/dev/null
-    [ "$(stat -c %u:%a "$cache")" = "$(id -u):700" ] || fail 71 "'$cache' is not private to this user. Set ENGINE_CACHE."
+    make_private "$cache" || fail 71 "'$cache' is not private to this user. Set ENGINE_CACHE."
   fi
   export ENGINE_HOME="$cache/$ENGINE_NAME-$ENGINE_VERSION"
   # An agent that is short of disk space spares an installation with a recent marker.
