@@ -90,7 +90,8 @@ class HandOverTest {
                 job.await("a busy worker", () -> markedWorkers(ray) == 1);
                 var worker = ray.tasks("worker").getFirst();
                 host.shell.run("moor restart --force " + worker);
-                host.await("the worker's end", () -> host.processes(worker).isEmpty());
+                host.await("the worker's end", () -> !ray.tasks("worker").contains(worker));
+                assertThat(host.processes(worker)).isEmpty();
             }
             job.await("a busy worker", () -> markedWorkers(ray) == 1);
             Files.delete(brake);
