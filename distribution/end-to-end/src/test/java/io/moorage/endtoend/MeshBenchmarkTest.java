@@ -61,10 +61,11 @@ class MeshBenchmarkTest {
         }
     }
 
+    /** Linux shares the CPUs by session, so wireguard-go gets its own, as it does in the mesh. */
     private static void connectByHand(ThreeSites sites) throws IOException {
         var script = """
                 name=byhand%d-$1
-                ip link add $name type wireguard 2>/dev/null || wireguard-go $name
+                ip link add $name type wireguard 2>/dev/null || setsid --wait wireguard-go $name
                 wg set $name listen-port 51820 private-key key peer "$(wg pubkey <../$2/key)" allowed-ips 10.99.0.0/24 $3
                 ip address add 10.99.0.$1/24 dev $name
                 ip link set $name mtu 1420 up""".formatted(ProcessHandle.current().pid());
