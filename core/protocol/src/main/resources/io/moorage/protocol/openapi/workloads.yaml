@@ -170,10 +170,11 @@ paths:
                     description: The steps that have recently failed at each pool's provider.
                     items:
                       type: object
-                      required: [pool, step, message]
+                      required: [pool, step, attempts, message]
                       properties:
                         pool: {type: string}
                         step: {type: string, enum: [check, list, delete, create, capacity, join]}
+                        attempts: {type: integer, description: How often the step has failed in a row.}
                         message: {type: string}
   /pools/costs:
     get:
