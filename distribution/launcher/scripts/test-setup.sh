@@ -66,7 +66,7 @@ TABLE
 }
 
 slurm_there() {
-  [ -x /usr/sbin/slurmctld ] && /usr/bin/python3 -c 'import mpi4py' 2>/dev/null
+  [ -x /usr/sbin/slurmctld ] && compgen -G '/usr/lib/*/pmix2/lib/libpmix.so' >/dev/null && /usr/bin/python3 -c 'import mpi4py' 2>/dev/null
 }
 
 engine_tools_there() {
