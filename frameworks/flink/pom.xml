@@ -146,6 +146,13 @@
       <version>${jsr305.version}</version>
       <scope>provided</scope>
     </dependency>
+    <!-- Flink's file systems need it. -->
+    <dependency>
+      <groupId>org.apache.flink</groupId>
+      <artifactId>flink-shaded-guava</artifactId>
+      <version>33.5.0-jre-21.0</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>

@@ -46,7 +46,8 @@ class PythonEnvironmentTest {
         python.wheels.publish("leaf", "2");
 
         assertThat(shell.output("moor run web.yaml")).contains("unchanged").doesNotContain("Resolving");
-        assertThat(shell.output("moor exec web -- sh -c 'leaf; touch $VIRTUAL_ENV/x; chmod u+w $VIRTUAL_ENV; :'"))
+        assertThat(shell.output(
+                        "moor exec web -- sh -c 'exec 2>&1; leaf; touch $VIRTUAL_ENV/x; chmod u+w $VIRTUAL_ENV; :'"))
                 .contains("leaf 1", "Permission denied", "Operation not permitted");
 
         var failed = shell.run("echo web==9 >base.txt; moor run web.yaml");

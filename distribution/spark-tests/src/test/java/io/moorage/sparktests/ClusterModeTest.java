@@ -89,6 +89,9 @@ class ClusterModeTest {
         cluster.await(
                 "no jobs and tasks",
                 () -> cluster.running().isEmpty() && applications().isEmpty());
+        cluster.await(
+                "the job's removal",
+                () -> !cluster.get("/moorage/v1/batch").toString().contains(killed));
         assertThat(spark4(1, "--status", killed)).contains("Cannot read the status", "HTTP 404");
 
         var crashed = submit("--conf", "spark.moorage.driverEnv.JAVA_HOME=/missing");
