@@ -13,6 +13,13 @@
   <description>Cgroup v2 and the Debian package under systemd, in a virtual machine.</description>
 
   <dependencies>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-testing</artifactId>
+      <version>${project.version}</version>
+      <classifier>fixtures</classifier>
+      <scope>test</scope>
+    </dependency>
     <!-- Not on the class path: this only builds what the tests start. -->
     <dependency>
       <groupId>io.moorage</groupId>

@@ -24,7 +24,7 @@ TABLE
   [ -n "$full$pattern" ] && [ "$suite" != default ] || return 0
   [ "${suite:-scenarios}" != scenarios ] || cat <<'TABLE'
 isolation  | isolation_tools_there | bubblewrap containernetworking-plugins iproute2 iptables nftables busybox-static curl | - | bubblewrap with CNI plugins (for the agent plugins)
-postgres   | postgres_there   | postgresql         | -             | PostgreSQL (for the test of stateful services)
+postgres   | postgres_there   | postgresql         | -             | PostgreSQL (for the tests of databases)
 nginx      | nginx_there      | nginx-light        | -             | nginx (for the example stack)
 mkfs       | mkfs_there       | btrfs-progs xfsprogs e2fsprogs | - | mkfs for btrfs, XFS and ext4 (for copies of volumes)
 moto       | moto_tools_there | python3-venv iproute2 | -          | Python with venv (to install moto, which imitates EC2)
@@ -43,6 +43,7 @@ prometheus | find_prometheus  | -                  | -             | prometheus 
 TABLE
   [ "${suite:-soak}" != soak ] || cat <<'TABLE'
 pebble     | pebble_there     | pebble openssl     | -             | Pebble (a test server for ACME)
+postgres   | postgres_there   | postgresql         | -             | PostgreSQL (for the tests of databases)
 faketime   | faketime_there   | libfaketime e2fsprogs | -          | libfaketime with mkfs.ext4 (for stepped clocks and small disks)
 TABLE
   [ "${suite:-faults}" != faults ] || cat <<'TABLE'
@@ -52,6 +53,8 @@ TABLE
   [ "${suite:-vm}" != vm ] || cat <<'TABLE'
 vm         | is_x86_64        | -                  | -             | an x86-64 host (the guest runs this host's Java)
 vm         | vm_tools_there   | mmdebstrap debian-archive-keyring e2fsprogs procps | - | mmdebstrap (for the guest's image)
+postgres   | postgres_there   | postgresql         | -             | PostgreSQL (for the tests of databases)
+vm         | socat_there      | socat              | -             | socat (to connect the guest to its store)
 TABLE
   [ "${suite:-spark}" != spark ] || cat <<'TABLE'
 spark      | pip_is_there     | python3-pip        | -             | Python with pip (to install PySpark)
@@ -220,6 +223,7 @@ host_tools_there() { [ -x /usr/bin/python3 ] && hash dockerd docker ip iptables 
 
 redis_there() { hash redis-server redis-cli dig python3 curl 2>/dev/null; }
 nginx_there() { [ -x /usr/sbin/nginx ]; }
+socat_there() { command -v socat >/dev/null; }
 postgres_there() { compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null; }
 tzdata_there() { [ -f /usr/share/zoneinfo/Europe/Berlin ]; }
 shellcheck_there() { command -v shellcheck >/dev/null; }

@@ -6,29 +6,40 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Json;
 import io.moorage.endtoend.FaultClient.Response;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
-/** The HTTP API of a {@link MultiHostCluster}, called with curl and the team's token. */
+/** The HTTP API of a cluster of {@link TestHost}s, called with curl and the team's token. */
 final class ClusterApi {
     static final String BATCH = "/moorage/v1/batch";
 
-    private final MultiHostCluster cluster;
+    private final List<TestHost> masters;
+    private final Supplier<TestHost> team;
+    private final Supplier<Map<String, String>> logs;
     private final AtomicInteger requests = new AtomicInteger();
 
     ClusterApi(MultiHostCluster cluster) {
-        this.cluster = cluster;
+        this(cluster.masters(), cluster::team, cluster::logs);
+    }
+
+    /** The shell needs {@code MOOR_TOKEN} and {@code CURL_CA_BUNDLE}. */
+    ClusterApi(List<TestHost> masters, Supplier<TestHost> team, Supplier<Map<String, String>> logs) {
+        this.masters = masters;
+        this.team = team;
+        this.logs = logs;
     }
 
     /** Sends one request to the next master in turn. */
     Response send(String method, String path, String body) {
-        var masters = cluster.masters();
+
         return send(masters.get(requests.getAndIncrement() % masters.size()), method, path, body);
     }
 
     Response send(TestHost master, String method, String path, String body) {
-        var result = cluster.team()
+        var result = team.get()
                 .with("URL", "https://" + MultiHostCluster.endpoint(master) + path)
                 .with("BODY", body)
                 .run("""
@@ -121,10 +132,10 @@ final class ClusterApi {
     /** Waits until a master leads, and returns it. */
     TestHost leader() {
         return Outages.AWAIT_LONG
-                .reporting(() -> cluster.logs().toString())
+                .reporting(() -> logs.get().toString())
                 .untilPresent(
                         "a master leads",
-                        () -> cluster.masters().stream()
+                        () -> masters.stream()
                                 .filter(master -> {
                                     var ready = send(master, "GET", "/moorage/v1/ready", "");
                                     return ready.ok()

@@ -15,6 +15,27 @@ import java.util.TreeSet;
 final class PgbenchLoad {
     static final String PATH = "PATH=$(ls -d /usr/lib/postgresql/*/bin | tail -1):$PATH";
 
+    /** PostgreSQL waits for its clients after SIGTERM, so every move kills it in the middle of its work. */
+    static final String SERVICE = """
+            moorage: 1
+            kind: service
+            id: shop/db
+            command: |
+              %s
+              test -f data/pg/PG_VERSION || initdb data/pg -U postgres --data-checksums --wal-segsize 1 || exit
+              exec postgres -D data/pg -h $MOORAGE_HOST_IP -p $PORT -k '' --hba_file=$PWD/hba.conf --max_wal_size=8MB --min_wal_size=2MB
+            mem: 512MiB
+            port: 5432
+            stopTimeout: 1s
+            health: {command: pg_isready -h $MOORAGE_HOST_IP -p $PORT}
+            files: {hba.conf: host all all all trust}
+            volumes: {data: {name: orders, size: 1GiB}}
+            """.formatted(PATH);
+
+    /** Ends pgbench when the host of the server vanishes without closing its connections. */
+    private static final String CONNECTION =
+            "dbname=postgres keepalives_idle=5 keepalives_interval=2 tcp_user_timeout=20000";
+
     private static final String TRANSACTION = """
             \\set n :n + 1
             \\set account random(1, 100000)
@@ -68,8 +89,8 @@ final class PgbenchLoad {
         run++;
         pgbench = client.start(
                 "pgbench",
-                "pgbench -n -c 3 -R 60 -T 3600 -D n=0 -D run=%d -f transaction.sql -l --log-prefix run%d"
-                        .formatted(run, run));
+                "pgbench -n -c 3 -R 60 -T 3600 -D n=0 -D run=%d -f transaction.sql -l --log-prefix run%d '%s'"
+                        .formatted(run, run, CONNECTION));
         Await.until(
                 "pgbench commits",
                 () -> query("SELECT count(*) > 30 FROM commits WHERE run = " + run)

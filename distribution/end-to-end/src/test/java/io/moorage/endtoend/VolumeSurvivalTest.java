@@ -35,23 +35,6 @@ class VolumeSurvivalTest {
     private static final long SEED = Long.getLong("moorage.test.volumeSeed", 1);
     private static final String VOLUME = "/moorage/v1/named-volumes/orders";
 
-    /** PostgreSQL waits for its clients after SIGTERM, so every move kills it in the middle of its work. */
-    private static final String SERVICE = """
-            moorage: 1
-            kind: service
-            id: shop/db
-            command: |
-              %s
-              test -f data/pg/PG_VERSION || initdb data/pg -U postgres --data-checksums --wal-segsize 1 --no-sync || exit
-              exec postgres -D data/pg -h $MOORAGE_HOST_IP -p $PORT -k '' --hba_file=$PWD/hba.conf --max_wal_size=8MB --min_wal_size=2MB
-            mem: 512MiB
-            port: 5432
-            stopTimeout: 1s
-            health: {command: pg_isready -h $MOORAGE_HOST_IP -p $PORT}
-            files: {hba.conf: host all all all trust}
-            volumes: {data: {name: orders, size: 1GiB}}
-            """.formatted(PgbenchLoad.PATH);
-
     private static MultiHostCluster cluster;
     private static ClusterApi api;
     private static PgbenchLoad load;
@@ -61,7 +44,7 @@ class VolumeSurvivalTest {
         cluster = new MultiHostCluster(directory);
         cluster.start("--archive " + directory.resolve("store"), "");
         api = new ClusterApi(cluster);
-        Files.writeString(cluster.team().home().resolve("db.yaml"), SERVICE);
+        Files.writeString(cluster.team().home().resolve("db.yaml"), PgbenchLoad.SERVICE);
         cluster.team().output("moor run db.yaml");
         load = new PgbenchLoad(api, cluster.team(), "shop/db");
     }

@@ -15,10 +15,10 @@ record YearClockSteps(YearSite site, YearCluster cluster, YearTeam team) {
         var absent = site.agents.getLast();
         var ids = agentIds();
         int backup = cluster.backups().getFirst();
-        cluster.kill(absent);
+        cluster.services().kill(absent);
         cluster.operator().await("moor agents", "unreachable");
         awaitAlert("started", absent);
-        cluster.kill(site.masters.getLast());
+        cluster.services().kill(site.masters.getLast());
 
         site.pebble().stop();
         for (int days = 100; days <= 400; days += 100) {
@@ -27,8 +27,8 @@ record YearClockSteps(YearSite site, YearCluster cluster, YearTeam team) {
         }
         // Pebble keeps the real time, so its certificates must reach beyond the step.
         site.pebble().restart(Duration.ofDays(1_500));
-        cluster.startAgain(absent);
-        cluster.startAgain(site.masters.getLast());
+        cluster.services().startAgain(absent);
+        cluster.services().startAgain(site.masters.getLast());
 
         awaitValidCertificate(absent);
         site.masters.forEach(cluster::awaitReady);
@@ -49,7 +49,8 @@ record YearClockSteps(YearSite site, YearCluster cluster, YearTeam team) {
         team.deployNewImage();
         Outages.AWAIT_LONG.until("backups continue", cluster::backups, numbers -> numbers.getLast() > backup);
         // Files keep the real time, as on a file server with a wrong clock.
-        site.masters.forEach(master -> assertThat(cluster.log(master)).doesNotContain("NoSuchFileException"));
+        site.masters.forEach(master ->
+                assertThat(cluster.services().logs().get(master.name())).doesNotContain("NoSuchFileException"));
     }
 
     private Set<String> agentIds() {

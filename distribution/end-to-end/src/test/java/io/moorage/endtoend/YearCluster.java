@@ -1,27 +1,19 @@
 package io.moorage.endtoend;
 
-import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Json;
-import io.moorage.testing.MoorProcess;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /** A cluster from one {@code moor setup} on each host of a {@link YearSite}, with short lifetimes. */
 final class YearCluster {
     static final int BACKUPS_KEPT = 3;
     static final int TASK_LOG_MB = 4;
 
-    /** Does what {@code Restart=on-failure} does in the systemd units. */
-    private static final String SUPERVISOR =
-            "bash -c 'until eval \"$SERVICE\"; do code=$?; echo \"Service exited: $code\"; [ $code != 2 ] || exit; sleep 5; done'";
-
     private final YearSite site;
-    private final Map<String, MoorProcess> services = new LinkedHashMap<>();
+    private final SupervisedServices services = new SupervisedServices();
     private JsonNode printed;
 
     YearCluster(YearSite site) {
@@ -58,7 +50,7 @@ final class YearCluster {
     }
 
     void setUpFirstMaster(String flags) throws IOException {
-        printed = setUp(operator(), "moor setup master " + flags);
+        printed = services.setUp(operator(), "moor setup master " + flags);
         operator().output("cp .moor/authorities/* ../authority.pem");
         awaitReady(operator());
     }
@@ -71,16 +63,7 @@ final class YearCluster {
     }
 
     private void join(TestHost host, String service, String flags) throws IOException {
-        setUp(host, printed.requiredAt("/join/" + service).asText() + " " + flags);
-    }
-
-    private JsonNode setUp(TestHost host, String command) throws IOException {
-        var result = Json.read(host.output(command + " --root root --output json"));
-        services.put(
-                host.name(),
-                host.with("SERVICE", result.requiredAt("/services/0/command").asText())
-                        .start("moor", SUPERVISOR));
-        return result;
+        services.setUp(host, printed.requiredAt("/join/" + service).asText() + " " + flags);
     }
 
     /** Gives the operator and the team new tokens. People's tokens do not renew themselves. */
@@ -126,39 +109,7 @@ final class YearCluster {
                 .toList();
     }
 
-    /** Kills a host's service, and keeps it from restarting. An agent's tasks continue. */
-    void kill(TestHost host) {
-        kill(services.get(host.name()));
-    }
-
-    private static void kill(MoorProcess supervisor) {
-        if (supervisor.alive()) {
-            var servers = ProcessHandle.of(supervisor.pid()).stream()
-                    .flatMap(ProcessHandle::children)
-                    .toList();
-            supervisor.killHard();
-            servers.forEach(ProcessHandle::destroyForcibly);
-        }
-    }
-
-    void startAgain(TestHost host) throws IOException {
-        services.get(host.name()).startAgain();
-    }
-
-    String log(TestHost host) {
-        return services.get(host.name()).output();
-    }
-
-    /** Fails if a service has exited by itself, or asks an operator to act. */
-    void assertCleanLogs() {
-        services.forEach((name, service) -> assertThat(service.output()
-                        .lines()
-                        .filter(line -> line.contains(" ERROR ") || line.startsWith("Service exited")))
-                .as("errors of " + name)
-                .isEmpty());
-    }
-
-    void stop() {
-        services.values().forEach(YearCluster::kill);
+    SupervisedServices services() {
+        return services;
     }
 }

@@ -30,7 +30,8 @@ record YearRenewals(YearSite site, YearCluster cluster, YearTeam team) {
         assertThat(Set.copyOf(team.clientLog("response .*")))
                 .hasSizeGreaterThan(RENEWALS)
                 .allMatch(line -> line.startsWith("response 200 "));
-        site.ingresses.forEach(ingress -> assertThat(cluster.log(ingress)).doesNotContain("expired", "401"));
+        site.ingresses.forEach(ingress ->
+                assertThat(cluster.services().logs().get(ingress.name())).doesNotContain("expired", "401"));
         Outages.AWAIT_LONG.untilAsserted(
                 "new backups displace old ones",
                 () -> assertThat(cluster.backups())
@@ -40,8 +41,8 @@ record YearRenewals(YearSite site, YearCluster cluster, YearTeam team) {
 
         // After a failover, Raft, the grid and the agents must connect with their renewed certificates.
         var leader = cluster.leader();
-        cluster.kill(leader);
-        cluster.startAgain(leader);
+        cluster.services().kill(leader);
+        cluster.services().startAgain(leader);
         site.masters.forEach(cluster::awaitReady);
         team.deployNewImage();
         for (var load : routes) {

@@ -15,7 +15,7 @@ record YearRestore(YearSite site, YearCluster cluster, YearTeam team) {
         var containers = team.containers();
         var routes = YearLoad.atIngresses(site);
 
-        site.masters.forEach(cluster::kill);
+        site.masters.forEach(cluster.services()::kill);
         site.masters.forEach(master -> master.output("rm -rf root .moor"));
         restore();
 

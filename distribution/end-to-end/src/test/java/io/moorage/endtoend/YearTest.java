@@ -46,10 +46,10 @@ class YearTest {
             phase("renewals", new YearRenewals(site, cluster, team)::run);
             phase("clock steps", new YearClockSteps(site, cluster, team)::run);
             phase("restore", new YearRestore(site, cluster, team)::run);
-            phase("logs", cluster::assertCleanLogs);
+            phase("logs", cluster.services()::assertCleanLogs);
             assertThat(failures).isEmpty();
         } finally {
-            cluster.stop();
+            cluster.services().stop();
             site.stop();
         }
     }

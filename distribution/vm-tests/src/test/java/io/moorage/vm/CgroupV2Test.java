@@ -2,6 +2,7 @@ package io.moorage.vm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.testing.VirtualMachine;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

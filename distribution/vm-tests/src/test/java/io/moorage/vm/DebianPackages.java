@@ -1,5 +1,6 @@
 package io.moorage.vm;
 
+import io.moorage.testing.VirtualMachine;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -1,5 +1,6 @@
 package io.moorage.vm;
 
+import io.moorage.testing.VirtualMachine;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
