@@ -144,7 +144,7 @@ final class MultiHostCluster {
         Files.copy(
                 operator.home().resolve(".moor/cluster.secret"), master.home().resolve("cluster.secret"));
         Files.writeString(master.home().resolve("policy.json"), """
-                {"roles": {"%s": {"proxy_hosts": ["*.localhost"], "host_paths": ["%s"]}}%s}""".formatted(TEAM, shared(), policyFields));
+                {"roles": {"%s": {"proxy_hosts": ["*.localhost", "*.test"], "host_paths": ["%s"]}}%s}""".formatted(TEAM, shared(), policyFields));
         var command = "moor master --http %s --cluster-secret cluster.secret --launch-policy policy.json %s"
                 .formatted(endpoint(master), masterFlags + " " + flags);
         startServer(master, command);
@@ -220,6 +220,9 @@ final class MultiHostCluster {
 
     void startProxy() throws IOException {
         var gateway = signIn(client("proxy"), "proxy");
+        if (proxyFlags.contains("--credential credential")) {
+            operator.output("umask 077; moor token create edge --renewing ingress >../proxy/credential");
+        }
         var command = "moor proxy --http %s:8000 --dns %s:8053 %s".formatted(GATEWAY, GATEWAY, proxyFlags);
         startServer(gateway, command);
         gateway.await("curl -sS -i %s:8000; cat moor.log".formatted(GATEWAY), " 404 ");

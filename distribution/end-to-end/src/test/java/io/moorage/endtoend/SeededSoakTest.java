@@ -21,6 +21,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("root")
 @Tag("docker")
 @Tag("hosts")
+@Tag("buildah")
+@Tag("pebble")
+@Tag("restic")
+@Tag("uv")
 @Tag("full")
 @Tag("soak")
 class SeededSoakTest {

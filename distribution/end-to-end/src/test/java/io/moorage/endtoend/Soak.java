@@ -31,7 +31,7 @@ final class Soak {
     private final Path directory;
     private final SoakCluster cluster;
     /** Steps may block, so each activity needs a thread. */
-    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(24);
+    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(32);
 
     private final List<Future<?>> churn = new ArrayList<>();
     private final Instant created = Instant.now();

@@ -4,15 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.testing.MoorProcess;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 
 /** The {@link MultiHostCluster} of a {@link Soak}, with a cloud, and with retention so short that it is reached early. */
 final class SoakCluster {
     private static final String AGENT_FLAGS = "--resources 'cpus:4;mem:4096;disk:8192;seats:1'"
-            + " --disk-watch-interval 5 --set reclaim.warm-up=5s --gc-disk-headroom 0 --gc-delay ";
+            + " --manage-disk --disk-watch-interval 5  --set reclaim.warm-up=5s --gc-disk-headroom 0 --gc-delay ";
     /** Longer than a fault delays the step of a workflow that needs another step's outputs. */
     private static final int SANDBOX_SECONDS = 60;
 
@@ -23,6 +25,7 @@ final class SoakCluster {
     private final MultiHostCluster hosts;
     private final SpareCloud cloud;
     private final ClusterApi api;
+    private Pebble pebble;
 
     SoakCluster(Path directory) throws IOException, InterruptedException {
         this.directory = directory;
@@ -46,7 +49,17 @@ final class SoakCluster {
         hosts.configure(AGENT_FLAGS + SANDBOX_SECONDS * disk.getTotalSpace() / disk.getUsableSpace(), RETENTION);
         hosts.addPolicy("notify", "{\"%s\": [\"%s\"]}".formatted(MultiHostCluster.TEAM, SoakNotifications.URL));
         hosts.addPolicy("protect_services", "{\"ingress_addresses\": [\"%s\"]}".formatted(MultiHostCluster.GATEWAY));
-        hosts.start("--archive " + directory.resolve("archive"), "");
+        pebble = new Pebble(
+                List.of("nsenter", "--net=" + hosts.operator().namespace()),
+                directory.resolve("pebble"),
+                MultiHostCluster.GATEWAY,
+                new InetSocketAddress(MultiHostCluster.GATEWAY, 8000),
+                Duration.ofMinutes(15));
+        var store = directory.resolve("archive");
+        hosts.start(
+                "--archive %1$s --backups %1$s %2$s %3$s"
+                        .formatted(store, SoakUpkeep.MASTER_FLAGS, String.join(" ", pebble.masterFlags())),
+                "--credential credential --https %s:%d".formatted(MultiHostCluster.GATEWAY, SoakSleep.HTTPS_PORT));
         hosts.agents().forEach(agent -> agent.output("moor plugin install firewall"));
         cloud.install("firewall");
         return List.of(
@@ -67,7 +80,11 @@ final class SoakCluster {
                 new SoakNotifications(hosts.team(), api, directory.resolve("notifications")),
                 new SoakCompose(hosts, api),
                 new SoakPortForward(hosts.team()),
-                new SoakProtection(hosts, api, log("outsider-requests")));
+                new SoakProtection(hosts, api, log("outsider-requests")),
+                new SoakNamedVolume(hosts.team(), api, log("ledger-writes")),
+                new SoakSleep(hosts, api, pebble),
+                new SoakProjects(hosts),
+                new SoakUpkeep(hosts, store, log("token-requests")));
     }
 
     private RunLog log(String name) throws IOException {
@@ -136,6 +153,9 @@ final class SoakCluster {
             cloud.stop();
         } finally {
             hosts.stop();
+            if (pebble != null) {
+                pebble.close();
+            }
         }
     }
 }

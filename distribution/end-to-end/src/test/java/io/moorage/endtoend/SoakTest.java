@@ -16,6 +16,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("root")
 @Tag("docker")
 @Tag("hosts")
+@Tag("buildah")
+@Tag("pebble")
+@Tag("restic")
+@Tag("uv")
 @Tag("full")
 @Tag("soak")
 class SoakTest {

@@ -1,6 +1,5 @@
 package io.moorage.endtoend;
 
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Json;
 import java.io.IOException;
