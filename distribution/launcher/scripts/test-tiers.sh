@@ -1,8 +1,8 @@
 # shellcheck shell=bash
 # Divides the tests that CI runs into the quick tier and the system tier. Sourced by test.sh.
 
-# A test with one of these tags is in the system tier. All but the first name a tool that it needs.
-SYSTEM_TAGS="system docker buildah registry browser root hosts compose isolation redis nginx postgres moto onnx pebble prometheus pytorch restic seaweedfs traefik tzdata uv"
+# A test with one of these tags is in the system tier. All but the first two name a tool that it needs.
+SYSTEM_TAGS="system slow docker buildah registry browser root hosts compose isolation redis nginx postgres moto onnx pebble prometheus pytorch restic seaweedfs traefik tzdata uv"
 # "./moor check" runs the tests of this module.
 RULES_MODULE=distribution/architecture-tests
 
@@ -43,7 +43,7 @@ add_time_limit() {
 
 print_other_tiers() {
   print_section "this was the quick tier. It left out:" \
-    "  the system tier, with server processes, Docker and a browser   ./moor test --system
+    "  the system tier, with servers, a browser and the slow tests    ./moor test --system
   the linter, type checker, format check and architecture rules  ./moor check
   the long suites                                                ./moor test --full"
 }

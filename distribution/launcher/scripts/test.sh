@@ -17,8 +17,8 @@ test_usage() {
   cat <<'TEXT'
 Usage: ./moor test [MODULE [TEST]] [flags]
 Run tests in a source checkout (docs/contributing/development.md).
-  test                    run the quick tier: the tests that start no server process, and one run of the product
-  test --system           run the system tier: the tests with server processes, Docker, a browser or several hosts
+  test                    run the quick tier: the fast tests that start no server process, and one run of the product
+  test --system           run the system tier: the tests with server processes, Docker, a browser or several hosts, and the slow ones
   test MODULE [TEST]      run one module's tests of both tiers, or one class or Class#method
   test --full [SUITE...]  run the checks, both tiers and every long suite, or only these; resume an earlier run of the same code
        --rerun-failed     with --full: run the failed classes again; the table reports it

@@ -6,8 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class FollowerCopyTest {
     private static final RingBounds BOUNDS = new RingBounds(16, 4_000, 100_000);
 

@@ -13,12 +13,14 @@ import java.nio.file.Path;
 import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a zip may cost and where it may write; whatever is refused leaves nothing behind. */
+@Tag("slow")
 class ZipUnpackingTest {
     private static final long BYTES_MAX = 10_000_000;
 

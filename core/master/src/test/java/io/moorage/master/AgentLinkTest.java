@@ -24,12 +24,14 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Links that go wrong are closed with a sentence; files of sandboxes are read through those that do not. */
+@Tag("slow")
 class AgentLinkTest {
     /** After which a silent agent has missed all pings that it may miss. */
     private static final Duration PINGS_TIME = RunningMaster.LIMITS

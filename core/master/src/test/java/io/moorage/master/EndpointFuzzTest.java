@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@link #CORPUS} it is sent first from then on.
  */
 @Tag("simulation")
+@Tag("slow")
 class EndpointFuzzTest {
     private static final Duration BUDGET =
             Duration.ofSeconds(Long.getLong("moorage.fuzz.seconds", Boolean.getBoolean("moorage.test.full") ? 15 : 3));

@@ -12,10 +12,12 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Quotas, weights and priorities over the master's port, and what a scheduler is offered under them. */
+@Tag("slow")
 class RoleRoutesTest {
     private static final String QUOTA = "/moorage/v1/quota";
     private static final String WEIGHTS = "/moorage/v1/weights";

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("slow")
 class RulesTest {
     private static final String RULES = "/moorage/v1/rules";
     private static final String STATE = "/moorage/v1/weights";

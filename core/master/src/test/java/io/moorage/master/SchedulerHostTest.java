@@ -29,10 +29,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Plugins in processes of their own, over real sockets: what a zip does there, and what a host can and cannot do to the master. */
+@Tag("slow")
 class SchedulerHostTest {
     @TempDir
     private Path data;

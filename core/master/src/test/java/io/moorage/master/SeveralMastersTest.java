@@ -41,10 +41,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What clients see of three masters, whichever they ask, and of the end of the one that leads. */
+@Tag("slow")
 class SeveralMastersTest {
     private final Map<MasterAddress, TestFramework> keepers = new HashMap<>();
 

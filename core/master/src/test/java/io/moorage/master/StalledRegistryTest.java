@@ -21,10 +21,12 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the outside sees while nothing can be committed, and when a leadership is lost with what was in flight. */
+@Tag("slow")
 class StalledRegistryTest {
     private final StalledRegistry registry = new StalledRegistry();
     private final TestFramework framework = new TestFramework("notes", "/notes").answering(delivery -> {

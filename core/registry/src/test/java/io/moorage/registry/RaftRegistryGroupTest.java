@@ -32,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three masters in one process, over loopback. */
+@Tag("slow")
 class RaftRegistryGroupTest {
     private static final int SNAPSHOT_ENTRIES = 20;
 

@@ -18,10 +18,12 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three masters over loopback, of which one has the secret of another cluster. */
+@Tag("slow")
 class RaftRegistryTlsTest {
     @TempDir
     private Path folder;

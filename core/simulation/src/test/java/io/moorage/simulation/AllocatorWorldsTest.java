@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** Plans that are made away from the loop come late, are lost and fail; what they say is held against a cluster that has moved on. */
 @Tag("simulation")
+@Tag("slow")
 class AllocatorWorldsTest {
     private static final Set<String> WANTED =
             Set.of("plan offered", "plan failed", "fault plan lost", "plan dropped REFUSED");

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("simulation")
+@Tag("slow")
 class ExecutorWorldsTest {
     /** A machine comes back up while one of its executors is still shutting down. */
     private static final int EXECUTOR_OUTLASTS_MAINTENANCE = 82;

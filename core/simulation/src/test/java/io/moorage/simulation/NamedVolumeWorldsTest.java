@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 
 /** Moves, recovers and destroys the copies of a named volume during random faults, under {@link VolumeHistory}. */
 @Tag("simulation")
+@Tag("slow")
 class NamedVolumeWorldsTest {
     private static final String NAME = "orders";
 

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Tag("simulation")
+@Tag("slow")
 class RandomWorldsTest {
     /** Chosen to cover every pair of features and all of {@link Reach#EXPECTED} with few worlds. */
     private static final List<Long> FIXED_SEEDS = List.of(11891L, 5L, 19L, 29L, 32L, 35L);

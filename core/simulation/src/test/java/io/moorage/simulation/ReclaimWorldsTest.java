@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("simulation")
+@Tag("slow")
 class ReclaimWorldsTest {
     private static final Role LIMITED = new Role("limited");
     private static final Duration WEEK = Duration.ofDays(7);

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("simulation")
+@Tag("slow")
 class SharingWorldsTest {
     @Test
     void shouldShareFairlyAndStarveNothingAfterFaults() {

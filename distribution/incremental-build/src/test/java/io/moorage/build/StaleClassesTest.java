@@ -13,12 +13,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Edits a library of a project with two modules, and builds it with the real compiler. */
+@Tag("slow")
 class StaleClassesTest {
     private static final String BOX = "lib/src/main/java/a/Box.java";
 

@@ -7,10 +7,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How {@code ./moor test --full} resumes, and when its table is green. */
+@Tag("slow")
 class FullTestCommandTest {
     /** Prints Surefire's lines for the selected classes. The variable named after a class replaces its run. */
     private static final String MAVEN = """

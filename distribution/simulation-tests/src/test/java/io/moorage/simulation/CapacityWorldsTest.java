@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Random deployments, controls and drains of one app, whose capacity must stay within its strategy. */
 @Tag("simulation")
+@Tag("slow")
 class CapacityWorldsTest {
     private static final PluginId SERVICE = new PluginId("service");
 

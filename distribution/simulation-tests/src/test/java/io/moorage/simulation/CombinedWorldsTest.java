@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Preemption, hand-over, holds, reclaim and node pools in one cluster, judged by what the hosts run and the cloud bills. */
+@Tag("slow")
 class CombinedWorldsTest {
     /** The first nine found faults of the product. A change of the draws needs new seeds. */
     private static final List<Long> FIXED_SEEDS =

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** The cron framework as it is shipped, beside the service framework, on the production engines, in bad weather. */
 @Tag("simulation")
+@Tag("slow")
 class CronWorldsTest {
     private static final int FIXED_SEEDS = Seeds.count(1, 6);
     private static final int SEQUENCE_SEEDS_MAX = 10;

@@ -7,12 +7,14 @@ import io.moorage.api.scheduler.Request;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Large jobs and gangs behind a stream of small jobs. */
+@Tag("slow")
 class JobTurnsWorldsTest {
     private final SharedPool pool = new SharedPool(false);
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("simulation")
+@Tag("slow")
 class MixedWorldsTest {
     private static final int REACH_SEEDS_MAX = 400;
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The pools plugin and the batch framework on the production engines, with a faulty provider. */
 @Tag("simulation")
+@Tag("slow")
 class PoolWorldsTest {
     private static final int TASKS = 24;
     private static final PluginId SERVICE = new PluginId("service");

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Arrays with {@code reuse} on the production engines. The hosts count what really ran. */
 @Tag("simulation")
+@Tag("slow")
 class ReuseWorldsTest {
     private static final int TASKS = 1_000;
     private static final String PATH = "/moorage/v1/batch";

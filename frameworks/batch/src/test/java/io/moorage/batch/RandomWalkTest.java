@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * it end, or is said to have ended unseen.
  */
 @Tag("simulation")
+@Tag("slow")
 class RandomWalkTest {
     private static final int STEPS = 1_500;
     private static final int SEEDS = Boolean.getBoolean("moorage.test.full") ? 20 : 4;

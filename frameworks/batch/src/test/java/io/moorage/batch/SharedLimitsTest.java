@@ -8,9 +8,11 @@ import io.moorage.api.scheduler.SchedulerCall;
 import java.time.Duration;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The framework at its limit of jobs. Filling it takes seconds, so one test checks all that happens there. */
+@Tag("slow")
 class SharedLimitsTest {
     private final BatchHost batch = new BatchHost(1);
 

@@ -11,10 +11,12 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The framework itself, two days before and after clocks change: what it launches, and for which slots. */
+@Tag("slow")
 class ClockChangesTest {
     private static final Duration AROUND = Duration.ofDays(2);
     private static final Duration STEP = Duration.ofMinutes(30);

@@ -12,9 +12,11 @@ import io.moorage.api.scheduler.SchedulerCall.Delete;
 import io.moorage.api.scheduler.SchedulerCall.Put;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the framework does, as its users see it. Its time begins at midnight of 2026-01-01, UTC. */
+@Tag("slow")
 class ScenarioTest extends CronScenario {
 
     @Test

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.api.TaskState;
 import java.time.Duration;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Deployments of services that follow their requests, and their competition for room. */
+@Tag("slow")
 class SleepingDeploymentTest extends RequestScenario {
 
     @Test

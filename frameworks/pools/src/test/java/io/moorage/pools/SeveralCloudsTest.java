@@ -8,12 +8,14 @@ import io.moorage.api.machine.ProviderException.Kind;
 import io.moorage.api.scheduler.IoCall;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Pools at different providers. Pool {@code b} is cheaper than pool {@code a}. */
+@Tag("slow")
 class SeveralCloudsTest {
     private final PoolHost pools = new PoolHost();
 

@@ -11,11 +11,13 @@ import io.moorage.testkit.cluster.SimulatedCluster;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @SchedulerTest(EverywhereFactory.class)
+@Tag("slow")
 class EverywhereTest {
     private static final String JOBS = "/moorage/v1/everywhere";
     private static final String LOGS = JOBS + "/logs";

@@ -16,9 +16,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The proxy in front of a service that follows its requests. */
+@Tag("slow")
 class RequestQueueTest {
     private static final Duration SHORT = Duration.ofMillis(300);
     private static final Scale SCALE = scale(1, 3, 60, 0);

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
  * offered next is what the cycle offers, and of every other pair exactly one rule says no.
  */
 @Tag("simulation")
+@Tag("slow")
 class ExplainedAsOfferedTest {
     private static final int SEEDS = TestTier.seeds(3, 20);
     private static final int STEPS = 80;

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Elastic tasks make room on request, and preemptible ones after a delay, but only for work that then fits. */
+@Tag("slow")
 class HandOverTest {
     private static final EngineConfig TAKING_BACK = EngineConfig.DEFAULT.sharingFairlyAfter(Duration.ofSeconds(10));
 

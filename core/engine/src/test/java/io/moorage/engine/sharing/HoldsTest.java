@@ -11,9 +11,11 @@ import io.moorage.engine.scene.Team;
 import io.moorage.engine.sharing.status.Remedy;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Waiting work gets its turn, whatever its size. */
+@Tag("slow")
 class HoldsTest {
     private final Pool pool = new Pool(2, EngineConfig.DEFAULT);
     private final Team batch = pool.batch("batch");

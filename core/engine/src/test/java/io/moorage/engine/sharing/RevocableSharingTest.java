@@ -20,11 +20,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Roles share revocable resources. The agent has 8 CPUs. */
+@Tag("slow")
 class RevocableSharingTest {
     private static final Resources AGENT = Resources.of(8, 4096, 0);
 

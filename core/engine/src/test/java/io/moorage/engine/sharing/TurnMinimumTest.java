@@ -7,10 +7,12 @@ import io.moorage.api.demand.AgentChoice;
 import io.moorage.engine.EngineConfig;
 import io.moorage.engine.scene.Pool;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Any of an engine's tasks can make up the minimum that it keeps through a turn. */
+@Tag("slow")
 class TurnMinimumTest {
     private final Pool pool = new Pool(2, EngineConfig.DEFAULT);
 

@@ -36,9 +36,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Redaction depends on how explanations are worded, so these tests use explanations that the engine produces. */
+@Tag("slow")
 class RedactionTest {
     private static final Role ENG = new Role("eng");
     private static final Role OPS = new Role("ops");

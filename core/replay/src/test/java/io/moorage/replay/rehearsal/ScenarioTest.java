@@ -18,11 +18,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each expected figure follows from the workload by arithmetic. */
+@Tag("slow")
 class ScenarioTest {
     private static void assertWaits(Outcome.Waits waits, double mean, double finish) {
         assertThat(waits.neverStarted()).isZero();

@@ -11,10 +11,12 @@ import io.moorage.workload.json.Parsed;
 import io.moorage.workload.json.Problems;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class FieldTableTest {
     private static final List<String> VALUES = List.of(
             "1",

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
  * rule: a line that names its hours fires once for each of its local times, at the first minute that shows it or, if none does, at
  * the first that shows a later one; a wildcard line fires at each minute whose clock shows one of its times.
  */
+@Tag("slow")
 class ZoneSweepTest {
     private static final Instant FIRST = Instant.parse("2024-01-01T00:00:00Z");
     private static final Instant LAST = Instant.parse("2029-01-01T00:00:00Z");

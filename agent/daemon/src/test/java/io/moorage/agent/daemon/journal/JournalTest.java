@@ -26,9 +26,11 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class JournalTest {
     private static final List<JournalRecord> RECORDS = List.of(
             new JournalRecord.AgentNamed(new AgentId("a-1"), new ClusterId("c-1")),

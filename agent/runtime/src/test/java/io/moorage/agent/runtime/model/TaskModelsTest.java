@@ -41,12 +41,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Launches tasks whose models come from a hub on loopback. A container's ID is its role, a dash and a number. */
+@Tag("slow")
 class TaskModelsTest {
     private static final String NAME = "org/model";
     private static final String WEIGHTS = "onnx/my model.bin";

@@ -34,9 +34,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Frameworks that no plugin has: a stream speaks for each. */
+@Tag("slow")
 class FrameworkStreamTest {
     private static final Role ROLE = new Role("web");
     private static final FrameworkId ID = new FrameworkId("mine");
