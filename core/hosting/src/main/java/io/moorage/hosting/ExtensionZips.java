@@ -142,7 +142,7 @@ public final class ExtensionZips<T> implements AutoCloseable {
                         settings.getOrDefault(zip.id(), Map.of()),
                         LoadedPlugin.Origin.of(bundled, true),
                         unpacked));
-                LOG.info("Loaded {} '{}' {}.", noun(), zip.id().value(), zip.version());
+                LOG.debug("Loaded {} '{}' {}.", noun(), zip.id().value(), zip.version());
             }
             return plugin.get().extensions(type).getFirst();
         }

@@ -40,15 +40,7 @@ public final class ColocationPlot {
         svg.text(MARGIN, USE_BOTTOM + 18, Svg.BLUE, "■ Service");
         svg.text(MARGIN + 90, USE_BOTTOM + 18, Svg.ORANGE, "■ Revocable tasks");
         svg.text(MARGIN + 230, USE_BOTTOM + 18, GREY, "■ Load generator");
-        svg.text(
-                MARGIN,
-                LATENCY_BOTTOM - HEIGHT - 25,
-                "black",
-                String.format(
-                        Locale.ROOT,
-                        "The service's p99 in ms: colocated is %.2f times alone (median of %d pairs)",
-                        ColocationBenchmark.median(pairs, Pair::p99Ratio),
-                        pairs.size()));
+        svg.text(MARGIN, LATENCY_BOTTOM - HEIGHT - 25, "black", "The service's p99 in ms");
         for (int i = 0; i < windows.size(); i++) {
             var window = windows.get(i);
             double left = MARGIN + i * width;

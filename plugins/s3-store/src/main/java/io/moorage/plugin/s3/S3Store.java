@@ -85,7 +85,7 @@ public final class S3Store implements ObjectStore, Configurable {
         var parts = LOCATION.matcher(location);
         if (!parts.matches() || (parts.group(2) != null && !ObjectKeys.isValid(parts.group(2)))) {
             throw new IllegalArgumentException(
-                    "The location must be s3://BUCKET or s3://BUCKET/PREFIX. The prefix has up to 8 names of letters, digits, '.', '-' and '_'.");
+                    "The location must be s3://BUCKET or s3://BUCKET/PREFIX. The bucket has 3 to 63 characters, and the prefix up to 8 names of letters, digits, '.', '-' and '_'.");
         }
         bucket = parts.group(1);
         prefix = parts.group(2) == null ? "" : parts.group(2) + "/";
