@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  * @param plugins the state of the agent's plugins
  * @param units the resources that plugins divide into units, by name; since 0.3
  */
+@Experimental(since = "0.1")
 public record AgentInfo(
         String hostname,
         String ip,

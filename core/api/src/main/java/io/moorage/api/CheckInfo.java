@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param failureThreshold see {@link #withFailureThreshold}; since 0.5
  * @param startInterval see {@link #withStartInterval}; since 0.5
  */
+@Experimental(since = "0.1")
 public record CheckInfo(
         HealthCheck.Probe probe,
         Duration delay,

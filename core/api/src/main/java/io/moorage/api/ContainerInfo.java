@@ -15,6 +15,7 @@ import java.util.Optional;
  *     user's name or IDs, or an empty string for the image's default. The parameter {@code user} then holds the role's
  *     user, which stands for the tenant on the host. The container must have its own network. Since 0.5.
  */
+@Experimental(since = "0.1")
 public record ContainerInfo(
         String image,
         Network network,

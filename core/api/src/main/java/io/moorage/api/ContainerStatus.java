@@ -14,6 +14,7 @@ import java.util.Optional;
  *     ConfigFile.Restart} and have changed since the container started; since 0.3
  * @param restarts present once a sidecar that {@linkplain TaskInfo#restartsAlone restarts alone} has exited; since 0.5
  */
+@Experimental(since = "0.1")
 public record ContainerStatus(
         ContainerId containerId,
         String ip,

@@ -15,6 +15,7 @@ import java.util.Set;
  * @param devices the units that tasks share, or all devices for {@link UnitPolicy#ONE_DEVICE}
  * @since 0.3
  */
+@Experimental(since = "0.3")
 public record DevicePool(UnitPolicy policy, int idle, int lent, List<Room> devices) {
     /** One whole unit. */
     public static final long UNIT = 1000;

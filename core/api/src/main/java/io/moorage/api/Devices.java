@@ -17,6 +17,7 @@ import java.util.TreeMap;
  * @param pools the resources that have units, by name
  * @since 0.3
  */
+@Experimental(since = "0.3")
 public record Devices(SortedMap<String, DevicePool> pools) {
     public static final Devices NONE = new Devices(new TreeMap<>());
 

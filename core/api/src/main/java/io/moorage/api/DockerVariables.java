@@ -5,7 +5,9 @@ package io.moorage.api;
  * ignore them.
  *
  * @since 0.5
+ * @deprecated Only Moorage and its bundled frameworks need this type. Describe containers with {@code TaskFields}.
  */
+@Deprecated(since = "0.5")
 @Experimental(since = "0.5")
 public final class DockerVariables {
     /**

@@ -11,6 +11,7 @@ import java.util.Optional;
  *     requested
  * @param markGone whether to mark the agent permanently gone once nothing runs on it
  */
+@Experimental(since = "0.1")
 public record DrainConfig(Optional<Duration> maxGracePeriod, boolean markGone) {
     /**
      * The task label that makes a draining agent kill the task only after its other tasks have terminated; its value is

@@ -14,6 +14,7 @@ import java.util.TreeMap;
  * @param data passed to the executor unchanged
  * @param shutdownGracePeriod the time between the SHUTDOWN event and SIGKILL; 5 seconds if empty
  */
+@Experimental(since = "0.2")
 public record ExecutorInfo(
         Type type,
         ExecutorId executorId,

@@ -7,13 +7,16 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks an SPI type that may be changed or removed in any minor version. The changelog lists such changes. The
- * annotation also applies to nested types.
+ * Marks a type or member whose design is not settled. Any release may deprecate it in favor of a replacement. It is not removed,
+ * and compiled plugins that use it keep working.
+ *
+ * <p>On a type, the mark covers members and nested types. On a record component, it covers the accessor and the canonical
+ * constructor.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
-@Target(ElementType.TYPE)
+@Target({ElementType.TYPE, ElementType.METHOD, ElementType.CONSTRUCTOR, ElementType.FIELD, ElementType.PARAMETER})
 public @interface Experimental {
-    /** The Moorage version that introduced the type, such as {@code "0.1"}. */
-    String since();
+    /** The Moorage version that introduced the type, such as {@code "0.1"}. Members and nested types omit it. */
+    String since() default "";
 }

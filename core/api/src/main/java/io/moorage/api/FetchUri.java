@@ -13,7 +13,9 @@ import java.util.regex.Pattern;
  * @param extract whether to unpack the contents next to the file if it has an archive extension
  * @param outputFile the path in the sandbox, or empty to use the last segment of the URI
  * @param cache whether the agent may keep the file for other tasks of the same role and user; since 0.3
+ * @since 0.1
  */
+@Stable(since = "0.5")
 public record FetchUri(
         String value,
         boolean executable,

@@ -4,7 +4,12 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** An optional feature that a framework supports. Names and numbers match Mesos. */
+/**
+ * An optional feature that a framework supports. Names and numbers match Mesos.
+ *
+ * @since 0.1
+ */
+@Stable(since = "0.5")
 public enum FrameworkCapability {
     REVOCABLE_RESOURCES,
     TASK_KILLING_STATE,

@@ -22,7 +22,9 @@ import java.util.TreeMap;
  * @param offerTerms the offer requirements per role; an omitted role has none
  * @param principal the authenticated identity used for authorization, if authentication is enabled
  * @param profile additional descriptive information
+ * @since 0.1
  */
+@Stable(since = "0.5")
 public record FrameworkInfo(
         String name,
         String user,
@@ -31,9 +33,9 @@ public record FrameworkInfo(
         Set<FrameworkCapability> capabilities,
         String hostname,
         String webuiUrl,
-        Map<Role, OfferTerms> offerTerms,
+        @Experimental Map<Role, OfferTerms> offerTerms,
         Optional<String> principal,
-        FrameworkProfile profile) {
+        @Experimental FrameworkProfile profile) {
     public FrameworkInfo {
         roles = List.copyOf(roles);
         capabilities = Set.copyOf(capabilities);
@@ -62,6 +64,7 @@ public record FrameworkInfo(
     }
 
     /** Creates a description with no principal and the default profile. */
+    @Experimental
     public FrameworkInfo(
             String name,
             String user,
@@ -97,11 +100,13 @@ public record FrameworkInfo(
     }
 
     /** Returns the offer terms of the role, or {@link OfferTerms#NONE} if it has none. */
+    @Experimental
     public OfferTerms offerTerms(Role role) {
         return offerTerms.getOrDefault(role, OfferTerms.NONE);
     }
 
     /** Returns a copy with the given offer terms. */
+    @Experimental
     public FrameworkInfo with(Map<Role, OfferTerms> others) {
         return new FrameworkInfo(
                 name, user, roles, failoverTimeout, capabilities, hostname, webuiUrl, others, principal, profile);
@@ -122,6 +127,7 @@ public record FrameworkInfo(
     }
 
     /** Returns a copy with the given profile. */
+    @Experimental
     public FrameworkInfo with(FrameworkProfile other) {
         return new FrameworkInfo(
                 name, user, roles, failoverTimeout, capabilities, hostname, webuiUrl, offerTerms, principal, other);

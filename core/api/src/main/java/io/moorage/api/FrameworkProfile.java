@@ -9,6 +9,7 @@ import java.util.TreeMap;
  *
  * @param checkpoint whether the framework wants its tasks to survive the agent process; in Moorage they always do
  */
+@Experimental(since = "0.1")
 public record FrameworkProfile(boolean checkpoint, SortedMap<String, String> labels) {
     /** The default profile: checkpointing enabled and no labels. */
     public static final FrameworkProfile NONE = new FrameworkProfile(true, new TreeMap<>());

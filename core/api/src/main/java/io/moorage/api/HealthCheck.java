@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param quickStart see {@link #withQuickStart}; since 0.5
  * @param startInterval see {@link #withStartInterval}; since 0.5
  */
+@Experimental(since = "0.1")
 public record HealthCheck(
         Probe probe,
         Duration delay,

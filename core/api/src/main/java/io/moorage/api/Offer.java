@@ -20,7 +20,9 @@ import java.util.TreeMap;
  * @param devices what is free on the agent's devices, which a task must fit as well as the resources; since 0.3
  * @param volumeSupport whether the agent can hold named volumes; since 0.5
  * @param cachedModels the {@link ModelSource#cacheId} of each of the role's models that the agent has; since 0.5
+ * @since 0.1
  */
+@Stable(since = "0.5")
 public record Offer(
         OfferId id,
         FrameworkId frameworkId,
@@ -30,13 +32,13 @@ public record Offer(
         Role role,
         Resources resources,
         SortedMap<String, Value> attributes,
-        Optional<FaultDomain> domain,
-        Optional<Unavailability> unavailability,
+        @Experimental Optional<FaultDomain> domain,
+        @Experimental Optional<Unavailability> unavailability,
 
         @Compatible("Without it, a scheduler assumes that the agent has every runtime.")
         List<String> missingRuntimes,
 
-        @Compatible("Empty unless the scheduler launches executors.")
+        @Experimental @Compatible("Empty unless the scheduler launches executors.")
         List<ExecutorId> executorIds,
 
         @Compatible("Without it, a scheduler estimates the agent's size from its offers.")
@@ -48,10 +50,10 @@ public record Offer(
         @Compatible("Only set for frameworks that report demand.")
         Optional<String> heldFor,
 
-        @Compatible("Without it, a scheduler places tasks by totals.")
+        @Experimental @Compatible("Without it, a scheduler places tasks by totals.")
         Devices devices,
 
-        @Compatible("Only used by schedulers that mount named volumes.")
+        @Experimental @Compatible("Only used by schedulers that mount named volumes.")
         VolumeSupport volumeSupport,
 
         @Compatible("Without it, a scheduler prefers no agent.")
@@ -74,6 +76,7 @@ public record Offer(
     }
 
     /** Creates an offer of an agent that cannot hold named volumes. */
+    @Experimental
     public Offer(
             OfferId id,
             FrameworkId frameworkId,
@@ -113,6 +116,7 @@ public record Offer(
     }
 
     /** Creates an offer of an agent without devices. */
+    @Experimental
     public Offer(
             OfferId id,
             FrameworkId frameworkId,
@@ -149,6 +153,7 @@ public record Offer(
     }
 
     /** Creates an offer that any workload may use. */
+    @Experimental
     public Offer(
             OfferId id,
             FrameworkId frameworkId,
@@ -183,6 +188,7 @@ public record Offer(
     }
 
     /** Creates an offer to a role without quota limits. */
+    @Experimental
     public Offer(
             OfferId id,
             FrameworkId frameworkId,
@@ -215,6 +221,7 @@ public record Offer(
     }
 
     /** Creates an offer of an agent that runs no executor of the framework. */
+    @Experimental
     public Offer(
             OfferId id,
             FrameworkId frameworkId,
@@ -244,6 +251,7 @@ public record Offer(
     }
 
     /** Creates an offer of an agent that has every runtime. */
+    @Experimental
     public Offer(
             OfferId id,
             FrameworkId frameworkId,
@@ -276,6 +284,7 @@ public record Offer(
      *
      * @since 0.3
      */
+    @Experimental
     public Offer with(Resources otherResources, Devices otherDevices) {
         return new Offer(
                 id,

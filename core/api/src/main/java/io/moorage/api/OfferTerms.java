@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param revocable the revocable resources to offer in addition, or empty to follow the capability REVOCABLE_RESOURCES;
  *     since 0.3
  */
+@Experimental(since = "0.1")
 public record OfferTerms(
         OfferConstraints constraints,
         Optional<OfferSlice> slice,

@@ -15,6 +15,7 @@ import java.util.Set;
  * @param shared whether several tasks may hold the resource at once; persistent volumes only
  * @param revocable whether the resource may be reclaimed at any time
  */
+@Experimental(since = "0.1")
 public record ResourceKind(List<Reservation> reservations, Optional<Disk> disk, boolean shared, boolean revocable)
         implements Comparable<ResourceKind> {
     public static final ResourceKind PLAIN = new ResourceKind(List.of(), Optional.empty(), false, false);

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
  * Validation of user-supplied resources. Rules run in the same order as in Mesos, and the first violation is returned
  * as an error message. Validate external input before using it in arithmetic.
  */
+@Experimental(since = "0.1")
 public final class ResourceRules {
     /** The maximum number of name and kind combinations in a user-supplied bundle. */
     public static final int RESOURCES_MAX = 1_000;

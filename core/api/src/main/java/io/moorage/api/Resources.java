@@ -30,8 +30,11 @@ import java.util.stream.Stream;
  * @param byName the plain resources, sorted by name; {@code mem} and {@code disk} in MiB, {@code cpus} in cores,
  *     {@code ports} as ranges
  * @param special all other resources, sorted and merged; a name has the same value type in every kind
+ * @since 0.1
  */
-public record Resources(SortedMap<String, Value> byName, List<Resource> special) {
+@Stable(since = "0.5")
+public record Resources(
+        SortedMap<String, Value> byName, @Experimental List<Resource> special) {
     public static final String CPUS = "cpus";
     public static final String MEM = "mem";
     public static final String DISK = "disk";
@@ -105,6 +108,7 @@ public record Resources(SortedMap<String, Value> byName, List<Resource> special)
     }
 
     /** Returns the sum of the given resources, which may be of any kind. */
+    @Experimental
     public static Resources of(Collection<Resource> resources) {
         return new Resources(new TreeMap<>(), List.copyOf(resources));
     }
@@ -116,6 +120,7 @@ public record Resources(SortedMap<String, Value> byName, List<Resource> special)
     }
 
     /** Returns this bundle plus the given resource. */
+    @Experimental
     public Resources with(Resource resource) {
         return plus(of(List.of(resource)));
     }
@@ -237,6 +242,7 @@ public record Resources(SortedMap<String, Value> byName, List<Resource> special)
     }
 
     /** Returns all resources, plain ones first. */
+    @Experimental
     public Stream<Resource> stream() {
         return Stream.concat(
                 byName.entrySet().stream()
@@ -249,6 +255,7 @@ public record Resources(SortedMap<String, Value> byName, List<Resource> special)
     }
 
     /** Returns the resources whose kind matches the predicate. */
+    @Experimental
     public Resources filter(Predicate<ResourceKind> wanted) {
         boolean plain = byName.isEmpty() || wanted.test(ResourceKind.PLAIN);
         if (special.isEmpty()) {
@@ -350,6 +357,7 @@ public record Resources(SortedMap<String, Value> byName, List<Resource> special)
     /**
      * Returns a copy with the reservation added to every resource. Its role must be the current owner or a descendant.
      */
+    @Experimental
     public Resources reserve(Reservation reservation) {
         return map(resource -> resource.with(resource.kind().push(reservation)));
     }
@@ -368,6 +376,7 @@ public record Resources(SortedMap<String, Value> byName, List<Resource> special)
      *
      * @throws IllegalArgumentException if the consumed resources are missing; check {@link #contains} first
      */
+    @Experimental
     public Resources apply(ResourceOperation operation) {
         if (!contains(operation.consumed())) {
             throw new IllegalArgumentException(

@@ -10,6 +10,7 @@ import java.util.Optional;
  * @param onChange if present, a running task follows the secret, and this happens when the value changes; since 0.3
  * @param token if present, this names no stored secret, but the directory of a {@link TaskToken}; since 0.5
  */
+@Experimental(since = "0.2")
 public record SecretReference(
         String name,
         Optional<String> key,

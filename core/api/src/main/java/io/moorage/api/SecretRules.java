@@ -5,7 +5,14 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The rules for the names of secrets and the places where tasks receive them. Each method returns an error message. */
+/**
+ * The rules for the names of secrets and the places where tasks receive them. Each method returns an error message.
+ *
+ * @deprecated Only Moorage and its bundled frameworks need this type. Use {@code TaskFields.read}, which reads and
+ *     validates the fields of a task.
+ */
+@Deprecated(since = "0.5")
+@Experimental(since = "0.2")
 public final class SecretRules {
     /** The number of variables, files and pull credentials that one task can take from secrets. */
     public static final int USES_MAX = 64;

@@ -7,8 +7,12 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks an SPI type that plugin authors can rely on. Within a major version, changes are additive and compiled code
- * keeps working. The annotation also applies to nested types.
+ * Marks a type that plugin authors should build on. It keeps its meaning, and is not deprecated within a major version. The mark
+ * covers its members and nested types, except those that are {@link Experimental}.
+ *
+ * <p>Nothing that was released is removed, whatever its mark, so compiled plugins keep working. A release may add methods with a
+ * default, record components, enum constants and subtypes of a sealed type. Give a switch a {@code default}, and prefer accessors
+ * to record patterns.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

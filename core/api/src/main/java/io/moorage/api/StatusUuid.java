@@ -1,6 +1,11 @@
 package io.moorage.api;
 
-/** The UUID of an agent's status update in text form, used for end-to-end acknowledgement. */
+/**
+ * The UUID of an agent's status update in text form, used for end-to-end acknowledgement.
+ *
+ * @since 0.1
+ */
+@Stable(since = "0.5")
 public record StatusUuid(String value) implements Id {
     public StatusUuid {
         Ids.check("StatusUuid", value);

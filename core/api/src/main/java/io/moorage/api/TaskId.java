@@ -1,6 +1,11 @@
 package io.moorage.api;
 
-/** The ID of a task, chosen by the framework and unique among its live tasks. */
+/**
+ * The ID of a task, chosen by the framework and unique among its live tasks.
+ *
+ * @since 0.1
+ */
+@Stable(since = "0.5")
 public record TaskId(String value) implements Id {
     public TaskId {
         Ids.check("TaskId", value);

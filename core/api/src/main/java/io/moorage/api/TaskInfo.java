@@ -24,46 +24,53 @@ import java.util.stream.Stream;
  * @param volumes the named volumes that the task mounts; since 0.5
  * @param python the task's Python environment; since 0.5
  * @param models the models that the task mounts; since 0.5
+ * @since 0.1
  */
+@Stable(since = "0.5")
 public record TaskInfo(
         TaskId taskId,
         String name,
         AgentId agentId,
         Resources resources,
         CommandInfo command,
-        Optional<ContainerInfo> container,
-        Optional<HealthCheck> healthCheck,
+        @Experimental Optional<ContainerInfo> container,
+        @Experimental Optional<HealthCheck> healthCheck,
         Optional<Duration> killGracePeriod,
         SortedMap<String, String> labels,
-        Optional<DiscoveryInfo> discovery,
+        @Experimental Optional<DiscoveryInfo> discovery,
         Optional<Duration> maxCompletionTime,
-        Optional<CheckInfo> check,
-        TaskLimits limits,
-        @Requires("executors") Optional<ExecutorInfo> executor,
+        @Experimental Optional<CheckInfo> check,
+        @Experimental TaskLimits limits,
+        @Experimental @Requires("executors") Optional<ExecutorInfo> executor,
         @Compatible("Only a custom executor reads it.") Blob data,
-        @Requires("health-checks") List<HealthCheck> additionalHealthChecks,
+        @Experimental @Requires("health-checks") List<HealthCheck> additionalHealthChecks,
 
-        @Requires("secrets") SortedMap<String, SecretReference> secrets,
+        @Experimental @Requires("secrets") SortedMap<String, SecretReference> secrets,
 
         @Requires("task-groups") List<TaskId> group,
-        @Requires("task-groups") List<SharedDirectory> sharedDirectories,
-        @Requires("exec") Optional<TerminalSize> terminal,
-        @Requires("secrets") SortedMap<String, SecretReference> secretFiles,
-        @Requires("secrets") Optional<SecretReference> pullSecret,
-        @Requires("task-files") Optional<TaskFiles> files,
+        @Experimental @Requires("task-groups") List<SharedDirectory> sharedDirectories,
+        @Experimental @Requires("exec") Optional<TerminalSize> terminal,
+        @Experimental @Requires("secrets") SortedMap<String, SecretReference> secretFiles,
+        @Experimental @Requires("secrets") Optional<SecretReference> pullSecret,
+        @Experimental @Requires("task-files") Optional<TaskFiles> files,
 
         @Compatible("Only set for agents that describe devices. An older master counts the totals.")
         SortedMap<String, String> devices,
 
-        @Requires("config-files") SortedMap<String, ConfigFile> configFiles,
-        @Compatible("Only the task history reads it.") Optional<TaskSubmission> submission,
+        @Experimental @Requires("config-files") SortedMap<String, ConfigFile> configFiles,
+
+        @Experimental @Compatible("Only the task history reads it.")
+        Optional<TaskSubmission> submission,
 
         @Compatible("An older agent stops the group when the sidecar fails, and the scheduler replaces the group.")
         Boolean restartsAlone,
 
-        @Requires(VolumeMount.CAPABILITY) List<VolumeMount> volumes,
-        @Requires(PythonEnvironment.CAPABILITY) Optional<PythonEnvironment> python,
-        @Requires(TaskModel.CAPABILITY) List<TaskModel> models) {
+        @Experimental @Requires(VolumeMount.CAPABILITY) List<VolumeMount> volumes,
+
+        @Experimental @Requires(PythonEnvironment.CAPABILITY)
+        Optional<PythonEnvironment> python,
+
+        @Experimental @Requires(TaskModel.CAPABILITY) List<TaskModel> models) {
     private static final CommandInfo NO_COMMAND = new CommandInfo(false, "", List.of(), new TreeMap<>());
 
     public TaskInfo {
@@ -99,6 +106,7 @@ public record TaskInfo(
     }
 
     /** Creates a task that does not restart alone. */
+    @Experimental
     public TaskInfo(
             TaskId taskId,
             String name,
@@ -160,6 +168,7 @@ public record TaskInfo(
     }
 
     /** Creates a task without a submission. */
+    @Experimental
     public TaskInfo(
             TaskId taskId,
             String name,
@@ -216,6 +225,7 @@ public record TaskInfo(
     }
 
     /** Creates a task whose devices have not been chosen. */
+    @Experimental
     public TaskInfo(
             TaskId taskId,
             String name,
@@ -269,6 +279,7 @@ public record TaskInfo(
     }
 
     /** Creates a command task with at most one health check. Use {@link #toBuilder} for copies. */
+    @Experimental
     public TaskInfo(
             TaskId taskId,
             String name,
@@ -310,6 +321,7 @@ public record TaskInfo(
     }
 
     /** Creates a task with no maximum completion time, check or limits. */
+    @Experimental
     public TaskInfo(
             TaskId taskId,
             String name,
@@ -338,6 +350,7 @@ public record TaskInfo(
     }
 
     /** Creates a task with no discovery information, maximum completion time, check or limits. */
+    @Experimental
     public TaskInfo(
             TaskId taskId,
             String name,
@@ -367,6 +380,7 @@ public record TaskInfo(
     }
 
     /** Returns a copy with the given maximum completion time and check. */
+    @Experimental
     public TaskInfo with(Optional<Duration> otherMaxCompletionTime, Optional<CheckInfo> otherCheck) {
         return toBuilder()
                 .maxCompletionTime(otherMaxCompletionTime)
@@ -375,21 +389,25 @@ public record TaskInfo(
     }
 
     /** Returns a copy with the given limits. */
+    @Experimental
     public TaskInfo with(TaskLimits others) {
         return toBuilder().limits(others).build();
     }
 
     /** Returns a builder of a task that still needs resources and a command, container or executor. */
+    @Experimental
     public static TaskInfoBuilder builder(TaskId taskId, AgentId agentId) {
         return process(taskId, "", agentId, Resources.NONE, NO_COMMAND).toBuilder();
     }
 
     /** Returns a builder that starts with every field of this task. */
+    @Experimental
     public TaskInfoBuilder toBuilder() {
         return new TaskInfoBuilder(this);
     }
 
     /** Returns {@link #healthCheck} followed by {@link #additionalHealthChecks}. */
+    @Experimental
     public List<HealthCheck> healthChecks() {
         return healthCheck.isEmpty()
                 ? additionalHealthChecks
@@ -413,6 +431,7 @@ public record TaskInfo(
     }
 
     /** Returns the secrets of the variables, then of the files, the pull credentials, and those in templates. */
+    @Experimental
     public List<SecretReference> secretReferences() {
         if (secrets.isEmpty() && secretFiles.isEmpty() && pullSecret.isEmpty() && configFiles.isEmpty()) {
             return List.of();
@@ -431,6 +450,7 @@ public record TaskInfo(
      *
      * @since 0.3
      */
+    @Experimental
     public List<SecretReference> followedSecrets() {
         var references = secretReferences();
         return references.isEmpty()

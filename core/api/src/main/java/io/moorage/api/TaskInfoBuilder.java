@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /** Builds or copies a {@link TaskInfo}. A copy keeps every field that is not set again. */
+@Experimental(since = "0.2")
 public final class TaskInfoBuilder {
     private TaskId taskId;
     private String name;

@@ -17,7 +17,9 @@ import java.util.Optional;
  * @param container the container status, present in updates from the agent once the task has a container
  * @param check the check status, present in every update from the agent if the task has a check
  * @param healthResults one result for each of the task's health checks, only in updates that a health check caused
+ * @since 0.1
  */
+@Stable(since = "0.5")
 public record TaskStatus(
         TaskId taskId,
         TaskState state,
@@ -29,10 +31,12 @@ public record TaskStatus(
         Optional<StatusUuid> uuid,
         Optional<Boolean> healthy,
         Optional<ExitStatus> exit,
-        Optional<ContainerStatus> container,
-        Optional<CheckStatus> check,
-        @Requires("executors") Optional<ExecutorReport> executor,
-        @Compatible("Only adds detail to 'healthy'.") List<HealthResult> healthResults) {
+        @Experimental Optional<ContainerStatus> container,
+        @Experimental Optional<CheckStatus> check,
+        @Experimental @Requires("executors") Optional<ExecutorReport> executor,
+
+        @Experimental @Compatible("Only adds detail to 'healthy'.")
+        List<HealthResult> healthResults) {
     public TaskStatus {
         // What was written before statuses told of containers and checks leaves them out, and a codec then gives null.
         container = container == null ? Optional.empty() : container;
@@ -42,6 +46,7 @@ public record TaskStatus(
     }
 
     /** Creates a status without the results of single health checks. */
+    @Experimental
     public TaskStatus(
             TaskId taskId,
             TaskState state,
@@ -62,6 +67,7 @@ public record TaskStatus(
     }
 
     /** Creates the status of a command task. */
+    @Experimental
     public TaskStatus(
             TaskId taskId,
             TaskState state,
@@ -138,6 +144,7 @@ public record TaskStatus(
     }
 
     /** Returns this status with another report of its custom executor. */
+    @Experimental
     public TaskStatus withExecutor(Optional<ExecutorReport> report) {
         return new TaskStatus(
                 taskId,
@@ -157,6 +164,7 @@ public record TaskStatus(
     }
 
     /** Returns this status with the results of its task's health checks. */
+    @Experimental
     public TaskStatus withHealthResults(List<HealthResult> results) {
         return new TaskStatus(
                 taskId, state, source, reason, message, agentId, timestamp, uuid, healthy, exit, container, check,

@@ -10,6 +10,7 @@ import java.util.Optional;
  * @param masters their URLs, separated by commas
  * @since 0.5
  */
+@Experimental(since = "0.5")
 public record TaskToken(String token, String authority, String masters) {
     /** The directory in the sandbox, and the key of the {@link #reference} in {@link TaskInfo#secretFiles}. */
     public static final String DIRECTORY = ".moorage-access";

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
  *
  * @since 0.5
  */
+@Experimental(since = "0.5")
 public enum TokenScope {
     /** Reading within a role. */
     READ,

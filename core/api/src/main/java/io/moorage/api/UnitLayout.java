@@ -13,6 +13,7 @@ import java.util.TreeSet;
  * @param unhealthy for {@link UnitPolicy#SHARED}, the {@linkplain TaskInfo#devices devices} that have tasks but take no more
  * @since 0.3
  */
+@Experimental(since = "0.3")
 public record UnitLayout(UnitPolicy policy, SortedMap<String, Integer> devices, SortedSet<String> unhealthy) {
     public UnitLayout {
         devices = Collections.unmodifiableSortedMap(new TreeMap<>(devices));

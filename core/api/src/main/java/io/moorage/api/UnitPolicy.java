@@ -5,6 +5,7 @@ package io.moorage.api;
  *
  * @since 0.3
  */
+@Stable(since = "0.5")
 public enum UnitPolicy {
     /** A task takes any whole units. */
     WHOLE,

@@ -1,14 +1,16 @@
 package io.moorage.workload;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import java.util.HexFormat;
 import java.util.UUID;
 
 /**
  * A deterministic random generator seeded with the 64 bits delivered with an event (SplitMix64, Steele et al. 2014).
  * Replaying the event produces the same values. Not suitable for secrets.
+ *
+ * @since 0.1
  */
-@Experimental(since = "0.1")
+@Stable(since = "0.5")
 public final class Entropy {
     private long state;
 

@@ -2,12 +2,17 @@ package io.moorage.workload;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import io.moorage.api.TaskId;
 import io.moorage.workload.mount.VolumeKey;
 import java.util.List;
 
-/** A scheduler's record of a task that was launched and has not terminated. */
-@Experimental(since = "0.1")
+/**
+ * A scheduler's record of a task that was launched and has not terminated.
+ *
+ * @since 0.1
+ */
+@Stable(since = "0.5")
 public interface LaunchedTask {
     TaskId taskId();
 
@@ -25,6 +30,7 @@ public interface LaunchedTask {
      *
      * @since 0.5
      */
+    @Experimental
     default List<VolumeKey> namedVolumes() {
         return List.of();
     }

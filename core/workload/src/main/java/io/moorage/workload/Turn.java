@@ -2,6 +2,7 @@ package io.moorage.workload;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import io.moorage.api.TaskId;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.Delivery;
@@ -24,8 +25,10 @@ import java.util.Optional;
 /**
  * The context for handling one event: its time, its randomness and the calls collected so far. A turn is confined to
  * one thread and is not reused.
+ *
+ * @since 0.1
  */
-@Experimental(since = "0.1")
+@Stable(since = "0.5")
 public final class Turn {
     private final Instant now;
     private final Entropy entropy;
@@ -97,6 +100,7 @@ public final class Turn {
      *
      * @since 0.5
      */
+    @Experimental
     public KnownVolumes volumes() {
         return volumes.orElseGet(KnownVolumes::new);
     }

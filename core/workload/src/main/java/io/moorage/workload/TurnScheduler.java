@@ -6,6 +6,7 @@ import io.moorage.api.Experimental;
 import io.moorage.api.FrameworkCapability;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Role;
+import io.moorage.api.Stable;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.ClusterVolume;
 import io.moorage.api.scheduler.Delivery;
@@ -44,8 +45,10 @@ import java.util.stream.Stream;
  * A base class for schedulers that handle each event in one {@link Turn}. It dispatches the event or HTTP request,
  * calls {@link #settle} and returns the collected batch. The host calls it from one thread at a time, and no method may
  * block.
+ *
+ * @since 0.1
  */
-@Experimental(since = "0.1")
+@Stable(since = "0.5")
 public abstract class TurnScheduler implements Scheduler, IoListener {
     /** The path prefix of explain requests forwarded by the master. The plugin ID and workload ID follow it. */
     public static final String EXPLAIN_PATH = "/moorage/v1/explain/work/";
@@ -130,6 +133,7 @@ public abstract class TurnScheduler implements Scheduler, IoListener {
      *
      * @since 0.4
      */
+    @Experimental
     protected final void addParticipant(TurnParticipant participant) {
         participants.add(participant);
     }
@@ -158,6 +162,7 @@ public abstract class TurnScheduler implements Scheduler, IoListener {
      *
      * @since 0.3
      */
+    @Experimental
     protected final SortedMap<String, Blob> correctedState(Start start, List<StoredTime> times) {
         return clock.correct(start, times);
     }

@@ -14,7 +14,6 @@ import io.moorage.workload.offer.Sizes;
 import io.moorage.workload.spec.NotifyField;
 import io.moorage.workload.spec.TaskFields;
 import io.moorage.workload.spec.TaskSpec;
-import io.moorage.workload.volume.PersistentVolumes;
 import io.moorage.workload.volume.VolumeSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +42,7 @@ record Crew(
                     NotifyField.FIELD));
 
     static Crew read(Values json, Change change) {
-        var role = PersistentVolumes.roleFor(change.role());
+        var role = VolumeSpec.roleFor(change.role());
         var task = change.admit(TaskFields.read(json, name -> name.startsWith("CREW_")));
         json.json().put("role", role.value()).put("user", task.user().orElse(null));
         return new Crew(
@@ -59,7 +58,7 @@ record Crew(
 
     static Crew read(Cursor json, Role role) {
         return new Crew(
-                PersistentVolumes.roleFor(role),
+                VolumeSpec.roleFor(role),
                 json.requiredText("head", Cursor.VALUE_LENGTH_MAX),
                 json.requiredText("worker", Cursor.VALUE_LENGTH_MAX),
                 json.integer("workers", 1, 0, Gang.MEMBERS_MAX - 1),

@@ -1,6 +1,7 @@
 package io.moorage.api.allocation;
 
 import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import io.moorage.api.Value.Scalar;
 import io.moorage.api.demand.Shape;
 import java.util.Collections;
@@ -23,7 +24,7 @@ import java.util.TreeMap;
  *     since 0.3
  * @since 0.1
  */
-@Experimental(since = "0.1")
+@Stable(since = "0.5")
 public record AllocationSnapshot(
         long number,
         List<OfferableAgent> agents,
@@ -32,7 +33,7 @@ public record AllocationSnapshot(
         SortedMap<String, Scalar> total,
         Set<String> excluded,
         int frameworkOffersMax,
-        List<Shape> typical) {
+        @Experimental List<Shape> typical) {
     /** The number of task sizes that a snapshot has. */
     public static final int TYPICAL_MAX = 64;
 

@@ -7,6 +7,7 @@ import io.moorage.api.MinAllocatable;
 import io.moorage.api.OfferSlice;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
+import io.moorage.api.Stable;
 import io.moorage.api.Value.Scalar;
 import io.moorage.api.demand.Shape;
 import java.util.Collections;
@@ -32,7 +33,7 @@ import java.util.TreeMap;
  *     without revocable ones; since 0.3
  * @since 0.1
  */
-@Experimental(since = "0.1")
+@Stable(since = "0.5")
 public record Claimant(
         int number,
         FrameworkId frameworkId,
@@ -41,10 +42,10 @@ public record Claimant(
         SortedMap<String, Scalar> held,
         long offersMade,
         int offersHeld,
-        Optional<OfferSlice> slice,
-        MinAllocatable minimum,
+        @Experimental Optional<OfferSlice> slice,
+        @Experimental MinAllocatable minimum,
         Set<FrameworkCapability> capabilities,
-        List<Shape> waiting) {
+        @Experimental List<Shape> waiting) {
     /** The number of demands that a snapshot has for each claimant. */
     public static final int WAITING_MAX = 8;
 
@@ -55,6 +56,7 @@ public record Claimant(
     }
 
     /** Creates a claimant that reports no demand. */
+    @Experimental
     public Claimant(
             int number,
             FrameworkId frameworkId,

@@ -1,6 +1,6 @@
 package io.moorage.api.allocation;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 
 /**
  * An allocator's reason for not offering resources to an eligible claimant.
@@ -11,7 +11,7 @@ import io.moorage.api.Experimental;
  *     user is advised to check those offers
  * @since 0.1
  */
-@Experimental(since = "0.1")
+@Stable(since = "0.5")
 public record LeftReason(String sentence, boolean untilAnswered) {
     public static final int SENTENCE_MAX = 500;
 }

@@ -5,6 +5,7 @@ import io.moorage.api.AgentInfo;
 import io.moorage.api.Devices;
 import io.moorage.api.Experimental;
 import io.moorage.api.Resources;
+import io.moorage.api.Stable;
 import java.util.List;
 
 /**
@@ -17,14 +18,20 @@ import java.util.List;
  * @param devices what the agent's tasks leave of its devices; since 0.3
  * @since 0.1
  */
-@Experimental(since = "0.1")
+@Stable(since = "0.5")
 public record OfferableAgent(
-        AgentId id, AgentInfo info, Resources free, ClaimantSet barred, List<RefusedBundle> refused, Devices devices) {
+        AgentId id,
+        @Experimental AgentInfo info,
+        Resources free,
+        @Experimental ClaimantSet barred,
+        @Experimental List<RefusedBundle> refused,
+        @Experimental Devices devices) {
     public OfferableAgent {
         refused = List.copyOf(refused);
     }
 
     /** Creates an agent without devices. */
+    @Experimental
     public OfferableAgent(AgentId id, AgentInfo info, Resources free, ClaimantSet barred, List<RefusedBundle> refused) {
         this(id, info, free, barred, refused, Devices.NONE);
     }

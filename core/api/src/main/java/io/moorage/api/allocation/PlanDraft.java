@@ -5,6 +5,7 @@ import io.moorage.api.Experimental;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
+import io.moorage.api.Stable;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,7 +19,7 @@ import java.util.Optional;
  *
  * @since 0.1
  */
-@Experimental(since = "0.1")
+@Stable(since = "0.5")
 public final class PlanDraft {
     /** The maximum number of violations that {@link #mistakes} returns. */
     public static final int MISTAKES_MAX = 100;
@@ -49,6 +50,7 @@ public final class PlanDraft {
      * Validates a plan against its snapshot and returns up to {@link #MISTAKES_MAX} violations in row order. Invalid
      * rows do not affect later rows.
      */
+    @Experimental
     public static List<PlanMistake> mistakes(AllocationSnapshot snapshot, List<Grant> plan) {
         record Name(FrameworkId frameworkId, Role role) {}
         var agents = new HashMap<AgentId, OfferableAgent>();
@@ -126,6 +128,7 @@ public final class PlanDraft {
     }
 
     /** Returns the rule that granting the resources would violate, or empty if the grant is valid. */
+    @Experimental
     public Optional<PlanFault> fault(OfferableAgent agent, Claimant claimant, Resources part) {
         var vain = askedInVain(agent, claimant);
         if (vain.isPresent()) {
@@ -164,6 +167,7 @@ public final class PlanDraft {
     }
 
     /** Grants the resources and returns empty, or grants nothing and returns the violated rule. */
+    @Experimental
     public Optional<PlanFault> grant(OfferableAgent agent, Claimant claimant, Resources part) {
         var fault = fault(agent, claimant, part);
         if (fault.isEmpty()) {

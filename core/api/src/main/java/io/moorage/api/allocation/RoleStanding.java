@@ -3,6 +3,7 @@ package io.moorage.api.allocation;
 import io.moorage.api.Experimental;
 import io.moorage.api.Quota;
 import io.moorage.api.Role;
+import io.moorage.api.Stable;
 import io.moorage.api.Value.Scalar;
 import java.util.Collections;
 import java.util.SortedMap;
@@ -17,8 +18,9 @@ import java.util.TreeMap;
  *     is no quota
  * @since 0.1
  */
-@Experimental(since = "0.1")
-public record RoleStanding(Role role, double weight, Quota quota, SortedMap<String, Scalar> consumed) {
+@Stable(since = "0.5")
+public record RoleStanding(
+        Role role, double weight, @Experimental Quota quota, SortedMap<String, Scalar> consumed) {
     public RoleStanding {
         consumed = Collections.unmodifiableSortedMap(new TreeMap<>(consumed));
     }

@@ -1,6 +1,6 @@
 package io.moorage.api.allocation;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import java.util.List;
 import java.util.Optional;
 import org.pf4j.ExtensionPoint;
@@ -18,7 +18,7 @@ import org.pf4j.ExtensionPoint;
  *
  * @since 0.1
  */
-@Experimental(since = "0.1")
+@Stable(since = "0.5")
 public interface SnapshotAllocator extends ExtensionPoint {
     /**
      * Returns the offers to make, in decision order. Use {@link PlanDraft} to build a valid plan.

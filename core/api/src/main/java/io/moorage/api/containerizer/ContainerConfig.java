@@ -6,6 +6,7 @@ import io.moorage.api.ExecutorInfo;
 import io.moorage.api.Experimental;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.NamedNetwork;
+import io.moorage.api.Stable;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.Value;
 import io.moorage.api.VolumeMount;
@@ -26,7 +27,7 @@ import java.util.TreeMap;
  * @param parent the executor that this container is nested in; present for the members of a task group
  * @since 0.1
  */
-@Experimental(since = "0.1")
+@Stable(since = "0.5")
 public record ContainerConfig(
         ContainerId containerId,
         FrameworkId frameworkId,
@@ -42,7 +43,10 @@ public record ContainerConfig(
      *
      * @param portMappings the mappings of the executor and of all members, which their shared network publishes
      */
-    public record Parent(ContainerId containerId, String sandbox, List<ContainerInfo.PortMapping> portMappings) {
+    public record Parent(
+            ContainerId containerId,
+            String sandbox,
+            @Experimental List<ContainerInfo.PortMapping> portMappings) {
         public Parent {
             portMappings = List.copyOf(portMappings);
         }
@@ -101,6 +105,7 @@ public record ContainerConfig(
      *
      * @since 0.5
      */
+    @Experimental
     public Optional<VolumeMount> namedMount(MountedVolume volume) {
         return task.volumes().stream()
                 .filter(mount -> mount.path().equals(volume.containerPath()))
@@ -132,6 +137,7 @@ public record ContainerConfig(
     }
 
     /** Returns the named networks to join: the executor's, if it has any, or else the task's own. */
+    @Experimental
     public List<NamedNetwork> networks() {
         return executorNetworking()
                 .or(task::container)
@@ -140,6 +146,7 @@ public record ContainerConfig(
     }
 
     /** Returns the port mappings that belong to {@link #networks}. */
+    @Experimental
     public List<ContainerInfo.PortMapping> portMappings() {
         return parent.map(Parent::portMappings)
                 .or(() -> executorNetworking().or(task::container).map(ContainerInfo::portMappings))

@@ -1,6 +1,6 @@
 package io.moorage.api.isolation;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import java.util.Optional;
 import org.pf4j.ExtensionPoint;
 
@@ -12,7 +12,7 @@ import org.pf4j.ExtensionPoint;
  *
  * @since 0.2
  */
-@Experimental(since = "0.2")
+@Stable(since = "0.5")
 public interface AgentExtension extends ExtensionPoint {
     /** Returns the constant name that operators see. */
     String name();

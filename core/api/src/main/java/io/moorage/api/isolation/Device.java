@@ -1,6 +1,6 @@
 package io.moorage.api.isolation;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 
 /**
  * A device node that a container may read and write. A process task already sees the host's devices, so it gets a
@@ -8,7 +8,7 @@ import io.moorage.api.Experimental;
  *
  * @since 0.2
  */
-@Experimental(since = "0.2")
+@Stable(since = "0.5")
 public record Device(String hostPath, String containerPath) {
     public Device {
         if (!hostPath.startsWith("/") || !containerPath.startsWith("/")) {

@@ -1,6 +1,6 @@
 package io.moorage.api.isolation;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 
 /**
  * The agent's facilities for one extension.
@@ -11,7 +11,7 @@ import io.moorage.api.Experimental;
  * @param agentIp the address at which the agent publishes the ports of tasks; since 0.3
  * @since 0.2
  */
-@Experimental(since = "0.2")
+@Stable(since = "0.5")
 public record ExtensionContext(String stateDirectory, String dataDirectory, String agentIp) {
     /** Creates a context of an agent on loopback. */
     public ExtensionContext(String stateDirectory, String dataDirectory) {

@@ -1,7 +1,7 @@
 package io.moorage.api.isolation;
 
 import io.moorage.api.ContainerId;
-import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +27,7 @@ import org.pf4j.ExtensionPoint;
  *
  * @since 0.1
  */
-@Experimental(since = "0.1")
+@Stable(since = "0.5")
 public interface Isolator extends AgentExtension, ExtensionPoint {
     /** Returns the name that operators see and configure, such as {@code cgroup} or {@code ports}. */
     @Override

@@ -1,6 +1,6 @@
 package io.moorage.api.isolation;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.Preparation.Isolation;
 import java.util.Collections;
@@ -26,7 +26,7 @@ import java.util.TreeMap;
  * @param gid the primary group of that user; since 0.3
  * @since 0.2
  */
-@Experimental(since = "0.2")
+@Stable(since = "0.5")
 public record Launch(
         ContainerConfig config,
         Limits limits,

@@ -1,7 +1,7 @@
 package io.moorage.api.isolation;
 
 import io.moorage.api.ExitStatus;
-import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 
 /**
  * A report that a container terminated because it reached a limit.
@@ -10,7 +10,7 @@ import io.moorage.api.Experimental;
  * @param sentence a message that gives the limit, its value and the fix
  * @since 0.1
  */
-@Experimental(since = "0.1")
+@Stable(since = "0.5")
 public record Limitation(ExitStatus exit, String sentence) {
     /** Returns the limitation of a container that is killed with SIGKILL. */
     public static Limitation killed(String message) {

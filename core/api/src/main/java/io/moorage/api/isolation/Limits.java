@@ -2,6 +2,7 @@ package io.moorage.api.isolation;
 
 import io.moorage.api.Experimental;
 import io.moorage.api.Resources;
+import io.moorage.api.Stable;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskLimits;
 import java.util.OptionalLong;
@@ -15,7 +16,7 @@ import java.util.OptionalLong;
  * @param cpuThousandths the hard CPU limit in thousandths of a core, enforced even when CPUs are idle
  * @since 0.1
  */
-@Experimental(since = "0.1")
+@Stable(since = "0.5")
 public record Limits(OptionalLong cpuShares, OptionalLong memBytes, OptionalLong pidsMax, OptionalLong cpuThousandths) {
     public static final Limits NONE = new Limits(OptionalLong.empty(), OptionalLong.empty(), OptionalLong.empty());
 
@@ -39,6 +40,7 @@ public record Limits(OptionalLong cpuShares, OptionalLong memBytes, OptionalLong
     }
 
     /** Like {@link #of(TaskInfo)}, for a task that does not exist yet. */
+    @Experimental
     public static Limits of(Resources resources, TaskLimits limits) {
         var own = of(resources);
         return new Limits(

@@ -1,6 +1,6 @@
 package io.moorage.api.isolation;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import java.util.regex.Pattern;
 
 /**
@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * @param containerPath an absolute path, or a path relative to the sandbox
  * @since 0.2
  */
-@Experimental(since = "0.2")
+@Stable(since = "0.5")
 public record Mount(String hostPath, String containerPath, boolean readOnly) {
     private static final Pattern SYSTEM =
             Pattern.compile("/(bin|sbin|lib(32|64|x32)?|usr|etc|proc|sys|dev|run)(/.*)?", Pattern.DOTALL);

@@ -2,6 +2,7 @@ package io.moorage.api.isolation;
 
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.TreeMap;
  *
  * @since 0.1
  */
-@Experimental(since = "0.1")
+@Stable(since = "0.5")
 public sealed interface Preparation {
     /**
      * An isolator's contribution to the launch of a container.
@@ -43,7 +44,7 @@ public sealed interface Preparation {
             List<String> commandPrefix,
             List<Mount> mounts,
             List<Device> devices,
-            List<ContainerInfo.Parameter> dockerOptions,
+            @Experimental List<ContainerInfo.Parameter> dockerOptions,
             SortedMap<String, String> addresses)
             implements Preparation {
         public Isolation {

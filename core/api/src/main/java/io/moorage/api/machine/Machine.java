@@ -1,6 +1,7 @@
 package io.moorage.api.machine;
 
 import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import io.moorage.api.format.Compatible;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -13,7 +14,7 @@ import java.util.regex.Pattern;
  * @param reason why the provider has ended or stopped the machine, which is shown to operators; empty if unknown. Since 0.4.
  * @since 0.3
  */
-@Experimental(since = "0.3")
+@Stable(since = "0.5")
 public record Machine(
         String id,
         String providerId,

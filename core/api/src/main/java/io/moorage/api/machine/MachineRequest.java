@@ -1,6 +1,6 @@
 package io.moorage.api.machine;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import java.util.List;
 
 /**
@@ -18,7 +18,7 @@ import java.util.List;
  * @see StartupScript
  * @since 0.3
  */
-@Experimental(since = "0.3")
+@Stable(since = "0.5")
 public record MachineRequest(String id, MachineType type, List<String> agentArguments, String installScript) {
     public MachineRequest {
         Machine.requireId(id);

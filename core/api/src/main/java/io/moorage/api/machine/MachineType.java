@@ -1,7 +1,7 @@
 package io.moorage.api.machine;
 
-import io.moorage.api.Experimental;
 import io.moorage.api.Resources;
+import io.moorage.api.Stable;
 import java.util.Map;
 
 /**
@@ -12,7 +12,7 @@ import java.util.Map;
  * @param settings what the provider needs to know about this type, such as its own name for it
  * @since 0.3
  */
-@Experimental(since = "0.3")
+@Stable(since = "0.5")
 public record MachineType(String name, Resources resources, boolean interruptible, Map<String, String> settings) {
     public MachineType {
         settings = Map.copyOf(settings);

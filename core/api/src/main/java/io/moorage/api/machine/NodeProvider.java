@@ -1,6 +1,6 @@
 package io.moorage.api.machine;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import java.time.Duration;
 import java.util.List;
 import org.pf4j.ExtensionPoint;
@@ -12,7 +12,7 @@ import org.pf4j.ExtensionPoint;
  *
  * @since 0.3
  */
-@Experimental(since = "0.3")
+@Stable(since = "0.5")
 public interface NodeProvider extends ExtensionPoint {
     Duration TIMEOUT = Duration.ofMinutes(2);
 

@@ -1,6 +1,6 @@
 package io.moorage.api.machine;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import java.util.Map;
 
 /**
@@ -10,7 +10,7 @@ import java.util.Map;
  * @param settings the pool's settings, including the values of its secrets
  * @since 0.3
  */
-@Experimental(since = "0.3")
+@Stable(since = "0.5")
 public record ProviderContext(String cluster, String pool, Map<String, String> settings) {
     public ProviderContext {
         settings = Map.copyOf(settings);

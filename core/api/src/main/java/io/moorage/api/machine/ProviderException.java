@@ -1,13 +1,14 @@
 package io.moorage.api.machine;
 
 import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 
 /**
  * A failed call to a {@link NodeProvider}. Operators see the message, so it must not contain credentials.
  *
  * @since 0.3
  */
-@Experimental(since = "0.3")
+@Stable(since = "0.5")
 public final class ProviderException extends Exception {
     private final Kind kind;
 

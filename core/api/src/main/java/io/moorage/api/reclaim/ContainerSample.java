@@ -1,8 +1,8 @@
 package io.moorage.api.reclaim;
 
 import io.moorage.api.ContainerId;
-import io.moorage.api.Experimental;
 import io.moorage.api.Resources;
+import io.moorage.api.Stable;
 import java.time.Duration;
 
 /**
@@ -18,7 +18,7 @@ import java.time.Duration;
  * @param terminating whether it is already being killed or evicted
  * @since 0.3
  */
-@Experimental(since = "0.3")
+@Stable(since = "0.5")
 public record ContainerSample(
         ContainerId containerId,
         boolean revocable,

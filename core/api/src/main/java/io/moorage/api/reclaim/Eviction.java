@@ -1,7 +1,7 @@
 package io.moorage.api.reclaim;
 
 import io.moorage.api.ContainerId;
-import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 
 /**
  * A request to evict a revocable container.
@@ -10,5 +10,5 @@ import io.moorage.api.Experimental;
  * @param immediate whether to send SIGKILL at once, because the grace period would harm a regular task
  * @since 0.3
  */
-@Experimental(since = "0.3")
+@Stable(since = "0.5")
 public record Eviction(ContainerId containerId, String cause, boolean immediate) {}

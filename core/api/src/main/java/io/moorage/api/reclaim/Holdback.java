@@ -1,7 +1,7 @@
 package io.moorage.api.reclaim;
 
-import io.moorage.api.Experimental;
 import io.moorage.api.Resources;
+import io.moorage.api.Stable;
 import java.time.Duration;
 import java.util.Objects;
 
@@ -13,7 +13,7 @@ import java.util.Objects;
  * @param remaining the time until then
  * @since 0.4
  */
-@Experimental(since = "0.4")
+@Stable(since = "0.5")
 public record Holdback(Resources amounts, String cause, Duration remaining) {
     public Holdback {
         Objects.requireNonNull(amounts);

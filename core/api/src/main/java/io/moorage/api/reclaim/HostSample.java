@@ -1,7 +1,7 @@
 package io.moorage.api.reclaim;
 
-import io.moorage.api.Experimental;
 import io.moorage.api.Resources;
+import io.moorage.api.Stable;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
@@ -19,7 +19,7 @@ import java.util.OptionalLong;
  * @param containers all containers that hold resources
  * @since 0.3
  */
-@Experimental(since = "0.3")
+@Stable(since = "0.5")
 public record HostSample(
         Duration time,
         Duration interval,

@@ -1,7 +1,7 @@
 package io.moorage.api.reclaim;
 
-import io.moorage.api.Experimental;
 import io.moorage.api.Resources;
+import io.moorage.api.Stable;
 import io.moorage.api.isolation.AgentExtension;
 import java.util.List;
 import org.pf4j.ExtensionPoint;
@@ -16,7 +16,7 @@ import org.pf4j.ExtensionPoint;
  *
  * @since 0.3
  */
-@Experimental(since = "0.3")
+@Stable(since = "0.5")
 public interface QosController extends AgentExtension, ExtensionPoint {
     /**
      * Returns the revocable containers of the sample to evict. Called about once a second, and more often when memory

@@ -1,7 +1,7 @@
 package io.moorage.api.reclaim;
 
-import io.moorage.api.Experimental;
 import io.moorage.api.Resources;
+import io.moorage.api.Stable;
 import io.moorage.api.isolation.AgentExtension;
 import java.util.List;
 import org.pf4j.ExtensionPoint;
@@ -18,7 +18,7 @@ import org.pf4j.ExtensionPoint;
  *
  * @since 0.3
  */
-@Experimental(since = "0.3")
+@Stable(since = "0.5")
 public interface ResourceEstimator extends AgentExtension, ExtensionPoint {
     /**
      * Returns the plain {@code cpus} and {@code mem} to reclaim: at most {@link HostSample#requested}, and including

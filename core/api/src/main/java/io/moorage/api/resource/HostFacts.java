@@ -1,6 +1,6 @@
 package io.moorage.api.resource;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 
 /**
  * The properties of an agent's host, read once at agent startup.
@@ -12,5 +12,5 @@ import io.moorage.api.Experimental;
  * @param dataDirectory the absolute path of the data directory
  * @since 0.1
  */
-@Experimental(since = "0.1")
+@Stable(since = "0.5")
 public record HostFacts(int cores, long memBytes, long diskBytes, String dataDirectory) {}

@@ -1,6 +1,6 @@
 package io.moorage.api.resource;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import io.moorage.api.UnitPolicy;
 import io.moorage.api.Value;
 import io.moorage.api.containerizer.ContainerConfig;
@@ -23,7 +23,7 @@ import org.pf4j.ExtensionPoint;
  *
  * @since 0.1
  */
-@Experimental(since = "0.1")
+@Stable(since = "0.5")
 public interface ResourceType extends AgentExtension, ExtensionPoint {
     /** Returns the constant name used in offers and tasks, such as {@code cpus} or {@code fpgas}. */
     @Override

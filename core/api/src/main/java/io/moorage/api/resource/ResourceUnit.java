@@ -1,6 +1,6 @@
 package io.moorage.api.resource;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  *     ID; since 0.3
  * @since 0.2
  */
-@Experimental(since = "0.2")
+@Stable(since = "0.5")
 public record ResourceUnit(String id, Optional<String> problem, String device) {
     private static final Pattern ID = Pattern.compile("[^,\\p{Cntrl}]{1,256}");
 

@@ -1,13 +1,13 @@
 package io.moorage.api.scheduler;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 
 /**
  * The recovery outcome of an agent that a previous master admitted.
  *
  * @since 0.1
  */
-@Experimental(since = "0.1")
+@Stable(since = "0.5")
 public enum AgentFate {
     BACK,
     UNREACHABLE,

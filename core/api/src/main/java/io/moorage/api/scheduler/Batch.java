@@ -1,6 +1,6 @@
 package io.moorage.api.scheduler;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import java.util.List;
 
 /**
@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @since 0.1
  */
-@Experimental(since = "0.1")
+@Stable(since = "0.5")
 public record Batch(List<SchedulerCall> calls) {
     public static final Batch NOTHING = new Batch(List.of());
 

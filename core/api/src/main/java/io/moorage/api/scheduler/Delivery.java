@@ -1,6 +1,6 @@
 package io.moorage.api.scheduler;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import java.time.Instant;
 
 /**
@@ -10,5 +10,5 @@ import java.time.Instant;
  * @param entropy 64 random bits, new for each event
  * @since 0.1
  */
-@Experimental(since = "0.1")
+@Stable(since = "0.5")
 public record Delivery(Instant now, long entropy, SchedulerEvent event) {}

@@ -2,6 +2,7 @@ package io.moorage.api.scheduler;
 
 import io.moorage.api.Epoch;
 import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 
 /**
  * The identity of one run of a scheduler. Batches from an earlier incarnation are dropped.
@@ -9,5 +10,5 @@ import io.moorage.api.Experimental;
  * @param startNumber the number of this start within the epoch, beginning at 1
  * @since 0.1
  */
-@Experimental(since = "0.1")
-public record Incarnation(Epoch epoch, long startNumber) {}
+@Stable(since = "0.5")
+public record Incarnation(@Experimental Epoch epoch, long startNumber) {}

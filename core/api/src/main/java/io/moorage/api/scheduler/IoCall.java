@@ -2,6 +2,7 @@ package io.moorage.api.scheduler;
 
 import io.moorage.api.Blob;
 import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import io.moorage.api.TaskId;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.format.Compatible;
@@ -23,7 +24,7 @@ import java.util.Optional;
  *
  * @since 0.2
  */
-@Experimental(since = "0.2")
+@Stable(since = "0.5")
 public sealed interface IoCall {
     /** The size limit of one stream write, and of the body of an outbound request or its response. */
     int BODY_BYTES_MAX = 1024 * 1024;
@@ -114,6 +115,7 @@ public sealed interface IoCall {
             Blob body,
             Duration timeout,
 
+            @Experimental
             @Compatible("An older master applies --allow-http instead, and rejects the empty URL of a secret.")
             Optional<WebhookGrant> webhook)
             implements IoCall {
@@ -150,6 +152,7 @@ public sealed interface IoCall {
          *
          * @since 0.4
          */
+        @Experimental
         public SendHttp asWebhook(WebhookGrant grant) {
             return new SendHttp(id, method, url, headers, body, timeout, Optional.of(grant));
         }
@@ -178,6 +181,7 @@ public sealed interface IoCall {
      * @param id any text; the result repeats it
      * @since 0.3
      */
+    @Experimental
     @TypeName("CallProvider")
     @Compatible("Only sent by plugins that are built for this call.")
     record CallProvider(String id, ProviderAccount account, ProviderCall call) implements IoCall {
@@ -259,6 +263,7 @@ public sealed interface IoCall {
      * @param id any text; the result repeats it
      * @since 0.4
      */
+    @Experimental
     @TypeName("AwaitWithdrawal")
     @Compatible("Only sent to masters that announce it in the plugin's configuration.")
     record AwaitWithdrawal(String id, String service, List<ServiceAddresses.Address> addresses) implements IoCall {

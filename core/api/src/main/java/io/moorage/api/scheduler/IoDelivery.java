@@ -1,6 +1,6 @@
 package io.moorage.api.scheduler;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import java.time.Instant;
 import java.util.Objects;
 
@@ -9,7 +9,7 @@ import java.util.Objects;
  *
  * @since 0.2
  */
-@Experimental(since = "0.2")
+@Stable(since = "0.5")
 public record IoDelivery(Instant now, long entropy, IoEvent event) {
     /** Passes this event to the scheduler if it has opted in, and returns its calls. For hosts and wrappers. */
     public Batch deliverTo(Scheduler scheduler) {

@@ -1,6 +1,7 @@
 package io.moorage.api.scheduler;
 
 import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import io.moorage.api.TaskUsage;
 import io.moorage.api.format.Compatible;
 import io.moorage.api.format.TypeName;
@@ -13,7 +14,7 @@ import java.util.List;
  *
  * @since 0.2
  */
-@Experimental(since = "0.2")
+@Stable(since = "0.5")
 public sealed interface IoEvent {
     /** A stream has ended without {@link IoCall.CloseStream}, or could not be opened. */
     @TypeName("StreamClosed")
@@ -28,6 +29,7 @@ public sealed interface IoEvent {
     record HttpFailed(String id, FailureCause cause, String message) implements IoEvent {}
 
     /** The usage of those requested tasks that have a recent measurement. */
+    @Experimental
     @TypeName("UsageRead")
     record UsageRead(List<TaskUsage> usage) implements IoEvent {
         public UsageRead {

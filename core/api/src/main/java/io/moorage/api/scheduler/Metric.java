@@ -1,6 +1,6 @@
 package io.moorage.api.scheduler;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  *
  * @since 0.2
  */
-@Experimental(since = "0.2")
+@Stable(since = "0.5")
 public record Metric(String name, Type type, String help, Map<String, String> labels, double value) {
     public static final int LABELS_MAX = 16;
     public static final int TEXT_LENGTH_MAX = 512;

@@ -1,6 +1,6 @@
 package io.moorage.api.scheduler;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 
 /**
  * A plugin's own tab in the web UI. The page runs in a sandboxed frame, without the user's token or network access, and
@@ -14,7 +14,7 @@ import io.moorage.api.Experimental;
  * @param path a path of the plugin that responds to GET with one self-contained HTML document
  * @since 0.2
  */
-@Experimental(since = "0.2")
+@Stable(since = "0.5")
 public record Page(String title, String path) {
     public static final int TITLE_LENGTH_MAX = 32;
 

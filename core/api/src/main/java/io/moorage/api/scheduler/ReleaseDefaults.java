@@ -9,7 +9,10 @@ import java.util.stream.Stream;
  * defaults of 0.5 or later has {@link #V0_4} here; {@link ClusterDefaults} tells them apart.
  *
  * @since 0.4
+ * @deprecated Only Moorage and its bundled frameworks need this type. Store complete definitions, as
+ *     {@code FieldTable} describes, so that a new default changes no workload.
  */
+@Deprecated(since = "0.5")
 @Experimental(since = "0.4")
 public enum ReleaseDefaults {
     /** Releases 0.1 and 0.2. */

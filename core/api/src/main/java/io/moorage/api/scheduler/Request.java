@@ -1,7 +1,7 @@
 package io.moorage.api.scheduler;
 
 import io.moorage.api.Blob;
-import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import io.moorage.api.format.Compatible;
 import io.moorage.api.tenancy.Requester;
 import java.util.Collections;
@@ -20,7 +20,7 @@ import java.util.Map;
  * @param caller the authenticated caller; see {@link SchedulerDescription#withTenancy}
  * @since 0.1
  */
-@Experimental(since = "0.1")
+@Stable(since = "0.5")
 public record Request(
         String method,
         String path,

@@ -1,7 +1,7 @@
 package io.moorage.api.scheduler;
 
 import io.moorage.api.Blob;
-import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import java.util.Map;
 
 /**
@@ -9,7 +9,7 @@ import java.util.Map;
  *
  * @since 0.1
  */
-@Experimental(since = "0.1")
+@Stable(since = "0.5")
 public record Response(int status, Map<String, String> headers, Blob body) {
     public Response {
         headers = Map.copyOf(headers);

@@ -1,6 +1,6 @@
 package io.moorage.api.scheduler;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 
 /**
  * The part of a framework that makes scheduling decisions. The host delivers events sequentially, from one thread at a
@@ -8,7 +8,7 @@ import io.moorage.api.Experimental;
  *
  * @since 0.1
  */
-@Experimental(since = "0.1")
+@Stable(since = "0.5")
 public interface Scheduler {
     /**
      * Handles one event and returns the resulting calls. The calls of a batch are applied and committed together, and

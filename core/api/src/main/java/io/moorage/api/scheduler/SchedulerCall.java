@@ -11,6 +11,7 @@ import io.moorage.api.OfferId;
 import io.moorage.api.OperationId;
 import io.moorage.api.ResourceOperation;
 import io.moorage.api.Role;
+import io.moorage.api.Stable;
 import io.moorage.api.StatusUuid;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
@@ -39,7 +40,7 @@ import java.util.UUID;
  *
  * @since 0.1
  */
-@Experimental(since = "0.1")
+@Stable(since = "0.5")
 public sealed interface SchedulerCall {
     /**
      * Accepts offers for a single agent and role. Resources that the operations leave unused are declined with the
@@ -131,6 +132,7 @@ public sealed interface SchedulerCall {
     record TaskReference(TaskId taskId, Optional<AgentId> agentId) {}
 
     /** Acknowledges that the scheduler has processed an operation status. */
+    @Experimental
     @TypeName("AcknowledgeOperationStatus")
     record AcknowledgeOperationStatus(OperationId operationId, StatusUuid uuid) implements SchedulerCall {}
 
@@ -146,6 +148,7 @@ public sealed interface SchedulerCall {
     }
 
     /** An operation and the agent that it targeted. */
+    @Experimental
     record OperationReference(OperationId operationId, Optional<AgentId> agentId) {}
 
     /**
@@ -213,6 +216,7 @@ public sealed interface SchedulerCall {
      * @param complete whether all demands that are not in {@code changed} have ended. Those that have not shrunk keep their place in line
      * @since 0.3
      */
+    @Experimental
     @TypeName("ReportDemand")
     @Compatible("Only sent by plugins that are built for this call.")
     record ReportDemand(List<Demand> changed, List<String> ended, boolean complete) implements SchedulerCall {
@@ -228,6 +232,7 @@ public sealed interface SchedulerCall {
      *
      * @since 0.3
      */
+    @Experimental
     @TypeName("ReportElastic")
     @Compatible("Only sent by plugins that are built for this call.")
     record ReportElastic(ElasticTasks workload) implements SchedulerCall {
@@ -250,6 +255,7 @@ public sealed interface SchedulerCall {
      *     master removes the others
      * @since 0.3
      */
+    @Experimental
     @TypeName("PublishAddresses")
     @Compatible("Only sent by plugins that are built for this call.")
     record PublishAddresses(List<ServiceAddresses> changed, List<String> removed, boolean complete)
@@ -267,6 +273,7 @@ public sealed interface SchedulerCall {
      * @param templates the machines that the plugin could rent
      * @since 0.3
      */
+    @Experimental
     @TypeName("SurveyCapacity")
     @Compatible("Only sent by plugins that are built for this call.")
     record SurveyCapacity(List<MachineTemplate> templates) implements SchedulerCall {
@@ -288,6 +295,7 @@ public sealed interface SchedulerCall {
      * @param timeToMove how long plugins may move their tasks before the kills begin; since 0.4
      * @since 0.3
      */
+    @Experimental
     @TypeName("RetireAgent")
     @Compatible("Only sent by plugins that are built for this call.")
     record RetireAgent(
@@ -311,6 +319,7 @@ public sealed interface SchedulerCall {
      *
      * @since 0.3
      */
+    @Experimental
     @TypeName("ReportSupply")
     @Compatible("Only sent by plugins that are built for this call.")
     record ReportSupply(List<SupplyNote> notes) implements SchedulerCall {
@@ -326,6 +335,7 @@ public sealed interface SchedulerCall {
      *
      * @since 0.4
      */
+    @Experimental
     @TypeName("ReportEveryAgent")
     @Compatible("Only sent by plugins that are built for this call.")
     record ReportEveryAgent(List<Demand> workloads) implements SchedulerCall {
@@ -343,6 +353,7 @@ public sealed interface SchedulerCall {
      *
      * @since 0.5
      */
+    @Experimental
     @TypeName("AdoptVolume")
     @Compatible("Only sent by plugins that are built for this call.")
     record AdoptVolume(Role role, AgentId agentId, String persistenceId, String name, VolumeSettings settings)
@@ -362,6 +373,7 @@ public sealed interface SchedulerCall {
      *
      * @since 0.3
      */
+    @Experimental
     @TypeName("KeepAgents")
     @Compatible("Only sent by plugins that are built for this call.")
     record KeepAgents(List<KeptAgent> agents) implements SchedulerCall {
@@ -409,6 +421,7 @@ public sealed interface SchedulerCall {
      * @param operationId if present, the outcome is reported by {@link SchedulerEvent.UpdateOperationStatus}; the ID
      *     may be reused only after that status is acknowledged
      */
+    @Experimental
     @TypeName("Convert")
     record Convert(Optional<OperationId> operationId, ResourceOperation change) implements Operation {}
 
@@ -421,11 +434,13 @@ public sealed interface SchedulerCall {
     }
 
     /** Shuts down an executor and its tasks. Ignored if the executor is unknown or its agent is disconnected. */
+    @Experimental
     @TypeName("ShutdownExecutor")
     @Compatible("Only used by schedulers that launch executors.")
     record ShutdownExecutor(AgentId agentId, ExecutorId executorId) implements SchedulerCall {}
 
     /** Sends bytes to an executor. Delivery is not guaranteed. */
+    @Experimental
     @TypeName("MessageExecutor")
     @Compatible("Only used by schedulers that launch executors.")
     record MessageExecutor(AgentId agentId, ExecutorId executorId, Blob data) implements SchedulerCall {
@@ -438,6 +453,7 @@ public sealed interface SchedulerCall {
     }
 
     /** Launches all tasks or none. The built-in executor kills the whole group when one task fails or is killed. */
+    @Experimental
     @TypeName("LaunchGroup")
     @Compatible("Only used by schedulers that launch task groups.")
     record LaunchGroup(ExecutorInfo executor, List<TaskInfo> tasks) implements Operation {

@@ -1,7 +1,7 @@
 package io.moorage.api.scheduler;
 
-import io.moorage.api.Experimental;
 import io.moorage.api.FrameworkInfo;
+import io.moorage.api.Stable;
 import io.moorage.api.demand.SharingLabels;
 import io.moorage.api.format.Compatible;
 import io.moorage.api.tenancy.Tenancy;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param page the scheduler's tab in the web UI
  * @since 0.1
  */
-@Experimental(since = "0.1")
+@Stable(since = "0.5")
 public record SchedulerDescription(
         FrameworkInfo framework,
         List<String> pathPrefixes,

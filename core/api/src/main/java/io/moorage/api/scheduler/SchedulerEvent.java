@@ -10,6 +10,7 @@ import io.moorage.api.InverseOffer;
 import io.moorage.api.Offer;
 import io.moorage.api.OfferId;
 import io.moorage.api.OperationStatus;
+import io.moorage.api.Stable;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.demand.ReleaseRequest;
 import io.moorage.api.discovery.ServiceConnections;
@@ -24,7 +25,7 @@ import java.util.List;
  *
  * @since 0.1
  */
-@Experimental(since = "0.1")
+@Stable(since = "0.5")
 public sealed interface SchedulerEvent {
     /** The subscription has been committed. Offers follow. */
     @TypeName("Subscribed")
@@ -50,6 +51,7 @@ public sealed interface SchedulerEvent {
      * remains on an agent, the request is repeated whenever the filter of its last response expires, whether it
      * accepted or declined.
      */
+    @Experimental
     @TypeName("InverseOffers")
     record InverseOffers(List<InverseOffer> inverseOffers) implements SchedulerEvent {
         public InverseOffers {
@@ -70,6 +72,7 @@ public sealed interface SchedulerEvent {
      *
      * @since 0.3
      */
+    @Experimental
     @TypeName("ReleaseRequested")
     @Compatible("Only sent to frameworks that have declared elastic tasks.")
     record ReleaseRequested(List<ReleaseRequest> requests) implements SchedulerEvent {
@@ -86,6 +89,7 @@ public sealed interface SchedulerEvent {
      * The outcome of an operation that has an ID, sent once it is durable. A status with a UUID is resent until
      * acknowledged, even after a master failover. Errors and reconciliation responses are sent once.
      */
+    @Experimental
     @TypeName("UpdateOperationStatus")
     record UpdateOperationStatus(OperationStatus status) implements SchedulerEvent {}
 
@@ -121,6 +125,7 @@ public sealed interface SchedulerEvent {
      *     while a new leader waits for agents to reregister.
      * @since 0.3
      */
+    @Experimental
     @TypeName("AgentsChanged")
     @Compatible("Only sent to frameworks that opt in with a label.")
     record AgentsChanged(List<ClusterAgent> agents, List<AgentId> removed, boolean complete) implements SchedulerEvent {
@@ -140,6 +145,7 @@ public sealed interface SchedulerEvent {
      * @param removed the IDs of volumes that were destroyed, or whose role the framework has left
      * @since 0.5
      */
+    @Experimental
     @TypeName("VolumesChanged")
     @Compatible("Only sent to frameworks that opt in with a label.")
     record VolumesChanged(List<ClusterVolume> volumes, List<String> removed) implements SchedulerEvent {
@@ -159,6 +165,7 @@ public sealed interface SchedulerEvent {
      *
      * @since 0.5
      */
+    @Experimental
     @TypeName("ConnectionsCounted")
     @Compatible("Only sent to frameworks that publish a port with a queue.")
     record ConnectionsCounted(AgentId agentId, List<ServiceConnections> services) implements SchedulerEvent {
@@ -175,6 +182,7 @@ public sealed interface SchedulerEvent {
      *
      * @since 0.3
      */
+    @Experimental
     @TypeName("CapacitySurveyed")
     @Compatible("Only sent in response to a request.")
     record CapacitySurveyed(CapacitySurvey survey) implements SchedulerEvent {}
@@ -193,11 +201,13 @@ public sealed interface SchedulerEvent {
     record Error(String message) implements SchedulerEvent {}
 
     /** Bytes from a custom executor that this scheduler launched. Delivery is not guaranteed. */
+    @Experimental
     @TypeName("ExecutorMessage")
     @Compatible("Only used by schedulers that launch executors.")
     record ExecutorMessage(AgentId agentId, ExecutorId executorId, Blob data) implements SchedulerEvent {}
 
     /** A custom executor that this scheduler launched has exited. Delivery is not guaranteed. */
+    @Experimental
     @TypeName("ExecutorExited")
     @Compatible("Only used by schedulers that launch executors.")
     record ExecutorExited(AgentId agentId, ExecutorId executorId, ExitStatus exit) implements SchedulerEvent {}

@@ -1,6 +1,6 @@
 package io.moorage.api.scheduler;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import org.pf4j.ExtensionPoint;
 
 /**
@@ -9,7 +9,7 @@ import org.pf4j.ExtensionPoint;
  *
  * @since 0.1
  */
-@Experimental(since = "0.1")
+@Stable(since = "0.5")
 public interface SchedulerFactory extends ExtensionPoint {
     /**
      * Returns the framework description and HTTP routes. Called once per load, before {@link #create}, and must not

@@ -1,7 +1,7 @@
 package io.moorage.api.scheduler;
 
 import io.moorage.api.Blob;
-import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -20,7 +20,7 @@ import java.util.TreeMap;
  *     Declare and read settings with {@link io.moorage.api.settings.Configurable}
  * @since 0.1
  */
-@Experimental(since = "0.1")
+@Stable(since = "0.5")
 public record Start(
         Incarnation incarnation, SortedMap<String, Blob> state, Instant now, long entropy, Map<String, String> config) {
     private static final String CLOCK_STEP = "clock_step_millis";

@@ -1,6 +1,6 @@
 package io.moorage.api.settings;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import java.util.List;
 
 /**
@@ -12,7 +12,7 @@ import java.util.List;
  *
  * @since 0.2
  */
-@Experimental(since = "0.2")
+@Stable(since = "0.5")
 public interface Configurable {
     /** Returns the settings that this extension reads. Must not block. */
     List<Setting<?>> settings();

@@ -1,6 +1,6 @@
 package io.moorage.api.settings;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  * @param <T> the type of the parsed value
  * @since 0.2
  */
-@Experimental(since = "0.2")
+@Stable(since = "0.5")
 public final class Setting<T> {
     private static final Pattern KEY = Pattern.compile("[A-Za-z][A-Za-z0-9._-]{0,127}");
     private static final Pattern DURATION = Pattern.compile("([0-9]{1,9})(ms|s|m|h)");

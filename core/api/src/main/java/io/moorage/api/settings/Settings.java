@@ -1,6 +1,6 @@
 package io.moorage.api.settings;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  *
  * @since 0.2
  */
-@Experimental(since = "0.2")
+@Stable(since = "0.5")
 public final class Settings {
     private final SortedMap<String, String> texts;
 

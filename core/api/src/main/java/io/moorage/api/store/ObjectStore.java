@@ -1,6 +1,7 @@
 package io.moorage.api.store;
 
 import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -20,7 +21,7 @@ import org.pf4j.ExtensionPoint;
  *
  * @since 0.4
  */
-@Experimental(since = "0.4")
+@Stable(since = "0.5")
 public interface ObjectStore extends ExtensionPoint {
     /** An object and its size in bytes. */
     @Experimental(since = "0.4")

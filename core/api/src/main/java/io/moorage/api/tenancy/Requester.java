@@ -2,6 +2,7 @@ package io.moorage.api.tenancy;
 
 import io.moorage.api.Experimental;
 import io.moorage.api.Role;
+import io.moorage.api.Stable;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskToken;
 import io.moorage.api.TokenScope;
@@ -14,9 +15,14 @@ import java.util.stream.Stream;
  *
  * @param principal empty if authentication is off
  * @param roles the roles to which its token is confined, descendants included; empty if it is not confined
+ * @since 0.2
  */
-@Experimental(since = "0.2")
-public record Requester(Optional<String> principal, List<Role> roles, LaunchPolicy policy, UserAcl users) {
+@Stable(since = "0.5")
+public record Requester(
+        Optional<String> principal,
+        List<Role> roles,
+        @Experimental LaunchPolicy policy,
+        @Experimental UserAcl users) {
     public static final Requester UNRESTRICTED = of(List.of(), LaunchPolicy.NONE);
 
     public Requester {
@@ -24,6 +30,7 @@ public record Requester(Optional<String> principal, List<Role> roles, LaunchPoli
     }
 
     /** Returns an anonymous caller to whom no ACLs apply. */
+    @Experimental
     public static Requester of(List<Role> roles, LaunchPolicy policy) {
         return new Requester(Optional.empty(), roles, policy, UserAcl.ANY);
     }
@@ -48,6 +55,7 @@ public record Requester(Optional<String> principal, List<Role> roles, LaunchPoli
     }
 
     /** Returns the rules for the caller's tasks in a role, or empty if there are none. */
+    @Experimental
     public Optional<LaunchRules> rules(Role role) {
         var listed = policy.roles().isEmpty()
                 ? Optional.<Role>empty()

@@ -5,7 +5,13 @@ import io.moorage.api.FrameworkInfo;
 import io.moorage.api.FrameworkProfile;
 import java.util.TreeMap;
 
-/** The framework label with which a scheduler plugin declares that it separates tenants. */
+/**
+ * The framework label with which a scheduler plugin declares that it separates tenants.
+ *
+ * @deprecated Only Moorage and its bundled frameworks need this type. Call
+ *     {@link io.moorage.api.scheduler.SchedulerDescription#withTenancy}.
+ */
+@Deprecated(since = "0.5")
 @Experimental(since = "0.2")
 public final class Tenancy {
     /**

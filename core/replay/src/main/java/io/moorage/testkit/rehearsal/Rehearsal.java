@@ -2,6 +2,7 @@ package io.moorage.testkit.rehearsal;
 
 import io.moorage.api.Experimental;
 import io.moorage.api.Resources;
+import io.moorage.api.Stable;
 import io.moorage.api.allocation.SnapshotAllocator;
 import io.moorage.api.isolation.AgentExtension;
 import io.moorage.replay.history.HistoryFile;
@@ -19,7 +20,7 @@ import java.util.function.Supplier;
  *
  * @since 0.4
  */
-@Experimental(since = "0.4")
+@Stable(since = "0.5")
 public final class Rehearsal {
     private final Scenario scenario;
 

@@ -22,7 +22,11 @@ import java.util.TreeMap;
  * Corrects a scheduler's stored times when it starts, so that its delays count elapsed time. It adds {@link
  * Start#clockStep} to each time, moves times that are still in the future to the present, and stores the changed records
  * again during the first turns.
+ *
+ * @deprecated Only Moorage and its bundled frameworks need this type. Call
+ *     {@link io.moorage.workload.TurnScheduler#correctedState}.
  */
+@Deprecated(since = "0.5")
 @Experimental(since = "0.3")
 public final class ClockCorrection {
     /** The timer that continues the writes. */

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.JsonText;
 import java.time.Duration;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  *
  * @since 0.5
  */
-@Experimental(since = "0.5")
+@Stable(since = "0.5")
 public final class Field {
     private static final Duration DURATION_MAX = Duration.ofDays(3650);
     private static final double MIB_MAX = 1e9;

@@ -3,6 +3,7 @@ package io.moorage.workload.format;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.JsonText;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
  *
  * @since 0.5
  */
-@Experimental(since = "0.5")
+@Stable(since = "0.5")
 public final class FieldTable {
     /** The field that selects the format. */
     public static final String MARKER = "moorage";
@@ -79,6 +80,7 @@ public final class FieldTable {
     }
 
     /** Validates a definition and completes it. Use the result only if no problem was reported. */
+    @Experimental
     public Values read(JsonNode definition, Problems problems) {
         var version = definition.path(MARKER);
         if (version.isInt() && version.intValue() > VERSION) {

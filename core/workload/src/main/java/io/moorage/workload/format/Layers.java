@@ -14,7 +14,9 @@ import java.util.Optional;
  * replaces any other value. Other keys than those of the fields are ignored.
  *
  * @since 0.5
+ * @deprecated Only Moorage and its bundled frameworks need this type. Declare your kind's own {@link FieldTable}.
  */
+@Deprecated(since = "0.5")
 @Experimental(since = "0.5")
 public record Layers(List<Field> fields) {
     public Layers {

@@ -1,6 +1,6 @@
 package io.moorage.workload.format;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;
@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  *
  * @since 0.5
  */
-@Experimental(since = "0.5")
+@Stable(since = "0.5")
 public final class Units {
     private static final String NUMBER = "(\\d{1,15}(?:\\.\\d{1,9})?)";
     static final String SIZE = NUMBER + " ?(?:([KMGTkmgt])([iI]?)([Bb]?)|[Bb])";

@@ -2,7 +2,7 @@ package io.moorage.workload.format;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.Problems;
 import java.time.Duration;
@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
  *
  * @since 0.5
  */
-@Experimental(since = "0.5")
+@Stable(since = "0.5")
 public final class Values {
     private final ObjectNode json;
     private final String path;

@@ -1,8 +1,8 @@
 package io.moorage.workload.gang;
 
-import io.moorage.api.Experimental;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
+import io.moorage.api.Stable;
 import io.moorage.api.Value.Scalar;
 import io.moorage.workload.volume.VolumeSpec;
 import java.util.List;
@@ -16,8 +16,9 @@ import java.util.Optional;
  * @param members the members in rank order
  * @param running the {@link Assignment#location} of each active task by component, which constraints count too
  * @param region the region to which the gang is bound, because its workload already runs there; since 0.3
+ * @since 0.2
  */
-@Experimental(since = "0.2")
+@Stable(since = "0.5")
 public record Gang(
         String id,
         int priority,

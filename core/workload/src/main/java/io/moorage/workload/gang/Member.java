@@ -2,6 +2,7 @@ package io.moorage.workload.gang;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import io.moorage.workload.spec.TaskSpec;
 import io.moorage.workload.volume.VolumeRequest;
 import io.moorage.workload.volume.VolumeSpec;
@@ -17,21 +18,23 @@ import java.util.Optional;
  * @param index the member's number in its component
  * @param ports the number of host ports to assign
  * @param excludedAgents the agents that the member must not use, each with a reason that completes "agent 'ID' ..."
+ * @since 0.2
  */
-@Experimental(since = "0.2")
+@Stable(since = "0.5")
 public record Member(
         String component,
         int index,
         TaskSpec spec,
         int ports,
         List<Integer> preferredPorts,
-        Optional<VolumeRequest> volumes,
+        @Experimental Optional<VolumeRequest> volumes,
         Map<AgentId, String> excludedAgents) {
     public Member {
         preferredPorts = List.copyOf(preferredPorts);
         excludedAgents = Map.copyOf(excludedAgents);
     }
 
+    @Experimental
     public Member(
             String component,
             int index,

@@ -11,7 +11,13 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** Optimistic locking for definitions. A revision is a hash of the content, so it survives a failover. */
+/**
+ * Optimistic locking for definitions. A revision is a hash of the content, so it survives a failover.
+ *
+ * @deprecated Only Moorage and its bundled frameworks need this type. Implement
+ *     {@link io.moorage.workload.kind.KindFormat}, whose routes validate changes and check revisions.
+ */
+@Deprecated(since = "0.5")
 @Experimental(since = "0.2")
 public final class Revision {
     private Revision() {}

@@ -2,6 +2,7 @@ package io.moorage.workload.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -17,8 +18,10 @@ import java.util.TreeSet;
 /**
  * A position in a JSON document that is being validated. An accessor reports an invalid field to {@link Problems} and
  * returns a default, so one pass finds every error. A null counts as absent.
+ *
+ * @since 0.2
  */
-@Experimental(since = "0.2")
+@Stable(since = "0.5")
 public final class Cursor {
     public static final int NAME_LENGTH_MAX = 256;
     public static final int VALUE_LENGTH_MAX = 32 * 1024;
@@ -30,6 +33,7 @@ public final class Cursor {
     private final Set<String> known = new HashSet<>();
 
     /** Creates a cursor at the root of a document. */
+    @Experimental
     public Cursor(JsonNode node, Problems problems) {
         this(node, "", problems);
     }
@@ -45,6 +49,7 @@ public final class Cursor {
      *
      * @since 0.5
      */
+    @Experimental
     public static Cursor at(JsonNode node, String path, Problems problems) {
         return new Cursor(node, path, problems);
     }
@@ -57,10 +62,12 @@ public final class Cursor {
         return node;
     }
 
+    @Experimental
     public Problems problems() {
         return problems;
     }
 
+    @Experimental
     public Dialect dialect() {
         return problems.dialect();
     }

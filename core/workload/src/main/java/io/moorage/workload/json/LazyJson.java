@@ -13,7 +13,11 @@ import java.util.function.Supplier;
 /**
  * JSON that is built while it is printed. A tree takes about ten times the memory of its text, so long lists use this to
  * hold only one element's tree at a time.
+ *
+ * @deprecated Only Moorage and its bundled frameworks need this type. Extend
+ *     {@link io.moorage.workload.kind.KindScheduler}; the master lists and pages its workloads.
  */
+@Deprecated(since = "0.5")
 @Experimental(since = "0.1")
 public final class LazyJson {
     private LazyJson() {}

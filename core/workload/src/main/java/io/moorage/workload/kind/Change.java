@@ -2,6 +2,7 @@ package io.moorage.workload.kind;
 
 import io.moorage.api.Experimental;
 import io.moorage.api.Role;
+import io.moorage.api.Stable;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Call;
 import io.moorage.workload.spec.Admission;
@@ -13,9 +14,11 @@ import java.util.Optional;
  * An authorized request to create, update, scale or remove one workload.
  *
  * @param role the role in which the workload runs
+ * @since 0.2
  */
-@Experimental(since = "0.2")
-public record Change(Turn turn, String id, Role role, Call call) {
+@Stable(since = "0.5")
+public record Change(
+        Turn turn, String id, Role role, @Experimental Call call) {
     /** Returns whether the user asked to override a change in progress. */
     public boolean force() {
         return call.flag("force", false);

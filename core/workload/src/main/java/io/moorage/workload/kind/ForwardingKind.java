@@ -14,7 +14,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 
-/** A kind that makes its changes through the scheduler's own HTTP API, so that both validate and authorize alike. */
+/**
+ * A kind that makes its changes through the scheduler's own HTTP API, so that both validate and authorize alike.
+ *
+ * @deprecated Only Moorage and its bundled frameworks need this type. Implement {@link KindFormat}, whose routes
+ *     validate changes and check revisions.
+ */
+@Deprecated(since = "0.5")
 @Experimental(since = "0.2")
 public abstract class ForwardingKind implements WorkloadKind {
     private final BiFunction<Turn, Request, Response> api;

@@ -2,6 +2,7 @@ package io.moorage.workload.kind;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import io.moorage.workload.Turn;
 import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.format.Values;
@@ -16,7 +17,7 @@ import java.util.Optional;
  *
  * @since 0.5
  */
-@Experimental(since = "0.5")
+@Stable(since = "0.5")
 public interface KindFormat {
     /**
      * A validated change.
@@ -64,6 +65,7 @@ public interface KindFormat {
     Optional<Described> describe(Turn turn, String id);
 
     /** Returns the origin of a workload that is defined in the format. Override it if {@link #describe} is expensive. */
+    @Experimental
     default Optional<Origin> origin(Turn turn, String id) {
         return describe(turn, id).filter(found -> !found.converted()).map(found -> Origin.of(found.definition()));
     }

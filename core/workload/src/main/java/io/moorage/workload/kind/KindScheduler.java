@@ -1,6 +1,7 @@
 package io.moorage.workload.kind;
 
 import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerDescription;
@@ -12,8 +13,14 @@ import io.moorage.workload.notify.Notifier;
 import java.util.List;
 import java.util.Optional;
 
-/** A scheduler that serves one workload kind. Declare the kind with {@link SchedulerDescription#withKinds}. */
-@Experimental(since = "0.2")
+/**
+ * The recommended base class of a scheduler. It serves one workload kind, which then works with {@code moor run} and the console.
+ * Declare the kind with {@link #describeKind}, read its definitions with a {@link KindFormat}, and let a {@link
+ * io.moorage.workload.supervisor.GangSupervisor} run its tasks. {@code moor plugin new scheduler} creates such a project.
+ *
+ * @since 0.2
+ */
+@Stable(since = "0.5")
 public abstract class KindScheduler extends TurnScheduler implements WorkloadKind {
     private final Optional<Notifier> notifier;
 
@@ -34,6 +41,7 @@ public abstract class KindScheduler extends TurnScheduler implements WorkloadKin
                 notifier.get().start(start, (turn, id) -> listEntry(turn, id).map(ListEntry::observation)));
     }
 
+    @Experimental
     @Override
     public Optional<Notifier> workloadNotifier() {
         return notifier;

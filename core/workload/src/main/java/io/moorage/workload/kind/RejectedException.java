@@ -1,13 +1,18 @@
 package io.moorage.workload.kind;
 
 import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import io.moorage.api.scheduler.Response;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Problems;
 
-/** Rejects a request to a {@link WorkloadKind}. Throw it before changing any state. */
-@Experimental(since = "0.2")
+/**
+ * Rejects a request to a {@link WorkloadKind}. Throw it before changing any state.
+ *
+ * @since 0.2
+ */
+@Stable(since = "0.5")
 public final class RejectedException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -28,6 +33,7 @@ public final class RejectedException extends RuntimeException {
      *
      * @since 0.5
      */
+    @Experimental
     public static RejectedException invalid(Problems problems) {
         var json = JsonText.object().put("message", "The request is not valid");
         var details = json.putArray("details");

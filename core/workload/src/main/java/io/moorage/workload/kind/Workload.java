@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.AgentId;
 import io.moorage.api.Experimental;
 import io.moorage.api.Role;
+import io.moorage.api.Stable;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
 import io.moorage.workload.json.JsonText;
@@ -17,8 +18,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** A builder for the report on one workload that the CLI and the web UI show. */
-@Experimental(since = "0.2")
+/**
+ * A builder for the report on one workload that the CLI and the web UI show.
+ *
+ * @since 0.2
+ */
+@Stable(since = "0.5")
 public final class Workload {
     /** The progress of a workload. {@code moor run} waits until it is ready, has succeeded or has failed. */
     public enum State {
@@ -186,6 +191,7 @@ public final class Workload {
     }
 
     /** Adds the placement report of a component, for {@code moor explain}. */
+    @Experimental
     public Workload waiting(WaitingWork work) {
         waiting.add(work);
         add("waiting").setAll(work.toJson());

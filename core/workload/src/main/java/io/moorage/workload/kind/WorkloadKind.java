@@ -2,6 +2,7 @@ package io.moorage.workload.kind;
 
 import io.moorage.api.Experimental;
 import io.moorage.api.Role;
+import io.moorage.api.Stable;
 import io.moorage.api.TaskId;
 import io.moorage.workload.Turn;
 import io.moorage.workload.json.Cursor;
@@ -16,8 +17,10 @@ import java.util.Optional;
  *
  * <p>Name tasks {@code ID} or {@code ID.COMPONENT-N}, so that the task list finds their workload. To serve several
  * kinds, implement this interface for each and call {@code KindRoutes.answer}.
+ *
+ * @since 0.2
  */
-@Experimental(since = "0.2")
+@Stable(since = "0.5")
 public interface WorkloadKind {
     /** Returns the IDs of all workloads, in the order in which they are listed. */
     Collection<String> ids();
@@ -31,17 +34,24 @@ public interface WorkloadKind {
     }
 
     /** Returns the row that the web UI lists. Override it to add a more precise status, columns or events. */
+    @Experimental
     default Optional<ListEntry> listEntry(Turn turn, String id) {
         return summary(turn, id).map(workload -> workload.toListEntry(turn.now()));
     }
 
     /**
-     * Reads a definition, without changing any state, and returns the action that creates or updates the workload. The
-     * action is skipped in a dry run, if the cursor has errors, or if the definition has a field that was not read.
+     * Reads a definition that lacks the line {@code moorage: 1}, without changing any state, and returns the action that creates
+     * or updates the workload. The action is skipped in a dry run, if the cursor has errors, or if the definition has a field that
+     * was not read. By default, such definitions are rejected, so a new kind implements only {@link #format}.
      *
      * @param definition the definition, with {@code role} filled in unless it is {@code *}; {@code kind}, {@code id} and {@code role} are already read
      */
-    Runnable prepare(Change change, Cursor definition);
+    default Runnable prepare(Change change, Cursor definition) {
+        throw new RejectedException(
+                422,
+                "Cannot read the definition of '%s': its kind accepts only the current format. Add the line 'moorage: 1'."
+                        .formatted(change.id()));
+    }
 
     /**
      * Returns the role in which a valid definition would run. A dry run reports it, so that a client uploads bundles to that role.
@@ -75,6 +85,7 @@ public interface WorkloadKind {
      *
      * @since 0.4
      */
+    @Experimental
     default Optional<Notifier> workloadNotifier() {
         return Optional.empty();
     }

@@ -13,7 +13,13 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** A validated request for one page of a {@link Listing}. */
+/**
+ * A validated request for one page of a {@link Listing}.
+ *
+ * @deprecated Only Moorage and its bundled frameworks need this type. Extend
+ *     {@link io.moorage.workload.kind.KindScheduler}; the master lists and pages its workloads.
+ */
+@Deprecated(since = "0.5")
 @Experimental(since = "0.2")
 public final class ListQuery<T> {
     private final Predicate<T> matches;

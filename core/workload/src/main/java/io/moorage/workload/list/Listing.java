@@ -20,7 +20,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The parameters that a list supports: {@code q}, {@code status}, {@code sort}, {@code offset}, {@code limit} and its
  * own filters. Configure it once; after that, threads may share it.
+ *
+ * @deprecated Only Moorage and its bundled frameworks need this type. Extend
+ *     {@link io.moorage.workload.kind.KindScheduler}; the master lists and pages its workloads.
  */
+@Deprecated(since = "0.5")
 @Experimental(since = "0.2")
 public final class Listing<T> {
     public static final int LIMIT_DEFAULT = 50;

@@ -7,7 +7,13 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The rules for the path of a persistent or named volume. Each method returns an error message. */
+/**
+ * The rules for the path of a persistent or named volume. Each method returns an error message.
+ *
+ * @deprecated Only Moorage and its bundled frameworks need this type. Use
+ *     {@link io.moorage.workload.spec.TaskFields#read}, which reads and validates the fields of a task.
+ */
+@Deprecated(since = "0.5")
 @Experimental(since = "0.5")
 public final class VolumePaths {
     private static final Pattern RESERVED = Pattern.compile("/(proc|sys|dev)(/.*)?|/mnt(/mesos(/sandbox(/.*)?)?)?");

@@ -23,7 +23,13 @@ import java.util.Queue;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** The stored notifications that await delivery. Those of one source, such as a job, are sent in order, and again after a failover. */
+/**
+ * The stored notifications that await delivery. Those of one source, such as a job, are sent in order, and again after a failover.
+ *
+ * @deprecated Only Moorage and its bundled frameworks need this type. Add
+ *     {@link io.moorage.workload.spec.NotifyField#FIELD} to your kind, whose notifications are then sent for you.
+ */
+@Deprecated(since = "0.5")
 @Experimental(since = "0.4")
 public final class WebhookOutbox {
     static final int MESSAGES_MAX = 20_000;

@@ -3,7 +3,12 @@ package io.moorage.workload.offer;
 import io.moorage.api.AgentId;
 import io.moorage.api.Experimental;
 
-/** The name of an agent in messages. */
+/**
+ * The name of an agent in messages.
+ *
+ * @deprecated Only Moorage and its bundled frameworks need this type. Use {@link io.moorage.api.Offer#hostname}.
+ */
+@Deprecated(since = "0.5")
 @Experimental(since = "0.3")
 public final class AgentLabel {
     private AgentLabel() {}

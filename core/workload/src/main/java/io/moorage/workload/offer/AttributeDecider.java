@@ -5,7 +5,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** A decider that checks an agent's hostname and attributes against constraints that involve no other agent. */
+/**
+ * A decider that checks an agent's hostname and attributes against constraints that involve no other agent.
+ *
+ * @deprecated Only Moorage and its bundled frameworks need this type. Let
+ *     {@link io.moorage.workload.supervisor.GangSupervisor} place your tasks, or use {@link OfferRound} with
+ *     {@link io.moorage.workload.spec.TaskCandidate}.
+ */
+@Deprecated(since = "0.5")
 @Experimental(since = "0.1")
 public final class AttributeDecider<W> implements Decider<W> {
     private final Function<W, List<AttributeConstraint>> constraints;

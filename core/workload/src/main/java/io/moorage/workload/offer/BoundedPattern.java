@@ -4,7 +4,14 @@ import io.moorage.api.Experimental;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Regular expression matching with a limit on character reads, which stops runaway backtracking. */
+/**
+ * Regular expression matching with a limit on character reads, which stops runaway backtracking.
+ *
+ * @deprecated Only Moorage and its bundled frameworks need this type. Let
+ *     {@link io.moorage.workload.supervisor.GangSupervisor} place your tasks, or use {@link OfferRound} with
+ *     {@link io.moorage.workload.spec.TaskCandidate}.
+ */
+@Deprecated(since = "0.5")
 @Experimental(since = "0.1")
 public final class BoundedPattern {
     /** The maximum number of character reads per match. */

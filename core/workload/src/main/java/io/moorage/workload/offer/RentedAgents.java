@@ -4,7 +4,14 @@ import io.moorage.api.Experimental;
 import java.util.Comparator;
 import java.util.List;
 
-/** The order in which rented agents are used, which lets as many of them as possible become idle and be returned. */
+/**
+ * The order in which rented agents are used, which lets as many of them as possible become idle and be returned.
+ *
+ * @deprecated Only Moorage and its bundled frameworks need this type. Let
+ *     {@link io.moorage.workload.supervisor.GangSupervisor} place your tasks, or use {@link OfferRound} with
+ *     {@link io.moorage.workload.spec.TaskCandidate}.
+ */
+@Deprecated(since = "0.5")
 @Experimental(since = "0.3")
 public final class RentedAgents {
     /** The ID breaks ties, so that successive rounds fill the same idle agent. */

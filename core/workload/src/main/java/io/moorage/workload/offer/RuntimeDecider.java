@@ -6,7 +6,14 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** A decider that rejects agents without the required runtime: Docker for an image, and the process runtime otherwise. */
+/**
+ * A decider that rejects agents without the required runtime: Docker for an image, and the process runtime otherwise.
+ *
+ * @deprecated Only Moorage and its bundled frameworks need this type. Let
+ *     {@link io.moorage.workload.supervisor.GangSupervisor} place your tasks, or use {@link OfferRound} with
+ *     {@link io.moorage.workload.spec.TaskCandidate}.
+ */
+@Deprecated(since = "0.5")
 @Experimental(since = "0.1")
 public final class RuntimeDecider<W> implements Decider<W> {
     private final Predicate<W> hasImage;

@@ -1,7 +1,7 @@
 package io.moorage.workload.offer;
 
-import io.moorage.api.Experimental;
 import io.moorage.api.Resources;
+import io.moorage.api.Stable;
 import io.moorage.api.Value.Scalar;
 import java.util.Collections;
 import java.util.SortedMap;
@@ -14,8 +14,9 @@ import java.util.TreeMap;
  * @param mem the memory in MiB
  * @param disk the disk space in MiB
  * @param others GPUs and custom resources by name; zero amounts are dropped
+ * @since 0.1
  */
-@Experimental(since = "0.1")
+@Stable(since = "0.5")
 public record Sizes(double cpus, double mem, double disk, SortedMap<String, Scalar> others) {
     public Sizes {
         var positive = new TreeMap<>(others);

@@ -13,7 +13,12 @@ import java.util.Optional;
 /**
  * An upper bound on the encoded size of a task, for keeping a batch within the limit of a plugin process. Plugins have
  * no access to the codec, so it visits every record component instead, including those that are added later.
+ *
+ * @deprecated Only Moorage and its bundled frameworks need this type. Let
+ *     {@link io.moorage.workload.supervisor.GangSupervisor} place your tasks, or use {@link OfferRound} with
+ *     {@link io.moorage.workload.spec.TaskCandidate}.
  */
+@Deprecated(since = "0.5")
 @Experimental(since = "0.3")
 public final class TaskSize {
     /** The most that a number, a duration, an enum constant or the type name of a record takes. */

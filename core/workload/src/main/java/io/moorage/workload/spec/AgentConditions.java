@@ -19,7 +19,14 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/** The constraints on the agent of a workload's next task, translated into conditions that the master can check. */
+/**
+ * The constraints on the agent of a workload's next task, translated into conditions that the master can check.
+ *
+ * @deprecated Only Moorage and its bundled frameworks need this type. Call
+ *     {@link io.moorage.workload.supervisor.GangSupervisor#reportDemand}, or use
+ *     {@link io.moorage.workload.demand.ShapeBuilder}.
+ */
+@Deprecated(since = "0.5")
 @Experimental(since = "0.3")
 public final class AgentConditions {
     /** Leaves room for two alternatives, each with two further conditions. */

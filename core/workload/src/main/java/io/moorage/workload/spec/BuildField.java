@@ -22,7 +22,10 @@ import java.util.stream.Stream;
  * stored with it.
  *
  * @since 0.5
+ * @deprecated Only Moorage and its bundled frameworks need this type. Use {@link TaskFields#read}, which reads and
+ *     validates the fields of a task.
  */
+@Deprecated(since = "0.5")
 @Experimental(since = "0.5")
 public final class BuildField {
     private static final int ARGS_MAX = 100;

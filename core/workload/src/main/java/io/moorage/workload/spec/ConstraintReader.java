@@ -12,7 +12,13 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/** Reads constraints: arrays of two or three strings. */
+/**
+ * Reads constraints: arrays of two or three strings.
+ *
+ * @deprecated Only Moorage and its bundled frameworks need this type. Use {@link TaskFields#read}, which reads and
+ *     validates the fields of a task.
+ */
+@Deprecated(since = "0.5")
 @Experimental(since = "0.2")
 public final class ConstraintReader {
     private static final String KNOWN = Arrays.toString(Operator.values());

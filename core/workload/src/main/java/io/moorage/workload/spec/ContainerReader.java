@@ -15,7 +15,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The reader of containers, volumes and networks. Its public methods read the parts that all APIs spell alike. */
+/**
+ * The reader of containers, volumes and networks. Its public methods read the parts that all APIs spell alike.
+ *
+ * @deprecated Only Moorage and its bundled frameworks need this type. Use {@link TaskFields#read}, which reads and
+ *     validates the fields of a task.
+ */
+@Deprecated(since = "0.5")
 @Experimental(since = "0.2")
 public final class ContainerReader {
 

@@ -16,7 +16,10 @@ import java.util.regex.Pattern;
  * Finds the labels of marathon-lb that Moorage's proxy does not apply.
  *
  * @since 0.4
+ * @deprecated Only Moorage and its bundled frameworks need this type. Publish your services with
+ *     {@link io.moorage.api.discovery.ServiceAddresses}.
  */
+@Deprecated(since = "0.5")
 @Experimental(since = "0.4")
 public record LoadBalancerLabels(Map<String, String> labels) {
     private static final Pattern LABEL = Pattern.compile("HAPROXY_(?:(\\d{1,9})_)?(.+)");

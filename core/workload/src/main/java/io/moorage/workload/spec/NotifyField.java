@@ -2,6 +2,7 @@ package io.moorage.workload.spec;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import io.moorage.workload.format.Field;
 import io.moorage.workload.format.Units;
 import io.moorage.workload.format.Values;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
  *
  * @since 0.5
  */
-@Experimental(since = "0.5")
+@Stable(since = "0.5")
 public final class NotifyField {
     public static final Field FIELD = Field.object(
                     NotifySpec.FIELD,
@@ -46,6 +47,7 @@ public final class NotifyField {
 
     private NotifyField() {}
 
+    @Experimental
     public static Optional<NotifySpec> read(Values definition) {
         return definition.object(NotifySpec.FIELD).map(notify -> {
             var fields = notify.json().deepCopy().put("waitingSeconds", notify.seconds("waiting"));
@@ -56,6 +58,7 @@ public final class NotifyField {
     }
 
     /** Adds the field in its complete form. */
+    @Experimental
     public static void write(ObjectNode definition, NotifySpec spec) {
         var json = definition
                 .putObject(NotifySpec.FIELD)

@@ -14,7 +14,10 @@ import java.util.Optional;
  * such a parameter must still load.
  *
  * @param index the position in the container's parameters
+ * @deprecated Only Moorage and its bundled frameworks need this type. Call
+ *     {@link io.moorage.workload.kind.Change#admit}.
  */
+@Deprecated(since = "0.5")
 @Experimental(since = "0.2")
 public record ParameterProblem(int index, String message) {
     /** Returns the first problem of a submitted specification. */

@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
  * a copy of a definition in the older spelling that its framework reads and stores. If both spellings are there, the older one wins.
  *
  * @since 0.4
+ * @deprecated Only Moorage and its bundled frameworks need this type. Use {@link TaskFields#read}, which reads and
+ *     validates the fields of a task.
  */
+@Deprecated(since = "0.5")
 @Experimental(since = "0.4")
 public final class SharedFields {
     public static final String WORKDIR = "workdir";

@@ -13,7 +13,10 @@ import java.util.stream.Stream;
  * its behavior reads them only in a definition that opts in.
  *
  * @since 0.5
+ * @deprecated Only Moorage and its bundled frameworks need this type. Use {@link TaskFields#read}, which reads and
+ *     validates the fields of a task.
  */
+@Deprecated(since = "0.5")
 @Experimental(since = "0.5")
 public final class SharedFieldsOptIn {
     public static final String FIELD = "sharedFields";

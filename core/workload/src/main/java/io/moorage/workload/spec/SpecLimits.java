@@ -2,7 +2,13 @@ package io.moorage.workload.spec;
 
 import io.moorage.api.Experimental;
 
-/** The size limits of a task specification. */
+/**
+ * The size limits of a task specification.
+ *
+ * @deprecated Only Moorage and its bundled frameworks need this type. Use {@link TaskFields#read}, which reads and
+ *     validates the fields of a task.
+ */
+@Deprecated(since = "0.5")
 @Experimental(since = "0.2")
 public final class SpecLimits {
     public static final double CPUS_MAX = 1_000_000;

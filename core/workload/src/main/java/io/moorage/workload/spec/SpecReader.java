@@ -29,7 +29,11 @@ import java.util.regex.Pattern;
 /**
  * The reader of task specifications. It reads Marathon's syntax; an API overrides the parts that it spells differently.
  * Stored definitions are read with it too, so it must keep accepting what an earlier version accepted.
+ *
+ * @deprecated Only Moorage and its bundled frameworks need this type. Use {@link TaskFields#read}, which reads and
+ *     validates the fields of a task.
  */
+@Deprecated(since = "0.5")
 @Experimental(since = "0.2")
 public abstract class SpecReader {
     private static final int OUTPUTS_MAX = 64;

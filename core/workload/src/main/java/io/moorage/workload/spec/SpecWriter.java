@@ -6,7 +6,12 @@ import io.moorage.api.Resources;
 import io.moorage.workload.json.Dialect;
 import java.util.TreeMap;
 
-/** The writer of a specification's parts, in the syntax of {@link SpecReader}. Each method adds fields to its argument. */
+/**
+ * The writer of a specification's parts, in the syntax of {@link SpecReader}. Each method adds fields to its argument.
+ *
+ * @deprecated Only Moorage and its bundled frameworks need this type. Use {@link TaskFields#write}.
+ */
+@Deprecated(since = "0.5")
 @Experimental(since = "0.2")
 public final class SpecWriter {
     private SpecWriter() {}

@@ -3,9 +3,9 @@ package io.moorage.workload.spec;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.ConfigFile;
-import io.moorage.api.Experimental;
 import io.moorage.api.Role;
 import io.moorage.api.SecretRules;
+import io.moorage.api.Stable;
 import io.moorage.api.TokenScope;
 import io.moorage.workload.format.Field;
 import io.moorage.workload.format.Values;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  *
  * @since 0.5
  */
-@Experimental(since = "0.5")
+@Stable(since = "0.5")
 public final class TaskFields {
     private static final int ARGUMENTS_MAX = 1024;
     private static final int COMMAND_LENGTH_MAX = 128 * 1024;

@@ -7,6 +7,7 @@ import io.moorage.api.FetchUri;
 import io.moorage.api.Role;
 import io.moorage.api.RuntimeStatus;
 import io.moorage.api.SecretReference;
+import io.moorage.api.Stable;
 import io.moorage.api.bundle.StoredImage;
 import io.moorage.workload.mount.KnownVolumes;
 import io.moorage.workload.mount.NamedMount;
@@ -30,23 +31,24 @@ import java.util.stream.Stream;
  * @param files the configuration files by path; since 0.3
  * @param machines the opt-ins to remote and interruptible machines; since 0.3
  * @param options the optional fields that all kinds share; since 0.4
+ * @since 0.2
  */
-@Experimental(since = "0.2")
+@Stable(since = "0.5")
 public record TaskSpec(
-        TaskCommand command,
+        @Experimental TaskCommand command,
         Map<String, String> env,
         List<FetchUri> fetch,
         Optional<String> user,
-        Optional<ExecutorSpec> executor,
-        Optional<ContainerSpec> container,
-        NetworkSpec network,
+        @Experimental Optional<ExecutorSpec> executor,
+        @Experimental Optional<ContainerSpec> container,
+        @Experimental NetworkSpec network,
         Sizes sizes,
-        RoleClaim claim,
-        List<Constraint> constraints,
-        SecretSpec secrets,
-        SortedMap<String, ConfigFile> files,
-        MachineChoice machines,
-        TaskOptions options) {
+        @Experimental RoleClaim claim,
+        @Experimental List<Constraint> constraints,
+        @Experimental SecretSpec secrets,
+        @Experimental SortedMap<String, ConfigFile> files,
+        @Experimental MachineChoice machines,
+        @Experimental TaskOptions options) {
     public TaskSpec {
         env = Map.copyOf(env);
         fetch = List.copyOf(fetch);
@@ -57,6 +59,7 @@ public record TaskSpec(
     }
 
     /** Creates a specification without options. */
+    @Experimental
     public TaskSpec(
             TaskCommand command,
             Map<String, String> env,
@@ -89,6 +92,7 @@ public record TaskSpec(
     }
 
     /** Creates a specification without configuration files or opt-ins. */
+    @Experimental
     public TaskSpec(
             TaskCommand command,
             Map<String, String> env,
@@ -156,6 +160,7 @@ public record TaskSpec(
      *
      * @since 0.3
      */
+    @Experimental
     public TaskSpec withMachines(MachineChoice other) {
         return other.equals(machines)
                 ? this
@@ -181,6 +186,7 @@ public record TaskSpec(
      *
      * @since 0.4
      */
+    @Experimental
     public TaskSpec withOptions(TaskOptions other) {
         return other.equals(options)
                 ? this
@@ -206,6 +212,7 @@ public record TaskSpec(
      *
      * @since 0.5
      */
+    @Experimental
     public TaskSpec withCommand(TaskCommand other) {
         return new TaskSpec(
                 other,
@@ -229,6 +236,7 @@ public record TaskSpec(
      *
      * @since 0.5
      */
+    @Experimental
     public List<NamedMount> mounts() {
         return options.mounts();
     }
@@ -250,6 +258,7 @@ public record TaskSpec(
      *
      * @since 0.5
      */
+    @Experimental
     public Optional<String> volumeObstacle(KnownVolumes known) {
         return mounts().isEmpty()
                 ? Optional.empty()
@@ -370,6 +379,7 @@ public record TaskSpec(
     }
 
     /** Returns a copy whose container, if it has one, also has the given Docker parameters. */
+    @Experimental
     public TaskSpec withParameters(List<ContainerInfo.Parameter> added) {
         var extended = container.map(old -> new ContainerSpec(
                 old.type(),
@@ -435,6 +445,7 @@ public record TaskSpec(
      *
      * @since 0.3
      */
+    @Experimental
     public PlacementNeeds placementNeeds() {
         return new PlacementNeeds(
                 constraints.stream().flatMap(one -> one.onAgent().stream()).toList(), List.of(), Optional.empty());

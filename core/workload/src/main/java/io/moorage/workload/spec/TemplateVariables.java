@@ -11,7 +11,10 @@ import java.util.function.Predicate;
  * The check that a template uses only variables that its task will have.
  *
  * @since 0.3
+ * @deprecated Only Moorage and its bundled frameworks need this type. Use {@link TaskFields#read}, which reads and
+ *     validates the fields of a task.
  */
+@Deprecated(since = "0.5")
 @Experimental(since = "0.3")
 public final class TemplateVariables {
     private static final Set<String> AGENT_VARIABLES =

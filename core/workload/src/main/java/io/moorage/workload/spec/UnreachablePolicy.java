@@ -11,7 +11,11 @@ import java.util.Optional;
  *
  * @param timeout the time from {@code TASK_UNREACHABLE} until the attempt is lost; empty for the framework's default
  * @param retry whether such an attempt is retried, although it may still be running
+ * @deprecated Only Moorage and its bundled frameworks need this type. Let
+ *     {@link io.moorage.workload.supervisor.GangSupervisor} replace unreachable tasks, or implement
+ *     {@link io.moorage.workload.task.InstanceListener#unreachable}.
  */
+@Deprecated(since = "0.5")
 @Experimental(since = "0.2")
 public record UnreachablePolicy(Optional<Duration> timeout, boolean retry) {
     public static final UnreachablePolicy DEFAULT = new UnreachablePolicy(Optional.empty(), false);

@@ -13,7 +13,10 @@ import java.util.function.BiConsumer;
  *
  * <p>A record with a newer version stops the plugin, because reading part of it and writing it back would lose data. An
  * unreadable record is reported and skipped so that the others still load.
+ *
+ * @deprecated Only Moorage and its bundled frameworks need this type. Keep records in a {@link StateStore}.
  */
+@Deprecated(since = "0.5")
 @Experimental(since = "0.1")
 public final class StateReader {
     static final String VERSION = "v";

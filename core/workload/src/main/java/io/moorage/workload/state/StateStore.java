@@ -1,7 +1,7 @@
 package io.moorage.workload.state;
 
 import io.moorage.api.Blob;
-import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import io.moorage.api.scheduler.Start;
 import io.moorage.workload.Turn;
 import java.util.HashSet;
@@ -11,8 +11,12 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** A scheduler's durable state, as tables of Java records. Keys outside its tables are left alone. */
-@Experimental(since = "0.2")
+/**
+ * A scheduler's durable state, as tables of Java records. Keys outside its tables are left alone.
+ *
+ * @since 0.2
+ */
+@Stable(since = "0.5")
 public final class StateStore {
     private final SortedMap<String, Blob> unopened;
     private final Set<String> names = new HashSet<>();

@@ -3,7 +3,7 @@ package io.moorage.workload.state;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Blob;
-import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.workload.json.JsonText;
 import java.util.Collections;
@@ -13,8 +13,12 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** A durable map of immutable records, sorted by key. Reads come from memory and see all earlier writes. */
-@Experimental(since = "0.2")
+/**
+ * A durable map of immutable records, sorted by key. Reads come from memory and see all earlier writes.
+ *
+ * @since 0.2
+ */
+@Stable(since = "0.5")
 public final class StateTable<T extends Record> {
     private static final System.Logger LOG = System.getLogger(StateTable.class.getName());
     private static final String FIELDS = "fields";

@@ -15,7 +15,10 @@ import java.util.function.Supplier;
 /**
  * A buffer of puts and deletes that keeps the last change per key until it is flushed into a batch. If a turn fails
  * partway, the next turn flushes its changes. The buffer grows with the number of keys changed in a turn.
+ *
+ * @deprecated Only Moorage and its bundled frameworks need this type. Keep records in a {@link StateStore}.
  */
+@Deprecated(since = "0.5")
 @Experimental(since = "0.1")
 public final class StateWriter {
     private Map<String, Optional<Supplier<Blob>>> unflushed = new LinkedHashMap<>();

@@ -13,7 +13,10 @@ import java.util.stream.Collectors;
 /**
  * Accessors for the fields of stored records. A missing required field causes an {@link IllegalArgumentException}.
  * Times are stored as epoch milliseconds.
+ *
+ * @deprecated Only Moorage and its bundled frameworks need this type. Keep records in a {@link StateStore}.
  */
+@Deprecated(since = "0.5")
 @Experimental(since = "0.1")
 public final class StoredJson {
     private StoredJson() {}

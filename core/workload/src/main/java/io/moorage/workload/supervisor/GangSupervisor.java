@@ -1,9 +1,9 @@
 package io.moorage.workload.supervisor;
 
-import io.moorage.api.Experimental;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Offer;
 import io.moorage.api.Role;
+import io.moorage.api.Stable;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
 import io.moorage.api.scheduler.Request;
@@ -50,8 +50,10 @@ import java.util.stream.Stream;
  * Keeps one task running for each member of each workload. All missing members start together, and if one fails to
  * start, the others are killed. The first member is the head: when its task terminates, the whole workload restarts. An
  * unreachable member is replaced unless it has volumes.
+ *
+ * @since 0.2
  */
-@Experimental(since = "0.2")
+@Stable(since = "0.5")
 public final class GangSupervisor {
     private static final int FAILED_AFTER = 3;
 

@@ -2,6 +2,7 @@ package io.moorage.workload.supervisor;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
 import io.moorage.workload.LaunchedTask;
@@ -18,8 +19,9 @@ import java.util.Map;
  * @param address see {@link Assignment#address}
  * @param bound whether the member has volumes
  * @param state TASK_KILLING from the moment that the scheduler decides to stop the task
+ * @since 0.2
  */
-@Experimental(since = "0.2")
+@Stable(since = "0.5")
 public record MemberTask(
         TaskId taskId,
         AgentId agentId,
@@ -59,6 +61,7 @@ public record MemberTask(
         return state == TaskState.TASK_KILLING;
     }
 
+    @Experimental
     @Override
     public List<VolumeKey> namedVolumes() {
         return VolumeKey.in(location);

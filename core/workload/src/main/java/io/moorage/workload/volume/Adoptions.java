@@ -26,7 +26,11 @@ import java.util.stream.Stream;
 /**
  * The persistent volumes that are becoming named ones. They belong to no instance, so nothing launches on them or deletes them.
  * Their records are stored until the master reports the new names.
+ *
+ * @deprecated Only Moorage and its bundled frameworks need this type. Use named volumes, which
+ *     {@link io.moorage.workload.spec.TaskFields} provides, or {@link io.moorage.workload.gang.Member#withVolumes}.
  */
+@Deprecated(since = "0.5")
 @Experimental(since = "0.5")
 public final class Adoptions {
     private static final Duration RETRY = Duration.ofMillis(500);

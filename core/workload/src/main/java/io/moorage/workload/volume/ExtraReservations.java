@@ -32,7 +32,11 @@ import java.util.stream.Stream;
  * have one, so that the scheduler asks for offers until each is gone.
  *
  * <p>Resources that are already reserved for the role cannot be set aside, so another of its tasks may take them.
+ *
+ * @deprecated Only Moorage and its bundled frameworks need this type. Use named volumes, which
+ *     {@link io.moorage.workload.spec.TaskFields} provides, or {@link io.moorage.workload.gang.Member#withVolumes}.
  */
+@Deprecated(since = "0.5")
 @Experimental(since = "0.3")
 public final class ExtraReservations {
     /** An offer that arrives within this time after a RESERVE may have been made before it. */

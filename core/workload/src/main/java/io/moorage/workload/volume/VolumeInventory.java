@@ -18,7 +18,10 @@ import java.util.stream.Collectors;
  * @param missing the IDs of confirmed bindings whose volumes do not exist
  * @param active the IDs of bindings whose volumes a task uses or whose instance has reserved resources
  * @param found the volumes that belong to none of the scheduler's instances
+ * @deprecated Only Moorage and its bundled frameworks need this type. Use named volumes, which
+ *     {@link io.moorage.workload.spec.TaskFields} provides, or {@link io.moorage.workload.gang.Member#withVolumes}.
  */
+@Deprecated(since = "0.5")
 @Experimental(since = "0.3")
 public record VolumeInventory(
         boolean restoring, boolean complete, Set<String> missing, Set<String> active, List<Found> found) {

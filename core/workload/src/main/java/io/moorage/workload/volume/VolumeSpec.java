@@ -4,6 +4,8 @@ import io.moorage.api.Disk;
 import io.moorage.api.Experimental;
 import io.moorage.api.Resource;
 import io.moorage.api.Resources;
+import io.moorage.api.Role;
+import io.moorage.api.Stable;
 import io.moorage.api.Value.Scalar;
 import io.moorage.workload.offer.BoundedPattern;
 import io.moorage.workload.spec.Constraint;
@@ -18,15 +20,16 @@ import java.util.Optional;
  * @param sizeMaxMib the size of the largest acceptable MOUNT disk
  * @param profile the profile that the disk must have
  * @param constraints LIKE and UNLIKE constraints on the root path of the disk
+ * @since 0.2
  */
-@Experimental(since = "0.2")
+@Stable(since = "0.5")
 public record VolumeSpec(
         String containerPath,
         int sizeMib,
         DiskType type,
         Optional<Integer> sizeMaxMib,
         Optional<String> profile,
-        List<Constraint> constraints) {
+        @Experimental List<Constraint> constraints) {
     /** The type of disk. ROOT is the disk of the agent's work directory. */
     public enum DiskType {
         ROOT,
@@ -59,6 +62,15 @@ public record VolumeSpec(
                 .map(VolumeSpec::fixedPart)
                 .toList()
                 .equals(others.stream().map(VolumeSpec::fixedPart).toList());
+    }
+
+    /**
+     * Returns the role, or {@code stateful} in place of {@code *}, which cannot have persistent volumes.
+     *
+     * @since 0.5
+     */
+    public static Role roleFor(Role role) {
+        return PersistentVolumes.roleFor(role);
     }
 
     private VolumeSpec fixedPart() {

@@ -8,6 +8,7 @@ import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
+import io.moorage.api.Stable;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.containerizer.ContainerConfig;
@@ -41,8 +42,10 @@ import org.junit.jupiter.api.io.TempDir;
  * runs on this host, but its results are only inspected: nothing is mounted and Docker is not needed.
  *
  * @param <E> the extension point
+ * @since 0.2
  */
 @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Stable(since = "0.5")
 public abstract class ExtensionContract<E extends AgentExtension> {
     private final List<E> opened = new ArrayList<>();
     private Path directory = Path.of("");

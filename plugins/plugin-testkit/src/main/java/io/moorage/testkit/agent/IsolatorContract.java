@@ -2,6 +2,7 @@ package io.moorage.testkit.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.api.Stable;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.Isolator;
 import io.moorage.api.isolation.Launch;
@@ -20,7 +21,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The contract tests that every isolator must pass. Extend this class in the isolator's tests. */
+/**
+ * The contract tests that every isolator must pass. Extend this class in the isolator's tests.
+ *
+ * @since 0.2
+ */
+@Stable(since = "0.5")
 public abstract class IsolatorContract extends ExtensionContract<Isolator> {
     private static final int CONCURRENT_CONTAINERS = 16;
 

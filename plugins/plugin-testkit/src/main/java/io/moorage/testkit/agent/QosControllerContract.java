@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.ContainerId;
 import io.moorage.api.Resources;
+import io.moorage.api.Stable;
 import io.moorage.api.reclaim.ContainerSample;
 import io.moorage.api.reclaim.Eviction;
 import io.moorage.api.reclaim.HostSample;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
  *
  * @since 0.3
  */
+@Stable(since = "0.5")
 public abstract class QosControllerContract extends ExtensionContract<QosController> {
     private static final int MEM_MIB = (int) RandomSamples.CAPACITY.units(Resources.MEM);
 

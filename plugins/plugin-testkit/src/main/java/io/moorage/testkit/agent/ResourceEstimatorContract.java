@@ -3,6 +3,7 @@ package io.moorage.testkit.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Resources;
+import io.moorage.api.Stable;
 import io.moorage.api.reclaim.ResourceEstimator;
 import org.junit.jupiter.api.Test;
 
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
  *
  * @since 0.3
  */
+@Stable(since = "0.5")
 public abstract class ResourceEstimatorContract extends ExtensionContract<ResourceEstimator> {
     /** Creates the contract. */
     protected ResourceEstimatorContract() {}

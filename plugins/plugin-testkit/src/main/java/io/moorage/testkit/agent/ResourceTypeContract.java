@@ -3,6 +3,7 @@ package io.moorage.testkit.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Resources;
+import io.moorage.api.Stable;
 import io.moorage.api.UnitPolicy;
 import io.moorage.api.Value;
 import io.moorage.api.isolation.Isolator;
@@ -23,7 +24,10 @@ import org.junit.jupiter.api.Test;
 /**
  * The contract tests that every resource type must pass. Extend this class in the type's tests, with {@link #settings}
  * under which it detects some of its resource.
+ *
+ * @since 0.2
  */
+@Stable(since = "0.5")
 public abstract class ResourceTypeContract extends ExtensionContract<ResourceType> {
     private static final int SEEDS = 50;
 

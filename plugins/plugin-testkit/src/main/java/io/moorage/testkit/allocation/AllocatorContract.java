@@ -1,5 +1,6 @@
 package io.moorage.testkit.allocation;
 
+import io.moorage.api.Stable;
 import io.moorage.api.allocation.PlanFault;
 import io.moorage.api.allocation.SnapshotAllocator;
 import org.junit.jupiter.api.Test;
@@ -7,7 +8,10 @@ import org.junit.jupiter.api.Test;
 /**
  * The contract tests that every allocator must pass. Extend this class in the allocator's tests. The seeds are the same
  * on every machine, and a failure reports the rule, the seed and the plan row.
+ *
+ * @since 0.1
  */
+@Stable(since = "0.5")
 public abstract class AllocatorContract {
     private final AllocatorChecks checks = new AllocatorChecks(this::allocator);
 

@@ -3,9 +3,15 @@ package io.moorage.testkit.cluster;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.moorage.api.Stable;
 import io.moorage.api.scheduler.Response;
 
-/** An HTTP response from the scheduler, or from the master on its behalf. */
+/**
+ * An HTTP response from the scheduler, or from the master on its behalf.
+ *
+ * @since 0.1
+ */
+@Stable(since = "0.5")
 public record Answer(int status, String body) {
     private static final JsonMapper MAPPER = new JsonMapper();
 

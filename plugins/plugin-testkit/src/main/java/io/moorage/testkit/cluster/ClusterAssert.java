@@ -1,5 +1,6 @@
 package io.moorage.testkit.cluster;
 
+import io.moorage.api.Stable;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -7,7 +8,12 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.assertj.core.api.AbstractAssert;
 
-/** AssertJ assertions for a simulated cluster, such as {@code assertThat(cluster).runsOnEachAgent(1)}. */
+/**
+ * AssertJ assertions for a simulated cluster, such as {@code assertThat(cluster).runsOnEachAgent(1)}.
+ *
+ * @since 0.1
+ */
+@Stable(since = "0.5")
 public final class ClusterAssert extends AbstractAssert<ClusterAssert, SimulatedCluster> {
     private ClusterAssert(SimulatedCluster cluster) {
         super(cluster, ClusterAssert.class);

@@ -1,9 +1,15 @@
 package io.moorage.testkit.cluster;
 
 import io.moorage.api.ContainerId;
+import io.moorage.api.Stable;
 import io.moorage.api.TaskInfo;
 
-/** A task that is actually running on a host, whether or not the master and scheduler know it. */
+/**
+ * A task that is actually running on a host, whether or not the master and scheduler know it.
+ *
+ * @since 0.1
+ */
+@Stable(since = "0.5")
 public record RunningTask(SimulatedAgent agent, TaskInfo info, ContainerId container) {
     public String id() {
         return info.taskId().value();

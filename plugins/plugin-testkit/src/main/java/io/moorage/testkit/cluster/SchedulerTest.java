@@ -1,5 +1,6 @@
 package io.moorage.testkit.cluster;
 
+import io.moorage.api.Stable;
 import io.moorage.api.scheduler.SchedulerFactory;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
@@ -11,11 +12,14 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /**
  * Injects a new {@link SimulatedCluster} hosting the given scheduler into each test that declares such a parameter. A
  * failing test reports its seed, the command to reproduce it and the cluster's last events.
+ *
+ * @since 0.1
  */
 @Documented
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(ClusterExtension.class)
+@Stable(since = "0.5")
 public @interface SchedulerTest {
     /** The factory under test. As in a master, it is instantiated with its no-argument constructor. */
     Class<? extends SchedulerFactory> value();

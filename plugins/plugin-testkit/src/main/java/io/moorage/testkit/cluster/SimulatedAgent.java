@@ -2,11 +2,17 @@ package io.moorage.testkit.cluster;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.Resources;
+import io.moorage.api.Stable;
 import io.moorage.simulation.SimAgent;
 import java.util.List;
 import java.util.Set;
 
-/** A simulated host and its agent, with methods to inject faults. */
+/**
+ * A simulated host and its agent, with methods to inject faults.
+ *
+ * @since 0.1
+ */
+@Stable(since = "0.5")
 public final class SimulatedAgent {
     private final SimulatedCluster cluster;
     private final SimAgent agent;

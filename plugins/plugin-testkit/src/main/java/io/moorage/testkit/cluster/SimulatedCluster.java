@@ -4,8 +4,10 @@ import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.Blob;
 import io.moorage.api.ExitStatus;
+import io.moorage.api.Experimental;
 import io.moorage.api.PluginId;
 import io.moorage.api.Resources;
+import io.moorage.api.Stable;
 import io.moorage.api.Value;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.api.tenancy.Requester;
@@ -35,7 +37,10 @@ import java.util.function.BooleanSupplier;
  *
  * <p>Nothing happens until the test advances time. Cluster invariants and the rules that every scheduler must follow
  * ({@link SchedulerWatch}) are checked on each event. Not thread-safe.
+ *
+ * @since 0.1
  */
+@Stable(since = "0.5")
 public final class SimulatedCluster {
     private static final PluginId PLUGIN = new PluginId("plugin");
     private static final Duration STEP = Duration.ofSeconds(1);
@@ -303,6 +308,7 @@ public final class SimulatedCluster {
     }
 
     /** Returns the scheduler's streams, outbound requests and metrics. Results arrive when time advances. */
+    @Experimental
     public FakeIo io() {
         return scheduler.io();
     }

@@ -2,6 +2,7 @@ package io.moorage.testkit.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.api.Stable;
 import io.moorage.api.machine.Machine;
 import io.moorage.api.machine.MachineRequest;
 import io.moorage.api.machine.MachineType;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
  * @see ProviderFaultContract
  * @since 0.3
  */
+@Stable(since = "0.5")
 public abstract class NodeProviderContract {
     final String unique = UUID.randomUUID().toString().substring(0, 8);
     final String first = "first-" + unique;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.moorage.api.Stable;
 import io.moorage.api.store.ObjectStore;
 import io.moorage.api.store.ObjectStore.Entry;
 import java.io.ByteArrayInputStream;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
  *
  * @since 0.4
  */
+@Stable(since = "0.5")
 public abstract class ObjectStoreContract {
     private static final int LARGE_BYTES = 1_000_003;
 
