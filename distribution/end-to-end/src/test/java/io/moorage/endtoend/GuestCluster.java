@@ -113,7 +113,8 @@ final class GuestCluster {
                 .required("join");
         master1.output("cp .moor/authorities/* ../authority.pem");
         team = team.with("CURL_CA_BUNDLE", directory.resolve("authority.pem").toString());
-        master1.await("moor masters", "leader");
+        team.await("curl -sS -i https://%s/moorage/v1/ready".formatted(MultiHostCluster.endpoint(master1)), " 200 ");
+        master1.output("moor token create admin --save");
         services.setUp(master2, lines.required("master").asText());
         services.setUp(node1, lines.required("agent").asText() + AGENT_FLAGS + " --set agent.hostname=node1");
         services.setUp(edge, lines.required("ingress").asText());
