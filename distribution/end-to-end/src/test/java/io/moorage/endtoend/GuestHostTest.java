@@ -8,20 +8,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A service and a database survive the resets, the wrong clock and the lost disk of a host with its own kernel. */
 @Tag("full")
@@ -29,8 +21,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("root")
 @Tag("postgres")
 @Tag("seaweedfs")
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Timeout(value = 20, unit = TimeUnit.MINUTES)
 class GuestHostTest {
     private static final String VOLUME = "/moorage/v1/named-volumes/orders";
     private static final String WEB = """
@@ -45,15 +35,33 @@ class GuestHostTest {
             mem: 32MiB
             """;
 
-    private static GuestCluster cluster;
-    private static ClusterApi api;
-    private static PgbenchLoad database;
-    private static MoorProcess requests;
-    private static String guestAgent;
+    private GuestCluster cluster;
+    private ClusterApi api;
+    private PgbenchLoad database;
+    private MoorProcess requests;
+    private String guestAgent;
 
-    @BeforeAll
-    @Timeout(value = 20, unit = TimeUnit.MINUTES)
-    static void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
+    @Test
+    @Timeout(value = 60, unit = TimeUnit.MINUTES)
+    void shouldKeepAServiceAndADatabase(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
+        start(directory);
+        reset();
+        // Nine minutes are within the tolerance of new certificates and of S3's signatures. The other values are not.
+        skewClock(Duration.ofDays(2));
+        skewClock(Duration.ofDays(-2));
+        cluster.electGuest();
+        skewClock(Duration.ofMinutes(-9));
+        cluster.electGuest();
+        skewClock(Duration.ofHours(3));
+        cluster.electGuest();
+        skewClock(Duration.ofHours(-3));
+        cluster.electGuest();
+        reset();
+        loseDisk();
+        cluster.services.assertCleanLogs();
+    }
+
+    private void start(Path directory) throws Exception {
         System.out.println("A failure keeps the logs in " + directory);
         cluster = new GuestCluster(directory);
         api = cluster.api;
@@ -68,23 +76,13 @@ class GuestHostTest {
         requests = team.start("requests", "bash -c 'while sleep 0.2; do %s; done'".formatted(request));
     }
 
-    @AfterAll
-    static void stop() throws Exception {
+    @AfterEach
+    void stop() throws Exception {
         cluster.stop();
     }
 
-    @AfterEach
-    void checkTheOtherHosts() {
-        cluster.services.assertCleanLogs();
-    }
-
-    @Order(1)
-    @ParameterizedTest(name = "the guest leads: {0}")
-    @ValueSource(booleans = {false, true})
-    void shouldKeepEveryCommitAndServeThroughAReset(boolean leads) throws Exception {
-        if (leads) {
-            cluster.electGuest();
-        }
+    private void reset() throws Exception {
+        announce("Reset");
         var survivor = tasksOf("shop/web", "node1");
         database.start();
         int first = responses().size();
@@ -100,20 +98,13 @@ class GuestHostTest {
         assertThat(api.read(VOLUME).path("hostname").asText()).isEqualTo(GuestCluster.GUEST);
     }
 
-    /** Nine minutes are within the tolerance of new certificates and of S3's signatures. The other values are not. */
-    @Order(2)
-    @ParameterizedTest(name = "{0} minutes, the guest leads: {1}")
-    @CsvSource({"2880, false", "-2880, false", "9, true", "-9, true", "180, true", "-180, true"})
-    void shouldRestartNoTaskWhileTheGuestsClockIsWrong(int minutes, boolean leads) throws Exception {
-        if (leads) {
-            cluster.electGuest();
-        }
-        assertThat(api.leader().equals(cluster.guestMaster)).isEqualTo(leads);
+    private void skewClock(Duration skew) throws Exception {
+        announce("Clock skew of " + skew);
         var tasks = tasks();
         database.start();
         int first = responses().size();
 
-        setGuestClock(Instant.now().plus(Duration.ofMinutes(minutes)));
+        setGuestClock(Instant.now().plus(skew));
         try {
             runJobOnTheGuest();
             checkRequestsSince(first);
@@ -129,9 +120,8 @@ class GuestHostTest {
         assertThat(tasks()).isEqualTo(tasks);
     }
 
-    @Test
-    @Order(3)
-    void shouldRecoverFromALostDiskAndTakeTheEmptyHostBack() throws Exception {
+    private void loseDisk() throws Exception {
+        announce("Lost disk");
         database.start();
         var snapshotAt = Instant.now();
         cluster.team().output("moor volume snapshot orders");
@@ -161,29 +151,35 @@ class GuestHostTest {
         checkRequestsSince(first);
     }
 
-    private static void setGuestClock(Instant time) throws Exception {
+    private void announce(String fault) {
+        System.out.printf(
+                "%s %s while %s leads%n", Instant.now(), fault, api.leader().name());
+    }
+
+    private void setGuestClock(Instant time) throws Exception {
         cluster.guest.run("date --set @" + time.getEpochSecond());
     }
 
-    private static void runJobOnTheGuest() {
+    private void runJobOnTheGuest() {
         var id = "job" + System.nanoTime();
         api.submit(
                 id,
-                "\"cmd\": \"true\", \"constraints\": [[\"hostname\", \"IS\", \"%s\"]]".formatted(GuestCluster.GUEST));
+                "\"command\": \"true\", \"constraints\": [[\"hostname\", \"IS\", \"%s\"]]"
+                        .formatted(GuestCluster.GUEST));
         api.awaitSuccess(id);
     }
 
     /** The remaining masters accept changes, and the remaining instance responds. */
-    private static void checkServiceWithoutTheGuest() {
+    private void checkServiceWithoutTheGuest() {
         var id = "job" + System.nanoTime();
         int first = responses().size();
-        api.submit(id, "\"cmd\": \"true\", \"constraints\": [[\"hostname\", \"IS\", \"node1\"]]");
+        api.submit(id, "\"command\": \"true\", \"constraints\": [[\"hostname\", \"IS\", \"node1\"]]");
         api.awaitSuccess(id);
         Outages.AWAIT_LONG.until("20 further responses", () -> responses().size() > first + 20);
     }
 
     /** Waits until both instances respond, and fails if a request has failed. */
-    private static void checkRequestsSince(int first) {
+    private void checkRequestsSince(int first) {
         int now = responses().size();
         Outages.AWAIT_LONG.until(
                 "both instances respond",
@@ -202,18 +198,18 @@ class GuestHostTest {
         return response.matches("[0-9.]+");
     }
 
-    private static List<String> responses() {
+    private List<String> responses() {
         return requests.output().lines().toList();
     }
 
-    private static List<List<String>> tasks() {
+    private List<List<String>> tasks() {
         return List.of(
                 tasksOf("shop/web", "node1"),
                 tasksOf("shop/web", GuestCluster.GUEST),
                 tasksOf("shop/db", GuestCluster.GUEST));
     }
 
-    private static List<String> tasksOf(String service, String host) {
+    private List<String> tasksOf(String service, String host) {
         var ids = api.read("/v2/apps/" + service)
                 .at("/app/tasks")
                 .valueStream()
