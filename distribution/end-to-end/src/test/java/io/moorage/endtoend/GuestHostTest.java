@@ -58,6 +58,7 @@ class GuestHostTest {
         cluster.electGuest();
         reset();
         loseDisk();
+        assertThat(failures()).as("failed requests").isEmpty();
         cluster.services.assertCleanLogs();
     }
 
@@ -85,7 +86,6 @@ class GuestHostTest {
         announce("Reset");
         var survivor = tasksOf("shop/web", "node1");
         database.start();
-        int first = responses().size();
 
         cluster.guest.powerOff();
         checkServiceWithoutTheGuest();
@@ -93,7 +93,7 @@ class GuestHostTest {
 
         assertThat(cluster.awaitWhole()).isEqualTo(guestAgent);
         database.verify(Instant.MAX);
-        checkRequestsSince(first);
+        awaitBothInstances();
         assertThat(tasksOf("shop/web", "node1")).isEqualTo(survivor);
         assertThat(api.read(VOLUME).path("hostname").asText()).isEqualTo(GuestCluster.GUEST);
     }
@@ -102,12 +102,11 @@ class GuestHostTest {
         announce("Clock skew of " + skew);
         var tasks = tasks();
         database.start();
-        int first = responses().size();
 
         setGuestClock(Instant.now().plus(skew));
         try {
             runJobOnTheGuest();
-            checkRequestsSince(first);
+            awaitBothInstances();
         } finally {
             setGuestClock(Instant.now());
         }
@@ -116,7 +115,7 @@ class GuestHostTest {
         assertThat(cluster.awaitWhole()).isEqualTo(guestAgent);
         cluster.team().output("moor volume snapshot orders");
         database.verify(Instant.MAX);
-        checkRequestsSince(first);
+        awaitBothInstances();
         assertThat(tasks()).isEqualTo(tasks);
     }
 
@@ -125,7 +124,6 @@ class GuestHostTest {
         database.start();
         var snapshotAt = Instant.now();
         cluster.team().output("moor volume snapshot orders");
-        int first = responses().size();
 
         // when
         cluster.guest.stop();
@@ -148,7 +146,7 @@ class GuestHostTest {
         // then
         database.verify(Instant.MAX);
         assertThat(tasksOf("shop/db", GuestCluster.GUEST)).hasSize(1);
-        checkRequestsSince(first);
+        awaitBothInstances();
     }
 
     private void announce(String fault) {
@@ -178,8 +176,8 @@ class GuestHostTest {
         Outages.AWAIT_LONG.until("20 further responses", () -> responses().size() > first + 20);
     }
 
-    /** Waits until both instances respond, and fails if a request has failed. */
-    private void checkRequestsSince(int first) {
+    /** Also prints the progress. */
+    private void awaitBothInstances() {
         int now = responses().size();
         Outages.AWAIT_LONG.until(
                 "both instances respond",
@@ -189,13 +187,17 @@ class GuestHostTest {
                                 .distinct()
                                 .count()
                         == 2);
-        var responses = responses();
-        assertThat(responses.subList(first, responses.size())).allMatch(GuestHostTest::isAddress);
-        System.out.printf("%d requests, %d commits%n", responses.size(), database.commits());
+        System.out.printf(
+                "%d requests, %d failed; %d commits%n",
+                responses().size(), failures().size(), database.commits());
     }
 
     private static boolean isAddress(String response) {
         return response.matches("[0-9.]+");
+    }
+
+    private List<String> failures() {
+        return responses().stream().filter(response -> !isAddress(response)).toList();
     }
 
     private List<String> responses() {
