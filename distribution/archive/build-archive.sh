@@ -2,6 +2,7 @@
 # Packs the release archive: the launcher, what it runs, what plugins are built against, a Java runtime, the examples. The same commit, JDK and tar give the
 # same bytes.
 # Usage: build-archive.sh [FOLDER [OUTPUT_DIRECTORY]]      FOLDER has moor.jar, lib, bench, plugins and maven; distribution/launcher/target unless said
+# MOOR_ARCH (x64 or arm64) and MOOR_RUNTIME_JDK select another architecture or JDK.
 set -euo pipefail
 export LC_ALL=C
 
@@ -18,17 +19,15 @@ target=${2:-$here/target}
 [ "$(uname -s)" = Linux ] || fail "Cannot build the archive on $(uname -s): its Java runtime must be linked on Linux."
 [ -d "$built/bench" ] || fail "'$built' holds no complete build. Run ./moor dist, which builds first."
 
-case $(uname -m) in
-  x86_64) cpu=x64 ;;
-  aarch64) cpu=arm64 ;;
-  *) cpu=$(uname -m) ;;
-esac
+# shellcheck source=distribution/archive/architecture.sh
+. "$here/architecture.sh"
 # shellcheck source=distribution/archive/pack.sh
 . "$here/pack.sh"
 name=moorage-$version
 archive=$target/$name-linux-$cpu.tar.gz
 
-"$here/link-runtime.sh" "$here/target/runtime"
+runtime=$here/target/runtime$(cache_suffix)
+"$here/link-runtime.sh" "$runtime"
 rm -rf "$target/content"
 mkdir -p "$target/content/$name/clients"
 cp "$root/frameworks/mesos-driver/target/moorage-mesos-driver.jar" "$root/frameworks/spark/target/moorage-spark.jar" \
@@ -38,7 +37,8 @@ cp "$root/distribution/python/pyproject.toml" "$target/content/$name/clients/pyt
 cp "$root"/distribution/python/src/moorage/{*.py,py.typed} "$target/content/$name/clients/python/src/moorage"
 cp -R "$root/moor" "$root/README.md" "$root/CHANGELOG.md" "$root/LICENSE" "$root/SECURITY.md" "$root/examples" "$root/docs" \
   "$root/distribution/launcher/scripts/libexec" "$built/moor.jar" "$built/lib" "$built/bench" "$built/plugins" "$built/maven" \
-  "$here/target/runtime" "$target/content/$name"
+  "$target/content/$name"
+cp -R "$runtime" "$target/content/$name/runtime"
 "$here/fetch-restic.sh" "$target/content/$name"
 "$here/fetch-uv.sh" "$target/content/$name"
 mkdir -p "$target/content/$name/plugins/optional"

@@ -22,6 +22,8 @@ cp "$here/client/moor" "$root/LICENSE" "$built/moor.jar" "$content"
 cp "$root/distribution/launcher/scripts/libexec/locale.sh" "$content/libexec"
 sed 's/$/\r/' "$here/client/moor.cmd" >"$content/moor.cmd"
 # "moor version" also needs moorage-wire.
-for jar in $CLIENT_JARS moorage-wire; do cp "$built/lib/$jar"[-.][0-9]*.jar "$content/lib"; done
+# Conscrypt has 7 MB of native code for five platforms. This archive's launchers enable the C2 compiler instead, with which the JDK's
+# own cryptography is fast.
+for jar in ${CLIENT_JARS/conscrypt-openjdk-uber/} moorage-wire; do cp "$built/lib/$jar"[-.][0-9]*.jar "$content/lib"; done
 pack "$name" "$target/$name.tar.gz"
 printf '%s\n' "$target/$name.tar.gz"

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Writes sbom.cdx.json and THIRD-PARTY-NOTICES.txt into the directory of a release.
-# Usage: describe-release.sh DIRECTORY VERSION TIMESTAMP      JAVA_HOME, else the javac on PATH, is the JDK of its runtime
+# Usage: describe-release.sh DIRECTORY VERSION TIMESTAMP      JAVA_HOME, else the javac on PATH, is a JDK for this host
 set -euo pipefail
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
@@ -18,7 +18,7 @@ flock 9
 inputs=$(cat "${BASH_SOURCE[0]}" "$root/pom.xml" "$root"/*/*/pom.xml | cksum)
 if [ "$(cat "$work/inputs" 2>/dev/null || true)" != "$inputs" ]; then
   rm -f "$work/inputs"
-  (cd "$root" && MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" mvn -B -Dmoorage.skipAnalysis \
+  (cd "$root" && MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" "${MOOR_MAVEN:-$(command -v mvn || echo ./mvnw)}" -B -Dmoorage.skipAnalysis \
     -pl distribution/launcher,frameworks/spark,plugins/ec2-provider,plugins/gce-provider,plugins/s3-store -am \
     org.cyclonedx:cyclonedx-maven-plugin:makeAggregateBom) >"$work/maven.log" 2>&1 </dev/null || {
     tail -n 20 "$work/maven.log" >&2

@@ -1,11 +1,15 @@
 #!/usr/bin/env bash
-# Installs uv from its wheel on PyPI into .build/uv, with its licenses and its list of components.
+# Installs uv for the architecture MOOR_ARCH from its wheel on PyPI into .build/uv, with its licenses and its list of components.
 # Usage: fetch-uv.sh [RELEASE_DIRECTORY]      A release gets all three in its libexec.
 set -euo pipefail
 export LC_ALL=C
 
+here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
+# shellcheck source=distribution/archive/architecture.sh
+. "$here/architecture.sh"
+
 VERSION=0.14.0
-case $(uname -sm) in
+case "$(uname -s) $(machine_of "$cpu")" in
   "Linux x86_64") PLATFORM=manylinux2014_x86_64 WHEEL_SHA256=db600d1278ae358b79cad74f956e1e147a9d234303dbf67c2749bb9f0446bb66 ;;
   "Linux aarch64") PLATFORM=manylinux_2_28_aarch64 WHEEL_SHA256=48006965143d897c13ea391911db5611305bddbfb87cd3703ee5ffe72515a471 ;;
   *) PLATFORM='' ;;
@@ -48,7 +52,7 @@ if [ -n "${MOOR_WITHOUT_UV:-}" ] || [ -z "$PLATFORM" ]; then
   exit
 fi
 
-directory=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd -P)/.build/uv
+directory=$(cd "$here/../.." && pwd -P)/.build/uv$(cache_suffix)
 mkdir -p "$directory"
 # Tests of several modules build archives at the same time.
 exec 9>"$directory/lock"

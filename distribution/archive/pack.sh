@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# What both archives share. Sourced by their scripts, which set here, root and target.
+# What the archives share. Sourced by their scripts, which set here, root and target.
 # shellcheck disable=SC2154
 
 version=$(sed -n 's|^  <version>\(.*\)</version>|\1|p' "$root/pom.xml" | head -n 1)
@@ -12,6 +12,12 @@ pack() {
   local name=$1 archive=$2
   "$here/describe-release.sh" "$target/content/$name" "$version" "$(date -u -d "$date" +%Y-%m-%dT%H:%M:%SZ)"
   cp "$target/content/$name/sbom.cdx.json" "${archive%.tar.gz}.cdx.json"
+  compress "$name" "$archive"
+}
+
+# Packs the directory $target/content/$1 as the file $2, and deletes it.
+compress() {
+  local name=$1 archive=$2
   # Whoever unpacks it may read it, whatever the umask was here.
   chmod -R u=rwX,go=rX "$target/content/$name"
   tar --create --directory "$target/content" --sort=name --mtime="$date" --owner=0 --group=0 --numeric-owner --format=gnu "$name" |

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Builds the Debian package from a release archive. The same archive and dpkg give the same bytes.
 # Usage: build-package.sh ARCHIVE [OUTPUT_DIRECTORY]      Prints the package's path.
+# MOOR_MAINTAINER sets the maintainer. For an archive of another architecture, JAVA_HOME must be a Java for this host.
 set -euo pipefail
 export LC_ALL=C
 umask 022
@@ -24,7 +25,14 @@ export SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-$(stat -c %Y "$app/moor")}
 version=${name#moorage-}
 # A tilde sorts before the release, and the commit's time orders the snapshots.
 version=${version/-SNAPSHOT/"~$(date -u -d "@$SOURCE_DATE_EPOCH" +%Y%m%d%H%M%S)"}
-architecture=$(dpkg --print-architecture)
+case $(sed -n 's/^os.arch=//p' "$app/runtime/origin.properties") in
+  amd64) architecture=amd64 ;;
+  aarch64) architecture=arm64 ;;
+  *) architecture=$(dpkg --print-architecture) ;;
+esac
+# The agent needs glibc 2.29. A distribution's own JDK usually needs more.
+glibc=$({ echo GLIBC_2.29 && grep -rahoE 'GLIBC_2\.[0-9]+' "$app"/runtime/{bin,lib} --exclude=modules --exclude='*.jsa'; } | sort -V | tail -n 1)
+[ "$architecture" = "$(dpkg --print-architecture)" ] || export MOOR_JAVA_HOME=${JAVA_HOME:?set it to a Java for this host}
 
 MOOR_NO_CACHE=1 "$app/moor" completion bash >usr/share/bash-completion/completions/moor
 MOOR_NO_CACHE=1 "$app/moor" completion zsh >usr/share/zsh/vendor-completions/_moor
@@ -41,7 +49,8 @@ for script in postinst prerm postrm; do cp "$here/maintainer-script" "DEBIAN/$sc
 find etc -type f -printf '/%p\n' | sort >DEBIAN/conffiles
 find usr -type f -print0 | sort -z | xargs -0 md5sum >DEBIAN/md5sums
 size=$(find etc usr -type f -printf '%s\n' | awk '{ sum += $1 } END { printf "%d", sum / 1024 }')
-sed "s/@VERSION@/$version/; s/@ARCHITECTURE@/$architecture/; s/@SIZE@/$size/" "$here/control" >DEBIAN/control
+sed "s/@VERSION@/$version/; s/@ARCHITECTURE@/$architecture/; s/@SIZE@/$size/; s/@GLIBC@/${glibc#GLIBC_}/" "$here/control" |
+  awk '/^Maintainer:/ && ENVIRON["MOOR_MAINTAINER"] != "" { $0 = "Maintainer: " ENVIRON["MOOR_MAINTAINER"] } 1' >DEBIAN/control
 chmod -R u=rwX,go=rX,g-s .
 # Plugin settings can be secrets.
 chmod 640 etc/moor/*

@@ -7,7 +7,7 @@ if defined MOOR_JAVA_HOME set "MOOR_JAVA=%MOOR_JAVA_HOME%\bin\java.exe"
 
 "%MOOR_JAVA%" -version >nul 2>&1
 if not "%ERRORLEVEL%"=="0" goto missing
-"%MOOR_JAVA%" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dmoorage.clientArchive=true %MOOR_JAVA_OPTS% -jar "%~dp0moor.jar" %*
+"%MOOR_JAVA%" -XX:+UseSerialGC -Dmoorage.clientArchive=true %MOOR_JAVA_OPTS% -jar "%~dp0moor.jar" %*
 exit /b %ERRORLEVEL%
 
 :missing

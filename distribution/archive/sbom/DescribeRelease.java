@@ -6,11 +6,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Properties;
 import java.util.UUID;
 
 /**
- * A build step that writes the CycloneDX SBOM and the third-party notices into a release's directory. It must run on the
- * JDK that the release's runtime was linked from.
+ * A build step that writes the CycloneDX SBOM and the third-party notices into a release's directory.
  *
  * <p>Arguments: DIRECTORY VERSION TIMESTAMP MAVEN_BOM ADDITIONS EMBEDDED NPM_LOCK COMMIT MODIFIED
  */
@@ -27,7 +27,7 @@ final class DescribeRelease {
             var inventory = new Inventory(catalog, read(args[6]), args[1]);
             inventory.scan(release);
             if (Files.isDirectory(release.resolve("runtime"))) {
-                inventory.add(runtime(), "runtime");
+                inventory.add(runtime(release.resolve("runtime/origin.properties")), "runtime");
             }
             var product = product(args[1], args[7], args[8]);
             JSON.writerWithDefaultPrettyPrinter()
@@ -47,16 +47,21 @@ final class DescribeRelease {
         return product;
     }
 
-    private static ObjectNode runtime() {
-        var version = Runtime.version().toString();
-        boolean openJdk = System.getProperty("java.vm.name").startsWith("OpenJDK");
+    private static ObjectNode runtime(Path description) throws IOException {
+        var origin = new Properties();
+        try (var reader = Files.newBufferedReader(description)) {
+            origin.load(reader);
+        }
+        var version = origin.getProperty("java.runtime.version");
+        boolean openJdk = origin.getProperty("java.vm.name").startsWith("OpenJDK");
         var runtime = Inventory.component(
                 "platform",
                 "runtime",
-                System.getProperty("java.runtime.name"),
+                origin.getProperty("java.runtime.name"),
                 version,
                 openJdk ? "GPL-2.0-only WITH Classpath-exception-2.0" : "LicenseRef-see-runtime-legal");
-        runtime.put("publisher", System.getProperty("java.vendor"));
+        runtime.put("publisher", origin.getProperty("java.vendor"));
+        runtime.putArray("properties").addObject().put("name", "moorage:architecture").put("value", origin.getProperty("os.arch"));
         if (openJdk) {
             // Scanners find the runtime's vulnerabilities under this name.
             runtime.put("cpe", "cpe:2.3:a:oracle:openjdk:%s:*:*:*:*:*:*:*".formatted(version.split("[+-]")[0]));
@@ -64,7 +69,7 @@ final class DescribeRelease {
         runtime.putArray("externalReferences")
                 .addObject()
                 .put("type", "website")
-                .put("url", System.getProperty("java.vendor.url"));
+                .put("url", origin.getProperty("java.vendor.url"));
         return runtime;
     }
 

@@ -45,6 +45,7 @@ final class Inventory {
 
     private final Map<String, Set<String>> contents = new HashMap<>();
     private final Map<String, String> ownFilesByHash = new HashMap<>();
+    private final NativeCode nativeCode = new NativeCode();
     private final Catalog catalog;
     private final JsonNode npmLock;
     private final String version;
@@ -58,6 +59,7 @@ final class Inventory {
     void scan(Path release) throws IOException {
         for (var file : files(release)) {
             var location = release.relativize(file).toString();
+            nativeCode.addFile(file, location);
             if (ARCHIVE.matcher(location).matches() && !location.startsWith("runtime/")) {
                 addArchive(file, location);
             } else if (location.equals("libexec/restic")) {
@@ -66,6 +68,7 @@ final class Inventory {
                 addUv(file, location);
             }
         }
+        nativeCode.check();
     }
 
     /** The first line of the licenses has the version. Go lists a program's modules in the program. */
@@ -143,6 +146,7 @@ final class Inventory {
             for (var entry : files(root)) {
                 var name = root.relativize(entry).toString();
                 var entryLocation = location + "!/" + name;
+                nativeCode.addEntry(entry, location);
                 if (ARCHIVE.matcher(name).matches()) {
                     inside.add(addArchive(entry, entryLocation));
                 } else if (POM.matcher(name).matches()) {

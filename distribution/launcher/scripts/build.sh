@@ -11,30 +11,15 @@ is_good_maven() {
   [ -n "$have" ] && [ "$(printf '%s\n%s\n' "$MAVEN_MIN" "$have" | sort -V | head -n 1)" = "$MAVEN_MIN" ]
 }
 
+# Exports MOOR_MAVEN: the user's choice, else a suitable mvn, else the wrapper, which downloads Maven.
 need_maven() {
-  export JAVA_HOME=$java_home
-  is_good_maven && return
-  if ! command -v mvn >/dev/null && may_install; then
-    mkdir -p "$root/.build"
-    apt_update_once
-    if apt_install "Maven" maven && hash -r && is_good_maven; then
-      return
-    fi
-  fi
-  local sudo commands have
-  sudo=$(as_root)
-  have=$(maven_version)
-  case $os_family in
-    debian) commands="${sudo}apt-get install -y maven" ;;
-    fedora) commands="${sudo}dnf install -y maven" ;;
-    arch) commands="${sudo}pacman -S maven" ;;
-    alpine) commands="${sudo}apk add maven" ;;
-    suse) commands="${sudo}zypper install maven" ;;
-    macos) commands="brew install maven" ;;
-    *) commands="curl -s https://get.sdkman.io | bash && . ~/.sdkman/bin/sdkman-init.sh && sdk install maven" ;;
-  esac
-  fail "Maven $MAVEN_MIN or newer is missing on this system ($os_name)." \
-    "This is a source checkout, which Maven builds; found: ${have:-none on PATH}." "$commands"
+  export JAVA_HOME=$java_home MOOR_MAVEN
+  [ -n "${MOOR_MAVEN:-}" ] || if is_good_maven; then MOOR_MAVEN=mvn; else MOOR_MAVEN=$root/mvnw; fi
+  # Without unzip, the wrapper downloads another file and reports that its checksum is wrong.
+  if [ "$MOOR_MAVEN" != "$root/mvnw" ] || command -v unzip >/dev/null; then return; fi
+  if may_install && mkdir -p "$root/.build" && apt_update_once && apt_install "unzip (for the Maven wrapper)" unzip; then return; fi
+  fail "Cannot download Maven on this system ($os_name)." "The Maven wrapper needs unzip, which is missing." \
+    "Install unzip, or Maven $MAVEN_MIN or newer."
 }
 
 # The web UI needs Node and npm. Without them the build packages a page with installation instructions.
@@ -61,7 +46,7 @@ maven() {
   if [ -e "$root/.git" ] && read -r commit time < <(git -C "$root" log -1 --no-show-signature --format='%H %ct' 2>/dev/null); then
     set -- "$@" "-Dmoorage.commit=$commit" "-Dmoorage.commitTime=$time"
   fi
-  (cd "$root" && MAVEN_OPTS="$jvm ${MAVEN_OPTS:-}" mvn -B "$@")
+  (cd "$root" && MAVEN_OPTS="$jvm ${MAVEN_OPTS:-}" "${MOOR_MAVEN:-mvn}" -B "$@")
 }
 
 # Runs a command that prepares a Maven build, and prints its output only if it fails.
@@ -231,5 +216,3 @@ compile_optional_plugin() {
   cp "$root/$2/target/$1.zip" "$zip.new"
   mv "$zip.new" "$zip"
 }
-
-build_distributions() { JAVA_HOME=$java_home "$root/distribution/archive/build-release.sh" "$app"; }

@@ -18,7 +18,7 @@ launcher_usage() {
     check) require_checkout check && . "$scripts/check.sh" && check_usage ;;
     classpath) . "$libexec/classpath.sh" && classpath_usage ;;
     build) printf '%s\n' "Usage: ./moor build" "Build if the sources changed. up, master and agent do this too; client commands do not." ;;
-    dist) printf '%s\n' "Usage: ./moor dist" "Build the release archive, which includes a Java runtime, the Debian package, an SBOM and SHA256SUMS." ;;
+    dist) require_checkout dist && . "$scripts/dist.sh" && dist_usage ;;
     format) printf '%s\n' "Usage: ./moor format" "Format the sources." ;;
     cache) printf '%s\n' "Usage: moor cache [client]" "Create the start-up caches, or only that of client commands, now instead of after first use." ;;
     publish)

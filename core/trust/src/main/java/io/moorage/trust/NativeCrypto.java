@@ -87,7 +87,9 @@ public final class NativeCrypto {
                 chooseDirectory();
                 loaded = Optional.of(Conscrypt.newProvider());
             } catch (IOException | RuntimeException | LinkageError e) {
-                failure = Optional.of(e.toString());
+                // The client archive omits the library on purpose.
+                boolean omitted = e.getCause() instanceof ClassNotFoundException;
+                failure = omitted ? Optional.empty() : Optional.of(e.toString());
             }
         }
         return loaded;

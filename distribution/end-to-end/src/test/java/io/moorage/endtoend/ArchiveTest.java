@@ -1,7 +1,6 @@
 package io.moorage.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -41,10 +40,7 @@ class ArchiveTest {
 
     @BeforeAll
     static void buildAndUnpack() throws Exception {
-        assumeTrue(
-                UnpackedArchive.buildable(),
-                "distribution/launcher is not packaged; './moor test' and 'mvn verify' do so.");
-        archive = UnpackedArchive.build(scratch);
+        archive = BuiltRelease.only(BuiltRelease.directory(scratch), "-linux-.*\\.tar\\.gz");
         moorage = new UnpackedArchive(archive);
     }
 
@@ -205,15 +201,7 @@ class ArchiveTest {
 
     @Test
     void shouldBeTheSameBytesWhenItIsBuiltAgain() throws Exception {
-        // given
-        byte[] first = Files.readAllBytes(archive);
-
-        // when
-        Path again = UnpackedArchive.build(scratch);
-
-        // then
-        assertThat(Files.mismatch(again, Files.write(scratch.resolve("first"), first)))
-                .isEqualTo(-1);
+        assertThat(Files.mismatch(UnpackedArchive.build(scratch), archive)).isEqualTo(-1);
     }
 
     /** The page at the address that {@code run} printed. */

@@ -1,7 +1,6 @@
 package io.moorage.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.moorage.testing.Await;
 import io.moorage.testing.IdentityProvider;
@@ -11,7 +10,6 @@ import io.moorage.testing.Ports;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.ZipEntry;
@@ -35,17 +33,10 @@ class ClientArchiveTest {
 
     @BeforeAll
     static void buildAndUnpack() throws Exception {
-        assumeTrue(UnpackedArchive.buildable(), "distribution/launcher is not packaged.");
-        var environment = new HashMap<>(System.getenv());
-        environment.put("JAVA_HOME", JAVA_HOME);
-        var script = AuthorShell.ROOT + "/distribution/archive/build-client.sh";
-        var build = UnpackedArchive.execute(
-                environment, laptop, script, AuthorShell.LAUNCHER.toString(), laptop + "/built");
-        assertThat(build.exitCode()).as(build.errors()).isZero();
-        archive = Path.of(build.output().strip());
+        archive = BuiltRelease.only(BuiltRelease.directory(laptop), "-client-.*\\.tar\\.gz");
         installed = Files.createDirectory(laptop.resolve("my programs"));
-        succeed(
-                "tar -xzf built/*.tar.gz --strip-components=1 -C 'my programs'; mkdir bin; ln -s '../my programs/moor' bin");
+        succeed("tar -xzf '%s' --strip-components=1 -C 'my programs'; mkdir bin; ln -s '../my programs/moor' bin"
+                .formatted(archive));
     }
 
     @Test
@@ -104,6 +95,13 @@ class ClientArchiveTest {
                     .formatted(cluster.address().replace("https://", ""));
 
             signIn(provider, master);
+            // This much data makes the client look for native cryptography, which the archive omits.
+            var large = run(
+                    master
+                            + "mkdir large; head -c 5M /dev/urandom > large/data; moor batch run --cpus 0.1 --workdir large -- wc -c data",
+                    "sh");
+            assertThat(large.output()).as(large.errors()).contains("5242880 data");
+            assertThat(large.errors()).doesNotContain("cryptography");
             var output = succeed(master + """
                     moor batch run --cpus 0.1 --workdir project --output result -- sh -c 'cat input | tee result'
                     cat project/result

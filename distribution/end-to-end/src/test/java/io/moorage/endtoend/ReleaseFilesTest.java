@@ -1,5 +1,6 @@
 package io.moorage.endtoend;
 
+import static io.moorage.endtoend.BuiltRelease.only;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -43,9 +44,7 @@ class ReleaseFilesTest {
 
     @BeforeAll
     static void buildAndUnpack() throws Exception {
-        assumeTrue(UnpackedArchive.buildable(), "distribution/launcher is not packaged.");
-        published = scratch.resolve("published");
-        succeed(script("build-release.sh"), DISTRIBUTION + "/launcher/target", published.toString());
+        published = BuiltRelease.directory(scratch);
         release = Files.createDirectory(scratch.resolve("release"));
         succeed(
                 "tar",
@@ -206,7 +205,7 @@ class ReleaseFilesTest {
 
     @Test
     void shouldHaveAValidChecksumForEveryPublishedFile() throws Exception {
-        var check = succeed("sh", "-c", "cd published && sha256sum --check --strict SHA256SUMS");
+        var check = succeed("env", "-C", published.toString(), "sha256sum", "--check", "--strict", "SHA256SUMS");
 
         try (var files = Files.list(published)) {
             assertThat(files.map(file -> file.getFileName() + ": OK"))
@@ -214,6 +213,37 @@ class ReleaseFilesTest {
                     .containsExactlyInAnyOrderElementsOf(check.lines().toList());
         }
         assertThat(only(published, "-linux-.*\\.cdx\\.json")).hasSameBinaryContentAs(release.resolve("sbom.cdx.json"));
+    }
+
+    @Test
+    void shouldHaveASignatureThatOpenSslAccepts() throws Exception {
+        var verify = "cd \"$0\"; openssl dgst -sha256 -verify public-key.pem -signature SHA256SUMS.sig SHA256SUMS";
+
+        assertThat(succeed("sh", "-ec", verify, published.toString())).contains("Verified OK");
+    }
+
+    @Test
+    void shouldHaveAWheelThatPythonImports() throws Exception {
+        var wheel = only(published, "-py3-none-any\\.whl");
+
+        assertThat(succeed("env", "PYTHONPATH=" + wheel, "python3", "-c", "import moorage; print(moorage.__file__)"))
+                .startsWith(wheel.toString());
+    }
+
+    @Test
+    void shouldHaveAMavenRepositoryWithThePublishedJars() throws Exception {
+        succeed(
+                "sh",
+                "-ec",
+                "mkdir maven; tar -xzf \"$0\" --strip-components 1 -C maven",
+                only(published, "-maven-.*").toString());
+        var files = succeed("find", "maven/io/moorage", "-type", "f", "-printf", "%f\\n")
+                .replaceAll("-[0-9][0-9.]*[0-9](-SNAPSHOT)?", "");
+
+        for (var module : List.of("api", "workload", "plugin-testkit", "mesos-driver", "spark")) {
+            assertThat(files.lines()).contains("moorage-" + module + ".jar", "moorage-" + module + ".pom.sha1");
+        }
+        assertThat(files.lines()).contains("moorage.pom").noneMatch(name -> name.contains("maven-metadata-local"));
     }
 
     @Test
@@ -298,15 +328,6 @@ class ReleaseFilesTest {
         return licenses;
     }
 
-    private static Path only(Path directory, String suffixPattern) throws IOException {
-        try (var files = Files.list(directory)) {
-            var matches = files.filter(file -> file.getFileName().toString().matches(".*" + suffixPattern))
-                    .toList();
-            assertThat(matches).hasSize(1);
-            return matches.getFirst();
-        }
-    }
-
     private static String script(String name) {
         return DISTRIBUTION.resolve("archive").resolve(name).toString();
     }
@@ -318,9 +339,6 @@ class ReleaseFilesTest {
     }
 
     private static UnpackedArchive.Run run(String... command) throws Exception {
-        var environment = new TreeMap<>(System.getenv());
-        environment.put("JAVA_HOME", System.getProperty("java.home"));
-        environment.put("LC_ALL", "C");
-        return UnpackedArchive.execute(environment, scratch, command);
+        return UnpackedArchive.execute(BuiltRelease.environment(), scratch, command);
     }
 }

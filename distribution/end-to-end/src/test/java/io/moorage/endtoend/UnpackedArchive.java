@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,7 +22,7 @@ final class UnpackedArchive implements AutoCloseable {
     private static final Path LAUNCHER = Path.of("../launcher/target").toAbsolutePath();
     private static final Path SCRIPT =
             Path.of("../archive/build-archive.sh").toAbsolutePath().normalize();
-    private static final long WAIT_SECONDS_MAX = 300;
+    private static final Duration WAIT_MAX = Duration.ofMinutes(5);
 
     /** All that the launcher, the agent and the examples may ask a host for: a shell and some of coreutils. */
     private static final List<String> PROGRAMS = List.of(
@@ -170,6 +171,11 @@ final class UnpackedArchive implements AutoCloseable {
 
     static Run execute(Map<String, String> environment, Path folder, String... command)
             throws IOException, InterruptedException {
+        return execute(WAIT_MAX, environment, folder, command);
+    }
+
+    static Run execute(Duration limit, Map<String, String> environment, Path folder, String... command)
+            throws IOException, InterruptedException {
         Path output = folder.resolve("output");
         Path errors = folder.resolve("errors");
         var builder = new ProcessBuilder(command)
@@ -179,10 +185,10 @@ final class UnpackedArchive implements AutoCloseable {
         builder.environment().clear();
         builder.environment().putAll(environment);
         Process process = builder.start();
-        if (!process.waitFor(WAIT_SECONDS_MAX, TimeUnit.SECONDS)) {
+        if (!process.waitFor(limit.toSeconds(), TimeUnit.SECONDS)) {
             process.destroyForcibly();
             throw new IllegalStateException(
-                    "%s did not end within %d s.".formatted(List.of(command), WAIT_SECONDS_MAX));
+                    "%s did not end within %d s.".formatted(List.of(command), limit.toSeconds()));
         }
         return new Run(
                 process.exitValue(),
