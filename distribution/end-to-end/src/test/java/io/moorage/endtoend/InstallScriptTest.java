@@ -162,7 +162,7 @@ class InstallScriptTest {
     void shouldNeedOnlyOneDownloader(String downloader) throws Exception {
         succeed("""
                 for name in sh cat sed grep openssl mktemp rm mkdir mv ln chmod tar gzip readlink %s; do ln -s $(command -v $name) tools; done
-                PATH=$PWD/tools; install""".formatted(downloader));
+                PATH=$PWD/tools; install; rm tools/*""".formatted(downloader));
 
         assertThat(installed()).isEqualTo("1.0.0-linux-x64");
     }
