@@ -170,7 +170,8 @@ final class MoorFolder {
                 new ProcessBuilder(command).redirectOutput(output.toFile()).redirectError(errors.toFile());
         builder.environment()
                 .keySet()
-                .removeAll(List.of("CI", "JAVA_HOME", "MOOR_JAVA_HOME", "MOOR_JAVA_OPTS", "MOOR_NO_CACHE"));
+                .removeAll(
+                        List.of("CI", "JAVA_HOME", "MOOR_JAVA_HOME", "MOOR_JAVA_OPTS", "MOOR_MAVEN", "MOOR_NO_CACHE"));
         builder.environment().put("HOME", home.toString());
         builder.environment().merge("PATH", tools.toString(), (path, first) -> first + ":" + path);
         // Nothing these tests do may install anything.
