@@ -4,6 +4,7 @@
 # It builds for this host, and for each architecture whose MOOR_JDK_X64 or MOOR_JDK_ARM64 is a JDK's directory or "debian".
 # With MOOR_DIST_ALL, it builds for both and skips nothing. sign-release.sh has the other settings.
 set -euo pipefail
+umask 022
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
 root=$(cd "$here/../.." && pwd -P)

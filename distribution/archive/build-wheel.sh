@@ -20,5 +20,5 @@ SOURCE_DATE_EPOCH=$(date -u -d "$date" +%s) "$python" -m pip wheel --no-deps --r
   exit 1
 }
 wheel=$(basename "$work"/*.whl)
-cp "$work/$wheel" "$target"
+install -m 644 "$work/$wheel" "$target"
 printf '%s\n' "$target/$wheel"

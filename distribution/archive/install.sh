@@ -73,8 +73,10 @@ read_settings() {
 choose_method() {
   if [ -z "$method" ]; then
     method=archive
-    # A host that runs from an archive keeps doing so.
-    if [ -z "$prefix" ] && is_root && has apt-get && [ -f /etc/debian_version ] && [ ! -d /usr/local/lib/moorage ]; then method=deb; fi
+    if [ -z "$prefix" ] && is_root && has apt-get && [ -f /etc/debian_version ]; then
+      # A host that runs from an archive keeps doing so.
+      if [ -d /usr/lib/moorage/package ] || [ ! -d /usr/local/lib/moorage ]; then method=deb; fi
+    fi
   fi
   case $method in
     deb)
@@ -189,10 +191,10 @@ install_archive() {
     link=$(readlink "$program" || true)
     case $link in
       "$directory/moor") if [ -x "$program" ]; then unchanged=yes && return; fi ;;
-      */lib/moorage/*/*/moor) ;;
+      # "moor setup" points the link to its own copy.
+      */lib/moorage/*/*/moor) if cmp -s "$directory/sbom.cdx.json" "${link%/moor}/sbom.cdx.json"; then unchanged=yes && return; fi ;;
       *) fail "'$program' exists, and this script did not create it. Remove it, or pass another --prefix." ;;
     esac
-    # "moor setup" points the link to its own copy, so the version is read from the files.
     old=$(find "${link%/moor}/lib" -name 'moorage-api-*.jar' 2>/dev/null | sed 's/.*moorage-api-\(.*\)\.jar/\1/')
     newest=$(printf '%s\n' "$old" "$version" | sed 's/-/~/' | sort -V | tail -n 1 | sed 's/~/-/')
     [ "$newest" = "$version" ] || reject_downgrade "$old" "$version"

@@ -27,6 +27,7 @@ class InstallScriptTest {
               program tree/moorage/runtime/bin/java "${2:-true}"
               for name in $1-linux-x64 $1-linux-arm64 client-$1; do
                 program tree/moorage/moor "echo $name"
+                echo $name >tree/moorage/sbom.cdx.json
                 tar -czf site/$1/moorage-$name.tar.gz -C tree moorage
                 echo {} >site/$1/moorage-$name.tar.gz.json
               done
@@ -81,6 +82,17 @@ class InstallScriptTest {
         assertThat(installed()).isEqualTo("1.10.0-linux-x64");
         succeed("MOOR_INSTALL_VERSION=v1.9.0 install");
         assertThat(installed()).isEqualTo("1.9.0-linux-x64");
+    }
+
+    @Test
+    void shouldKeepTheCopyOfMoorSetupUntilThereIsANewRelease() throws Exception {
+        succeed("""
+                install; cd "$HOME/.local"
+                mkdir lib/moorage/builds; cp -R lib/moorage/releases/* lib/moorage/builds/a
+                ln -sf "$PWD/lib/moorage/builds/a/moor" bin/moor""");
+
+        assertThat(succeed("install; readlink \"$HOME/.local/bin/moor\"")).contains("already installed", "builds/a");
+        assertThat(succeed("publish 2.0.0; install --version 2.0.0")).contains("still use 1.0.0", "moor setup");
     }
 
     @Test

@@ -212,6 +212,7 @@ class ReleaseFilesTest {
                     .filteredOn(line -> !line.startsWith("SHA256SUMS"))
                     .containsExactlyInAnyOrderElementsOf(check.lines().toList());
         }
+        assertThat(succeed("find", published.toString(), "!", "-perm", "-o=r")).isEmpty();
         assertThat(only(published, "-linux-.*\\.cdx\\.json")).hasSameBinaryContentAs(release.resolve("sbom.cdx.json"));
     }
 
