@@ -143,10 +143,13 @@ final class Inventory {
             var inside = contents.computeIfAbsent(ref, any -> new TreeSet<>());
             boolean examined = component.path("group").asText().equals(Catalog.OWN_GROUP)
                     || catalog.addition(component, "embeds").isPresent();
+            boolean needsNativeCode = catalog.addition(component, "unusedNativeCode").isEmpty();
             for (var entry : files(root)) {
                 var name = root.relativize(entry).toString();
                 var entryLocation = location + "!/" + name;
-                nativeCode.addEntry(entry, location);
+                if (needsNativeCode) {
+                    nativeCode.addEntry(entry, location);
+                }
                 if (ARCHIVE.matcher(name).matches()) {
                     inside.add(addArchive(entry, entryLocation));
                 } else if (POM.matcher(name).matches()) {
