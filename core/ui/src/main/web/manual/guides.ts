@@ -11,6 +11,7 @@ const BY_TYPE: Record<Problem['type'], string> = {
   failed: '#/manual/guides/troubleshooting?section=a-job-failed',
   unschedulable: '#/manual/guides/troubleshooting?section=work-is-waiting',
   agent: '#/manual/guides/troubleshooting?section=an-agent-is-unreachable',
+  clock: '#/manual/operate/setup?section=clocks-time-zones-and-certificates',
   certificate: '#/manual/workloads/networking?section=automatic-certificates',
   ingress: '#/manual/operate/access?section=renewed-tokens',
   disk: '#/manual/operate/agents?section=disk-pressure',

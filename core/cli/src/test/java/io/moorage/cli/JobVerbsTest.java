@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -174,6 +175,19 @@ class JobVerbsTest {
         assertThat(terminal.run("kill", "watch-1").errors())
                 .contains("can only be killed by that framework's scheduler");
         assertThat(terminal.run("scale", "watch-1", "2").errors()).contains("Expected an app, but found task watch-1");
+    }
+
+    @Test
+    void shouldReportThatATaskToRestartOrKillHasEnded() {
+        master.answer("GET /tasks", 200, """
+                {"tasks":[{"id":"watch-1","framework_id":"fw-9","slave_id":"S1","state":"TASK_FAILED"}]}""");
+
+        for (var command : List.of("restart", "kill")) {
+            var result = terminal.run(command, "watch-1");
+
+            assertThat(result.exitCode()).isEqualTo(1);
+            assertThat(result.errors()).contains("has already ended, with the state 'failed'", "moor describe watch-1");
+        }
     }
 
     @Test

@@ -174,9 +174,21 @@ public sealed interface ToMaster extends LinkMessage {
     @Requires(Capabilities.REGISTRY_POSITION)
     record RegistryBehind(AgentId agentId) implements ToMaster {}
 
-    /** Answers {@link ToAgent.Ping}. */
+    /** Answers {@link ToAgent.Ping}. {@code clockMillis} is the agent's system time, which agents before 0.5 omit. */
     @TypeName("Pong")
-    record Pong(long number) implements ToMaster {}
+    record Pong(
+            long number,
+
+            @Compatible("Without it, the agent's clock is not checked.")
+            Optional<Long> clockMillis) implements ToMaster {
+        public Pong {
+            clockMillis = clockMillis == null ? Optional.empty() : clockMillis;
+        }
+
+        public Pong(long number) {
+            this(number, Optional.empty());
+        }
+    }
 
     /**
      * Answers {@link ToAgent.ReadFile}.

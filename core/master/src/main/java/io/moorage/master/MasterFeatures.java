@@ -45,6 +45,7 @@ import io.moorage.master.identity.ActiveRules;
 import io.moorage.master.identity.Authority;
 import io.moorage.master.identity.Gate;
 import io.moorage.master.identity.Visible;
+import io.moorage.master.lists.ClockProblem;
 import io.moorage.master.lists.ListRoutes;
 import io.moorage.master.lists.Lists;
 import io.moorage.master.lists.MasterProblems;
@@ -406,6 +407,7 @@ final class MasterFeatures {
                 workloads,
                 plugins.host(),
                 new MasterProblems(disks::latest, alerts::error),
+                new ClockProblem(disks::clockOffsets, links::clockOffsets),
                 membership::masters,
                 automaticCertificates::troubles,
                 () -> publication.flatMap(LeaderPublication::problem),

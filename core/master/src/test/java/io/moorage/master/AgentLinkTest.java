@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -53,6 +54,23 @@ class AgentLinkTest {
     @AfterEach
     void stop() {
         master.close();
+    }
+
+    @Test
+    void shouldReportAnAgentsWrongClockUntilItIsCorrected() {
+        var operator = Asker.nobody(master);
+        var problems = "/moorage/v1/lists/problems?type=clock";
+        try (var agent = FakeAgent.registered(master.port(), "host-1", Resources.of(1, 128, 10))) {
+            agent.clockAheadMillis = Optional.of(-3_600_000L);
+            Await.eventually(
+                    "the clock is a problem",
+                    () -> operator.json(problems).encode().contains("agent 'host-1' is 3600 s behind"));
+
+            agent.clockAheadMillis = Optional.of(0L);
+            Await.eventually(
+                    "the problem ends",
+                    () -> operator.json(problems).getJsonArray("items").isEmpty());
+        }
     }
 
     @Test

@@ -54,6 +54,7 @@ final class FakeAgent implements AutoCloseable {
     final CompletableFuture<String> closed = new CompletableFuture<>();
     final TreeMap<String, Value> attributes = new TreeMap<>();
     volatile boolean answersPings = true;
+    volatile Optional<Long> clockAheadMillis = Optional.empty();
 
     /** As a host that is there no more: the connection stays open and nobody is at its other end. */
     volatile boolean dead;
@@ -241,7 +242,8 @@ final class FakeAgent implements AutoCloseable {
             case ToAgent.MessageExecutor forExecutor -> {}
             case ToAgent.Ping ping -> {
                 if (answersPings) {
-                    say(new ToMaster.Pong(ping.number()));
+                    say(new ToMaster.Pong(
+                            ping.number(), clockAheadMillis.map(ahead -> System.currentTimeMillis() + ahead)));
                 }
             }
             case ToAgent.ReadFile read -> say(content(read));

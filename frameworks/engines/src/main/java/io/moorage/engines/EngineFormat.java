@@ -31,6 +31,7 @@ import java.util.Optional;
 /** The engines that are defined in the format {@code moorage: 1}. */
 record EngineFormat(EngineKind kind, Clusters clusters) implements KindFormat {
     private static final String TEMPLATE = "template";
+    private static final String HISTORY_ADDRESS = "mapreduce.jobhistory.address";
 
     @Override
     public List<FieldTable> tables() {
@@ -75,6 +76,11 @@ record EngineFormat(EngineKind kind, Clusters clusters) implements KindFormat {
         if (outdated) {
             warnings.add("'%s' keeps an earlier release's template '%s', until a change restarts all its components."
                     .formatted(change.id(), values.text(TEMPLATE)));
+        }
+        if (definition.findValuesAsText(HISTORY_ADDRESS).stream().anyMatch(String::isBlank)) {
+            warnings.add(
+                    "With an empty '%s', Hadoop's clients can report a failed job as successful. Remove the setting."
+                            .formatted(HISTORY_ADDRESS));
         }
         Runnable store = () -> {
             clusters.put(cluster);

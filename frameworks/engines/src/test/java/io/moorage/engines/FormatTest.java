@@ -40,6 +40,16 @@ class FormatTest {
         return SchedulerHost.json(response);
     }
 
+    @Test
+    void shouldWarnOfAnEmptyAddressOfHadoopsHistoryServer() {
+        var fields = TOY + ", 'config': {'conf/mapred-site.xml': {'mapreduce.jobhistory.address': 'ADDRESS'}}";
+
+        assertThat(run(fields.replace("ADDRESS", "history:10020")).path("warnings"))
+                .isEmpty();
+        assertThat(run(fields.replace("ADDRESS", "")).at("/warnings/0").asText())
+                .contains("a failed job as successful");
+    }
+
     private List<TaskId> ids() {
         return host.live().stream().map(task -> task.info().taskId()).toList();
     }

@@ -99,6 +99,47 @@ class NativeServiceTest extends FormatScenario {
                 .allMatch(text -> text.asText().contains(warning));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            false | shop | 10.0.0.0/8  | red | 1
+            true  | *    | 10.0.0.0/8  | red | 1
+            true  | shop | 10.0.0.0/8  | *   | 1
+            true  | shop | 10.0.0.0/8  | red | 0
+            false | shop | 127.0.0.0/8 | red | 0
+            """)
+    void shouldWarnWhereTasksCanAvoidAnAddressList(
+            boolean firewall, String role, String network, String visibleTo, int warnings) {
+        var protection =
+                Optional.of(new ServiceProtection(List.of(), List.of())).filter(any -> firewall);
+        host.actAs(Requester.of(
+                List.of(),
+                new LaunchPolicy(Map.of(), Optional.empty(), false, List.of(), Map.of(), protection, List.of())));
+
+        var response = run(
+                "'command':'serve','port':8080,'publish':true,'role':'%s','proxy':{'allow':'%s'},'visibleTo':'%s'"
+                        .formatted(role, network, visibleTo),
+                201);
+
+        assertThat(response.path("warnings"))
+                .hasSize(warnings)
+                .allMatch(text -> text.asText().contains("connecting directly"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a,json,0", "a,slack,1", "a?key=1,json,1"})
+    void shouldWarnOfAWebhookUrlThatWorksLikeAPassword(String path, String format, int warnings) {
+        host.grantNotifications("https://hooks.example");
+
+        var response = run(
+                "'command':'serve','notify':{'url':'https://hooks.example/%s','format':'%s'}".formatted(path, format),
+                201);
+
+        assertThat(response.path("warnings"))
+                .hasSize(warnings)
+                .allMatch(text -> text.asText().contains("'secret: NAME'"))
+                .noneMatch(text -> text.asText().contains("hooks.example"));
+    }
+
     @Test
     void shouldGiveTheProxyOnlyPublishedUdpPorts() {
         host.request("PUT", "/v2/apps/old", "{'cmd':'run','portDefinitions':[{'port':5353,'protocol':'udp'}]}");

@@ -7,6 +7,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.logging.Logger;
 import org.apache.mesos.Protos.Credential;
 import org.apache.mesos.Protos.ExecutorID;
 import org.apache.mesos.Protos.Filters;
@@ -31,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * The driver logs through {@code java.util.logging} as {@code io.moorage.driver}.
  */
 public class HttpSchedulerDriver implements InverseOfferDriver {
+    private static final Logger LOG = Logger.getLogger(HttpSchedulerDriver.class.getName());
+
+    private final AtomicBoolean warnedOfSpark = new AtomicBoolean();
     private final Map<String, String> environment = System.getenv();
     private final String master;
     private final @Nullable Credential credential;
@@ -97,6 +102,13 @@ public class HttpSchedulerDriver implements InverseOfferDriver {
 
     @Override
     public Status launchTasks(Collection<OfferID> offers, Collection<TaskInfo> tasks, Filters filters) {
+        // A credential shows that the cluster has users to keep apart.
+        if (credential != null
+                && tasks.stream().anyMatch(SparkCommands::isOpenExecutor)
+                && warnedOfSpark.compareAndSet(false, true)) {
+            LOG.warning(
+                    "Spark's executors get no secret, so anyone who reaches this application's ports may run code in it. See 'Spark 3' in docs/workloads/spark.md.");
+        }
         Offer.Operation.Launch.Builder launch = Offer.Operation.Launch.newBuilder();
         tasks.forEach(task -> launch.addTaskInfos(SparkCommands.applyTo(task, System.getProperty("java.home"))));
         Offer.Operation operation = Offer.Operation.newBuilder()

@@ -19,6 +19,13 @@ final class SparkCommands {
 
     private SparkCommands() {}
 
+    /** Returns whether the task is an executor that gets no secret, and so accepts anyone's connections. */
+    static boolean isOpenExecutor(TaskInfo task) {
+        return EXECUTOR.matcher(task.getCommand().getValue()).find()
+                && task.getCommand().getEnvironment().getVariablesList().stream()
+                        .noneMatch(variable -> variable.getName().startsWith("_SPARK_AUTH_SECRET"));
+    }
+
     static TaskInfo applyTo(TaskInfo task, String javaHome) {
         CommandInfo command = task.getCommand();
         String line = command.getValue();

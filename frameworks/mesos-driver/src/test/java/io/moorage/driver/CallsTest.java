@@ -5,7 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.logging.Logger;
+import org.apache.mesos.MesosSchedulerDriver;
+import org.apache.mesos.Protos.Credential;
 import org.apache.mesos.Protos.ExecutorID;
 import org.apache.mesos.Protos.Filters;
 import org.apache.mesos.Protos.FrameworkID;
@@ -155,6 +159,30 @@ class CallsTest extends DriverFixture {
         assertThat(master.nextCall().getAccept().getOperations(0).getLaunch().getTaskInfosList())
                 .extracting(task -> task.getCommand().getValue().contains(System.getProperty("java.home")))
                 .containsExactly(true, false, false);
+    }
+
+    @Test
+    void shouldWarnOnceOfSparkExecutorsWithoutASecretIfTheFrameworkSignsIn() throws Exception {
+        var open = parse(TASK.toBuilder(), "command {value: '/s/bin/spark-class org.apache.spark.executor.X'}")
+                .build();
+        var closed = parse(open.toBuilder(), "command {environment {variables {name: '_SPARK_AUTH_SECRET'}}}")
+                .build();
+        var credential = Credential.newBuilder().setPrincipal("ann").build();
+        var signedIn = new MesosSchedulerDriver(scheduler, FRAMEWORK, master.address(), credential);
+        var log = Logger.getLogger(HttpSchedulerDriver.class.getName());
+        var warnings = new ArrayList<String>();
+        log.setFilter(entry -> !warnings.add(entry.getMessage()));
+        try {
+            driver.launchTasks(OFFER, List.of(open));
+            signedIn.launchTasks(OFFER, List.of(TASK, closed));
+            assertThat(warnings).isEmpty();
+
+            signedIn.launchTasks(OFFER, List.of(open));
+            signedIn.launchTasks(OFFER, List.of(open));
+            assertThat(warnings).singleElement().asString().contains("get no secret");
+        } finally {
+            log.setFilter(null);
+        }
     }
 
     @Test

@@ -504,7 +504,7 @@ final class MasterLink implements AutoCloseable {
             connection.capabilities = leading.capabilities();
         }
         if (message instanceof ToAgent.Ping ping) {
-            write(connection, new ToMaster.Pong(ping.number()));
+            write(connection, new ToMaster.Pong(ping.number(), Optional.of(System.currentTimeMillis())));
             if (!ping.masters().isEmpty()) {
                 follow(epoch, ping.masters());
             }

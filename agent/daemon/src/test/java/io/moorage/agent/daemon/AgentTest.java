@@ -167,12 +167,14 @@ class AgentTest {
             assertThat(busy.await(20, TimeUnit.SECONDS)).isTrue();
 
             // when
+            long before = System.currentTimeMillis();
             master.say(new ToAgent.Ping(42));
             var pong = master.hear(ToMaster.Pong.class);
             release.countDown();
 
             // then
             assertThat(pong.number()).isEqualTo(42);
+            assertThat(pong.clockMillis().orElseThrow()).isBetween(before, System.currentTimeMillis());
             assertThat(acknowledged(TaskState.TASK_RUNNING).taskId()).isEqualTo(new TaskId("t"));
             assertThat(agent.ended()).isNotDone();
         }

@@ -164,6 +164,7 @@ public final class MaintenanceVerb extends AskingVerb {
                         ? "Replaced the schedule with '%s'.".formatted(file.get())
                         : "Scheduled maintenance for %s. To undo: moor maintenance cancel %s"
                                 .formatted(Words.count(machines.size(), "machine"), String.join(" ", machines)));
+        StayingVolumes.warnings(this, machines).forEach(this::warn);
         return ExitCode.OK;
     }
 
@@ -200,11 +201,14 @@ public final class MaintenanceVerb extends AskingVerb {
 
     private ExitCode order(MaintenancePlan plan, String done) {
         requireMachines();
+        // The status no longer lists the agents of a machine that is down.
+        var warnings = action == Action.down ? StayingVolumes.warnings(this, machines) : List.<String>of();
         var answer = action == Action.up
                 ? plan.order(MaintenanceApi.FINISH_MAINTENANCE, "bring up", machines)
                 : plan.order(MaintenanceApi.START_MAINTENANCE, "take down", machines);
         answer(answer.json());
         machines.forEach(machine -> say(done.formatted(machine)));
+        warnings.forEach(this::warn);
         return ExitCode.OK;
     }
 

@@ -27,7 +27,9 @@ import picocli.CommandLine.Parameters;
             "",
             "list                  show the leader, its term, and how many log entries each master lags",
             "add HOST:PORT...      add masters that were started with 'moor master --join'",
-            "remove HOST:PORT...   remove masters, running or not"
+            "remove HOST:PORT...   remove masters, running or not",
+            "",
+            "A stopped master stays listed as a standby for five seconds. Its own /moorage/v1/ready shows whether it is ready."
         })
 public final class MastersVerb extends AskingVerb {
     private static final ApiRequest<?, MembershipApi.MasterList> LIST = ApiRequest.of(MembershipApi.LIST_MASTERS);

@@ -13,10 +13,15 @@ import io.moorage.cli.workload.kind.Workload;
 import io.moorage.protocol.json.RecordWriter;
 import java.util.HashSet;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** A task of any framework, as the master reports it. */
 record FrameworkTask(MasterClient master, PlacedTask task) implements SingleTask {
     private static final int PAST_MAX = 20;
+
+    /** Mesos' terminal states, and the outcomes of batch tasks and cron runs. */
+    private static final Pattern ENDED =
+            Pattern.compile("finished|succeeded|failed|killed|error|lost|dropped|gone|gone_by_operator|timed.out");
 
     /** Returns the tasks in the history whose IDs this text is or abbreviates, each with its latest launch. */
     static List<Workload> past(MasterClient master, String text) {
@@ -63,6 +68,13 @@ record FrameworkTask(MasterClient master, PlacedTask task) implements SingleTask
 
     @Override
     public boolean replace(Verb verb, boolean force) {
+        if (ENDED.matcher(task.state()).matches()) {
+            throw FailedException.refused(
+                    "Cannot stop or replace task '%s'.".formatted(id()),
+                    "The task has already ended, with the state '%s'.".formatted(task.state()),
+                    "See how it ended with 'moor describe %s', or list the running tasks with 'moor ps --tasks'."
+                            .formatted(id()));
+        }
         var resolver = new WorkloadResolver(master);
         return KindClient.all(master, loading -> {}).stream()
                 .filter(kind -> kind.frameworkId().equals(task.frameworkId())

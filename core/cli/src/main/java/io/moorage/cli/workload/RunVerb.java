@@ -255,6 +255,9 @@ public final class RunVerb extends AskingVerb {
         master().get("/health"); // Without any master, the command fails at once.
         outage().bridge(() -> {
             definitions.forEach(this::warnOfIgnoredHold);
+            definitions.forEach(definition -> new HostWarnings(master())
+                    .of(definition.kindName(), definition.json())
+                    .forEach(this::warn));
             return true;
         });
         return RunSequence.of(

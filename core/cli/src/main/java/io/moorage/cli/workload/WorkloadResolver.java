@@ -70,6 +70,13 @@ public final class WorkloadResolver {
                 .orElseThrow(() -> unknown(text));
     }
 
+    /** Finds a workload or task, or else a task that only the history knows. */
+    public Workload findOrPastTask(String text) {
+        return findIfPresent(text, report -> false)
+                .or(() -> findPast(text).filter(SingleTask.class::isInstance))
+                .orElseThrow(() -> unknown(text));
+    }
+
     Optional<Workload> findPast(String text) {
         return PastWorkload.find(master, text).or(() -> only(text, FrameworkTask.past(master, text)));
     }

@@ -124,6 +124,24 @@ class MaintenanceVerbTest {
     }
 
     @Test
+    void shouldWarnThatNamedVolumesStay() {
+        master.answer("GET /moorage/v1/maintenance/status", 200, """
+                {"machines":[{"hostname":"one","mode":"DRAINING","start":"2030-01-01T00:00:00Z",
+                  "agents":[{"id":"c-A0","hostname":"one"}]}]}""");
+        master.answer("GET /moorage/v1/named-volumes", 200, """
+                {"items":[{"name":"db","role":"red","state":"READY"}]}""");
+
+        var scheduled = terminal.run("maintenance", "schedule", "one", "--start", "+1h");
+        var down = terminal.run("maintenance", "down", "one");
+        var other = terminal.run("maintenance", "down", "two");
+
+        assertThat(scheduled.errors()).contains("Agent 'one' has 1 named volume.", "moor drain one");
+        assertThat(down.errors()).isEqualTo(scheduled.errors());
+        assertThat(down.exitCode()).isZero();
+        assertThat(other.errors()).isEmpty();
+    }
+
+    @Test
     void shouldSayWhatIsWrong() {
         // when, then
         for (var wrong : new String[][] {

@@ -14,6 +14,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.ServerWebSocket;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -123,6 +124,13 @@ public final class AgentLinks {
 
     public UsageTable usage() {
         return usage;
+    }
+
+    /** Returns the connected agents whose clocks differ from this master's, and how far each is ahead. */
+    public Map<AgentId, Duration> clockOffsets() {
+        var offsets = new HashMap<AgentId, Duration>();
+        byAgent.forEach((id, session) -> session.clockOffset().ifPresent(offset -> offsets.put(id, offset)));
+        return offsets;
     }
 
     public AgentWithdrawals withdrawals() {

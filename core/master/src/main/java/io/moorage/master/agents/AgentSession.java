@@ -15,6 +15,7 @@ import io.moorage.link.RegistrationCheck;
 import io.moorage.link.Requirements;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
+import io.moorage.master.peers.ClockOffset;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClosedException;
@@ -66,6 +67,8 @@ final class AgentSession implements FrameSender.Port<ToAgent> {
     private final AtomicBoolean closedToLoop = new AtomicBoolean();
     private final FrameSender<ToAgent> sender = new FrameSender<>(this, this::size);
     private long pings;
+    private long pingSentNanos;
+    private volatile Optional<Duration> clockOffset = Optional.empty();
     private volatile Set<String> capabilities = Set.of();
     private final AgentPulse pulse;
     private volatile boolean quiet;
@@ -101,6 +104,10 @@ final class AgentSession implements FrameSender.Port<ToAgent> {
 
     Optional<MeshStatus> meshStatus() {
         return meshStatus;
+    }
+
+    Optional<Duration> clockOffset() {
+        return clockOffset;
     }
 
     boolean isRegisteredWith(String capability) {
@@ -305,6 +312,7 @@ final class AgentSession implements FrameSender.Port<ToAgent> {
         if (pulse.missed() >= links.config().pingsMissedMax()) {
             violate("The agent is not responding: it missed %d pings in a row.".formatted(pulse.missed()));
         } else if (stage == Stage.REGISTERED) {
+            pingSentNanos = System.nanoTime();
             send(new ToAgent.Ping(++pings, links.loop().committedPosition()));
         }
     }
@@ -394,9 +402,17 @@ final class AgentSession implements FrameSender.Port<ToAgent> {
             case ToMaster.ReclaimReport report ->
                 registered(id -> submit(new Command.AgentEstimated(id, number, report.estimate())));
             case ToMaster.WithdrawalsInUse response -> links.withdrawals().received(number, response);
-            case ToMaster.Pong pong -> {}
+            case ToMaster.Pong pong -> compareClock(pong);
             case ToMaster.FileContent content -> links.files().answered(number, content.requestId(), content);
             case ToMaster.FileListing listing -> links.files().answered(number, listing.requestId(), listing);
+        }
+    }
+
+    /** Only the latest ping has a known round trip. */
+    private void compareClock(ToMaster.Pong pong) {
+        if (pings > 0 && pong.number() == pings) {
+            var roundTrip = Duration.ofNanos(System.nanoTime() - pingSentNanos);
+            clockOffset = pong.clockMillis().flatMap(millis -> ClockOffset.of(millis, Instant.now(), roundTrip));
         }
     }
 

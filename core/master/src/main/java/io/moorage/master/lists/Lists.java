@@ -48,6 +48,7 @@ public final class Lists {
             WorkloadIndex workloads,
             PluginHost plugins,
             MasterProblems masterProblems,
+            ClockProblem clockProblem,
             Supplier<MembershipApi.MasterList> masters,
             Function<Caller, List<AutomaticCertificates.Trouble>> certificates,
             Supplier<Optional<String>> zooKeeperProblem,
@@ -200,6 +201,7 @@ public final class Lists {
                 .plugins(plugins)
                 .certificates(sources.certificates.apply(read.caller))
                 .cluster(read.viewer)
+                .clocks(sources.clockProblem, read.viewer)
                 .volumes(sources.volumes.rows(read.viewer.state(), read.viewer.sight()))
                 .ingresses(sources.proxyPolls, read.viewer)
                 .workloads(workloads, explain, Instant.now())

@@ -36,6 +36,7 @@ record Problem(
             "backup",
             "plugin",
             "agent",
+            "clock",
             "ingress",
             "disk",
             "volume",

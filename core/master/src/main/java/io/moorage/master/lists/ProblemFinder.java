@@ -155,6 +155,17 @@ final class ProblemFinder {
         return this;
     }
 
+    ProblemFinder clocks(ClockProblem clocks, Viewer viewer) {
+        if (viewer.seesAll()) {
+            clocks.find(id -> viewer.state()
+                            .agent(id)
+                            .map(agent -> agent.info().hostname())
+                            .orElse(id.value()))
+                    .ifPresent(problems::add);
+        }
+        return this;
+    }
+
     ProblemFinder cluster(Viewer viewer) {
         var state = viewer.state();
         if (state.decided().held()) {

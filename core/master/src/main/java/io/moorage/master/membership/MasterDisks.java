@@ -1,6 +1,7 @@
 package io.moorage.master.membership;
 
 import io.moorage.endpoints.Inodes;
+import io.moorage.master.peers.ClockOffset;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.peers.PeerClient;
 import io.moorage.master.server.Feature;
@@ -12,16 +13,19 @@ import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Parsed;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The free space of every master's data directory, which the leader polls. Thread-safe. */
+/** The free space of every master's data directory, and its clock, which the leader polls. Thread-safe. */
 public final class MasterDisks implements Feature {
     private static final Duration INTERVAL = Duration.ofSeconds(10);
 
     private final MasterContext master;
     private final Path dataDir;
     private final Map<MasterAddress, PeerApi.PeerDisk> latest = new ConcurrentHashMap<>();
+    private final Map<MasterAddress, Duration> clockOffsets = new ConcurrentHashMap<>();
 
     public MasterDisks(MasterContext master, Path dataDir) {
         this.master = master;
@@ -31,6 +35,11 @@ public final class MasterDisks implements Feature {
     /** Returns the last report of each master. Masters before 0.5 send none. */
     public Map<MasterAddress, PeerApi.PeerDisk> latest() {
         return Map.copyOf(latest);
+    }
+
+    /** Returns the standbys whose clocks differed from the leader's at their last report, and how far each was ahead. */
+    public Map<MasterAddress, Duration> clockOffsets() {
+        return Map.copyOf(clockOffsets);
     }
 
     @Override
@@ -43,15 +52,24 @@ public final class MasterDisks implements Feature {
     private void poll(PeerClient client) {
         if (!master.loop().published().leads()) {
             latest.clear();
+            clockOffsets.clear();
             return;
         }
         var peers = master.peers();
         latest.keySet().retainAll(peers.members());
+        clockOffsets.keySet().retainAll(peers.members());
         master.vertx().executeBlocking(this::measure, false).onSuccess(disk -> latest.put(peers.self(), disk));
         for (var other : peers.others()) {
+            long sentNanos = System.nanoTime();
             client.get(other, PeerApi.GET_PEER_DISK.path(), INTERVAL).onSuccess(body -> {
                 if (JsonText.parseBytes(body.getBytes()) instanceof Parsed.Document(var json)) {
-                    latest.put(other, RecordReader.RESPONSE.read(json, PeerApi.PeerDisk.class));
+                    var report = RecordReader.RESPONSE.read(json, PeerApi.PeerDisk.class);
+                    var roundTrip = Duration.ofNanos(System.nanoTime() - sentNanos);
+                    latest.put(other, report);
+                    report.clockMillis()
+                            .flatMap(millis -> ClockOffset.of(millis, Instant.now(), roundTrip))
+                            .ifPresentOrElse(
+                                    offset -> clockOffsets.put(other, offset), () -> clockOffsets.remove(other));
                 }
             });
         }
@@ -60,6 +78,11 @@ public final class MasterDisks implements Feature {
     private PeerApi.PeerDisk measure() {
         var disk = dataDir.toFile();
         var inodes = Inodes.read(dataDir);
-        return new PeerApi.PeerDisk(disk.getTotalSpace(), disk.getUsableSpace(), inodes.total(), inodes.free());
+        return new PeerApi.PeerDisk(
+                disk.getTotalSpace(),
+                disk.getUsableSpace(),
+                inodes.total(),
+                inodes.free(),
+                Optional.of(System.currentTimeMillis()));
     }
 }

@@ -87,7 +87,7 @@ class AlertSelectionTest {
         "500, 300, 9000, ''"
     })
     void shouldReportAMastersFullDisk(long mebibytes, long free, long freeInodes, String status) {
-        var disk = new PeerApi.PeerDisk(mebibytes << 20, free << 20, 10_000, freeInodes);
+        var disk = new PeerApi.PeerDisk(mebibytes << 20, free << 20, 10_000, freeInodes, Optional.empty());
         var problems = new MasterProblems(
                         () -> Map.of(new MasterAddress("m", 5050), disk), () -> Optional.of("for operators"))
                 .find(false);

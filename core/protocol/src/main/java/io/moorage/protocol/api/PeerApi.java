@@ -10,6 +10,7 @@ import io.moorage.protocol.Empty;
 import io.moorage.protocol.Operation;
 import io.moorage.protocol.Parameter;
 import java.util.List;
+import java.util.Optional;
 
 /** The operations that masters use among themselves. */
 public final class PeerApi {
@@ -73,7 +74,8 @@ public final class PeerApi {
                     "/peer/disk", MASTER, "Get the free space of a master's data directory")
             .returns(PeerDisk.class);
 
-    public record PeerDisk(long bytes, long freeBytes, long inodes, long freeInodes) {}
+    /** The space of a master's data directory. {@code clockMillis} is that master's system time when it responded. */
+    public record PeerDisk(long bytes, long freeBytes, long inodes, long freeInodes, Optional<Long> clockMillis) {}
 
     public record Peer(String clusterId, String address, List<String> masters, List<String> capabilities) {}
 

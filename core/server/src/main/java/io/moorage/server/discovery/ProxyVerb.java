@@ -15,6 +15,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -35,6 +36,7 @@ import picocli.CommandLine.Option;
         })
 public final class ProxyVerb extends BalancerVerb {
     private static final int TIMEOUT_SECONDS_MAX = 86_400;
+    private static final String ALL_PORTS = "1-65535";
 
     @Option(
             names = "--http",
@@ -48,8 +50,8 @@ public final class ProxyVerb extends BalancerVerb {
     @Option(
             names = "--service-ports",
             paramLabel = "FROM-TO|none",
-            description = "service ports to open (default: ${DEFAULT-VALUE})")
-    private String servicePorts = "1-65535";
+            description = "service ports to open (default: " + ALL_PORTS + ")")
+    private Optional<String> servicePorts = Optional.empty();
 
     @Option(
             names = "--client-timeout",
@@ -91,6 +93,7 @@ public final class ProxyVerb extends BalancerVerb {
     @Override
     protected ExitCode run() throws InterruptedException {
         var config = config();
+        warnings().forEach(this::warn);
         var names = dns.listen(this);
         var log = requestLog();
         var proxy = start(
@@ -137,6 +140,29 @@ public final class ProxyVerb extends BalancerVerb {
                         HostVerb.seconds("--server-timeout", serverTimeout, TIMEOUT_SECONDS_MAX)));
     }
 
+    /** Names the released defaults that are unsafe beyond loopback. A flag with any value silences its warning. */
+    List<String> warnings() {
+        var host = DnsOption.listenAddress(http, "--http").host();
+        var address = new InetSocketAddress(host, 0);
+        if (address.isUnresolved() || address.getAddress().isLoopbackAddress()) {
+            return List.of();
+        }
+        var warnings = new ArrayList<String>();
+        if (servicePorts.isEmpty() && groups.isEmpty()) {
+            warnings.add(
+                    "The proxy opens every published port on %s, and all ports of services in the older syntax. Limit them with --service-ports or --group."
+                            .formatted(host));
+        }
+        if (https.isEmpty() && trusted.isEmpty()) {
+            warnings.add(
+                    "Every client can forge its X-Forwarded-* headers. Set --trust-forwarded to your load balancer's network, or to 'none'.");
+        }
+        if (https.isEmpty() && clientTimeout.isEmpty()) {
+            warnings.add("A client can stall a request for an hour. If the proxy is public, lower --client-timeout.");
+        }
+        return warnings;
+    }
+
     private RequestLog requestLog() {
         var address = metrics.map(text -> DnsOption.listenAddress(text, "--metrics"));
         try {
@@ -173,10 +199,11 @@ public final class ProxyVerb extends BalancerVerb {
     }
 
     private IntPredicate portRange() {
-        if (servicePorts.equals("none")) {
+        var text = servicePorts.orElse(ALL_PORTS);
+        if (text.equals("none")) {
             return port -> false;
         }
-        var range = Pattern.compile("(\\d{1,5})-(\\d{1,5})").matcher(servicePorts);
+        var range = Pattern.compile("(\\d{1,5})-(\\d{1,5})").matcher(text);
         if (range.matches()) {
             int from = Integer.parseInt(range.group(1));
             int to = Integer.parseInt(range.group(2));
@@ -185,7 +212,7 @@ public final class ProxyVerb extends BalancerVerb {
             }
         }
         throw FailedException.usage(
-                "Invalid value for --service-ports: '%s'.".formatted(servicePorts),
+                "Invalid value for --service-ports: '%s'.".formatted(text),
                 "Expected a range of ports, or 'none'.",
                 "Example: 10000-20000");
     }

@@ -96,7 +96,8 @@ public final class DoctorVerb extends AskingVerb {
         if (RestoreVerb.isHeld(master)) {
             bad("restore", RestoreHold.MESSAGE);
         }
-        masters(members);
+        new MastersCheck(text -> good("masters", text), text -> warning("masters", text), text -> bad("masters", text))
+                .run(members);
         Answer cluster = master.get("/moorage/v1/state?partial=true");
         if (!cluster.unavailable()) {
             cluster.orFail("Cannot list the agents.", "Check the master's log.");
@@ -119,7 +120,8 @@ public final class DoctorVerb extends AskingVerb {
                     .map(answer -> RecordReader.RESPONSE.read(answer.json(), RulesApi.Rules.class));
             rules.ifPresent(this::rules);
             new ProtectionCheck(master, agents, this::warning).run(rules);
-            List.of("backup", "disk", "ingress", "certificate").forEach(type -> problems(master, type));
+            List.of("backup", "disk", "ingress", "certificate", "clock").forEach(type -> problems(master, type));
+            NodePoolCheck.warnings(master).forEach(warning -> warning("pool", warning));
             new VolumeCheck(text -> good("volume", text), text -> warning("volume", text), text -> bad("volume", text))
                     .run(master, now());
             Optional.of(master.get(MeshApi.GET_MESH.url()))
@@ -254,21 +256,6 @@ public final class DoctorVerb extends AskingVerb {
                 bad("grid", grid.path("reason").asText() + " The master continues without the grid and will retry.");
             case "OFF" -> good("grid", "disabled; event streams resume from memory only.");
             default -> good("grid", "starting.");
-        }
-    }
-
-    private void masters(List<JsonNode> masters) {
-        var silent = masters.stream()
-                .filter(master -> master.path("state").asText().equals("SILENT"))
-                .map(master -> master.path("address").asText())
-                .toList();
-        if (!silent.isEmpty()) {
-            bad(
-                    "masters",
-                    "%d of %d not responding to the leader: %s. The cluster needs a majority to make changes."
-                            .formatted(silent.size(), masters.size(), String.join(", ", silent)));
-        } else if (masters.size() > 1) {
-            good("masters", "all %d responding.".formatted(masters.size()));
         }
     }
 

@@ -43,6 +43,18 @@ class ProxyVerbTest {
     }
 
     @Test
+    void shouldWarnOfUnsafeDefaultsOnlyBeyondLoopback() {
+        assertThat(String.join(" ", verb("--http 0.0.0.0:80").warnings()))
+                .contains("--service-ports", "--trust-forwarded", "--client-timeout");
+        assertThat(verb(HTTP).warnings()).isEmpty();
+        assertThat(verb("--http 0.0.0.0:80 --https 0.0.0.0:443 --group public").warnings())
+                .isEmpty();
+        assertThat(verb("--http 0.0.0.0:80 --service-ports 1-65535 --trust-forwarded none --client-timeout 3600")
+                        .warnings())
+                .isEmpty();
+    }
+
+    @Test
     void shouldRejectAnInvalidNetwork() {
         assertThatThrownBy(() -> config("--trust-forwarded 127.0.0.0/33"))
                 .isInstanceOf(FailedException.class)
@@ -65,9 +77,13 @@ class ProxyVerbTest {
     }
 
     private ProxyConfig config(String flags) {
+        return verb(flags).config();
+    }
+
+    private ProxyVerb verb(String flags) {
         var verb = new ProxyVerb(
                 new Surroundings(System.out, System.err, Map.of(), home, InstantSource.system(), List.of()));
         new CommandLine(verb).parseArgs(flags.split(" ", -1));
-        return verb.config();
+        return verb;
     }
 }

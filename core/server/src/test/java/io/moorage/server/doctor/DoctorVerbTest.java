@@ -45,6 +45,27 @@ class DoctorVerbTest {
     }
 
     @Test
+    void shouldWarnOfFailingPoolsWrongClocksAndTwoMastersWithoutFailing() {
+        master.answer("GET /moorage/v1/lists/workloads", 200, """
+                {"items": [{"id": "burst", "status": "unhealthy", "message": "No capacity."},
+                  {"id": "wrong", "status": "failed", "message": "No key."}, {"id": "fine", "status": "running"}]}""");
+        master.answer("GET /moorage/v1/masters", 200, """
+                {"masters": [{"address": "%1$s", "state": "LEADS"}, {"address": "%1$s", "state": "STANDS_BY"}]}""".formatted(master.address()));
+        // The fake ignores queries, and the first two are for problems that would change the exit code.
+        master.answer("GET /moorage/v1/lists/problems", 200, "{}").answer("GET /moorage/v1/lists/problems", 200, "{}");
+        master.answer("GET /moorage/v1/lists/problems", 200, """
+                {"items": [{"type": "clock", "title": "Clocks differ", "message": "Agent 'a' is ahead."}]}""");
+
+        var doctor = terminal.run("doctor");
+
+        assertThat(doctor.exitCode()).as(doctor.output()).isZero();
+        assertThat(doctor.output())
+                .contains("warn pool     'burst' has a problem. No capacity.", "'wrong' has a problem. No key.")
+                .contains("warn clock    Clocks differ. Agent 'a' is ahead.", "warn masters  the loss of either")
+                .doesNotContain("'fine'");
+    }
+
+    @Test
     void shouldReportWhereReclaimIsOffWithoutFailing() throws IOException {
         // given
         master.answerNow("GET /moorage/v1/state", 200, """

@@ -66,12 +66,26 @@ record FormatRoutes(WorkloadKind kind, KindFormat format, Optional<Notifier> not
                 .put("changed", changed)
                 .put("dryRun", dryRun)
                 .put("role", after.path("role").asText(Role.DEFAULT.value()));
-        prepared.warnings().forEach(result.putArray("warnings")::add);
+        Stream.concat(prepared.warnings().stream(), visibleWebhook(id, after).stream())
+                .forEach(result.putArray("warnings")::add);
         if (dryRun) {
             before.ifPresent(old -> result.put("converted", old.converted()).set("before", old.definition()));
             result.set("after", after);
         }
         return Answer.json(before.isEmpty() && !dryRun ? 201 : 200, result);
+    }
+
+    /** A chat's URL works like a password, and a query often holds one. */
+    private static Optional<String> visibleWebhook(String id, JsonNode definition) {
+        var notify = definition.path(NotifySpec.FIELD);
+        boolean confidential = notify.has("url")
+                && (!notify.path("format").asText("json").equals("json")
+                        || notify.path("url").asText().contains("?"));
+        return confidential
+                ? Optional.of(
+                        "Everyone who can read '%s' can see and use its webhook's URL. To hide it, store it with 'moor secret set NAME', and write 'secret: NAME' instead of 'url'."
+                                .formatted(id))
+                : Optional.empty();
     }
 
     Response definition(String id) {

@@ -17,6 +17,7 @@ import io.moorage.service.format.ServiceWriter;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppId;
 import io.moorage.service.model.AppReader;
+import io.moorage.service.model.Exposure;
 import io.moorage.workload.Turn;
 import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.format.Values;
@@ -36,6 +37,7 @@ import java.util.stream.Stream;
 /** Serves services, with or without containers, in the format {@code moorage: 1}. */
 record ServiceFormat(ServiceEngine engine, ClusterDefaults defaults) implements KindFormat {
     private static final Pattern CONTAINER = Pattern.compile("^/containers\\((\\d+)\\)");
+    private static final List<String> LOOPBACK = List.of("127.0.0.0/8", "::1/128");
 
     @Override
     public List<FieldTable> tables() {
@@ -70,6 +72,7 @@ record ServiceFormat(ServiceEngine engine, ClusterDefaults defaults) implements 
                 Stream.of(
                                 warnings(after).stream(),
                                 openAddresses(after, turn.caller().policy()).stream(),
+                                avoidableChecks(after, turn.caller().policy()).stream(),
                                 app(change.id()).stream().flatMap(old -> droppedVolumes(old.definition(), after)))
                         .flatMap(some -> some)
                         .toList());
@@ -154,6 +157,22 @@ record ServiceFormat(ServiceEngine engine, ClusterDefaults defaults) implements 
                 : Optional.of(
                         "'%s' can still send UDP to services outside its networks by IP address. To block that, ask an operator for 'image_users'."
                                 .formatted(app.id()));
+    }
+
+    /** Only the proxy checks a login or an address list. Compose's list for a port on loopback is no choice of the user's. */
+    private static Optional<String> avoidableChecks(AppDefinition app, LaunchPolicy policy) {
+        boolean restricted = app.networking().ports().stream()
+                .flatMap(port -> port.exposure().stream())
+                .map(Exposure::proxy)
+                .anyMatch(proxy -> !proxy.login().isEmpty() || !LOOPBACK.containsAll(proxy.allow()));
+        boolean closed = !app.options().visibleTo().contains(Role.DEFAULT)
+                && policy.serviceProtection().stream()
+                        .anyMatch(setting -> setting.protects(app.roles().role()));
+        return restricted && !closed
+                ? Optional.of(
+                        "Any task can avoid the login or address list of '%s' by connecting directly to an instance. To block that, run it in a team's role with 'protect_services', and without visibleTo: \"*\"."
+                                .formatted(app.id()))
+                : Optional.empty();
     }
 
     private static List<String> placementWarnings(AppDefinition app) {

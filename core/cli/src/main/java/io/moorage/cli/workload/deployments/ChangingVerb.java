@@ -28,6 +28,10 @@ abstract class ChangingVerb extends AskingVerb {
     /** Sends the request and returns the line to print. */
     abstract String change(Deployable workload, boolean force);
 
+    Workload find(WorkloadResolver resolver, String text) {
+        return resolver.find(text);
+    }
+
     /** Returns whether the target is one task, and the command has changed it. */
     boolean changeTask(Workload target, boolean force) {
         return false;
@@ -35,7 +39,7 @@ abstract class ChangingVerb extends AskingVerb {
 
     @Override
     protected ExitCode run() throws InterruptedException {
-        var target = new WorkloadResolver(master()).find(id);
+        var target = find(new WorkloadResolver(master()), id);
         if (changeTask(target, options.force())) {
             return ExitCode.OK;
         }

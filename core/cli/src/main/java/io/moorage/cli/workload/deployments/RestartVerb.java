@@ -1,6 +1,7 @@
 package io.moorage.cli.workload.deployments;
 
 import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.workload.WorkloadResolver;
 import io.moorage.cli.workload.kind.Workload;
 import io.moorage.cli.workload.service.Deployable;
 import picocli.CommandLine.Command;
@@ -18,6 +19,11 @@ public final class RestartVerb extends ChangingVerb {
     String change(Deployable workload, boolean force) {
         workload.check(command, workload.restart(force));
         return "Restarting %s.".formatted(workload.id());
+    }
+
+    @Override
+    Workload find(WorkloadResolver resolver, String text) {
+        return resolver.findOrPastTask(text);
     }
 
     @Override
