@@ -110,6 +110,11 @@ final class PoolWorld {
         Http.require(cluster, POOLS, "POST", PATH, pool.json(), 200, 201);
     }
 
+    /** Terminates the machines whose agents have not connected since a restore. */
+    void terminateUnknown(Pool pool) {
+        Http.require(cluster, POOLS, "POST", PATH, pool.json().replaceFirst("\\{", "{'terminateUnknown':true,"), 200);
+    }
+
     /** Lowers a pool's limits. Machines that were already requested may still start. */
     void restrict(Pool pool) {
         provider.invariant().restricting(pool.id());

@@ -103,6 +103,8 @@ class PoolWorldsTest {
         cluster.run(PoolWorld.JOIN_TIMEOUT.multipliedBy(2));
         var code = RestoreHold.confirmationCode(cluster.master().released().orElseThrow());
         cluster.master().operate(ticket -> new Command.ConfirmRestore(ticket, code), () -> {});
+        cluster.run(Duration.ofMinutes(1));
+        pools.terminateUnknown(pool);
 
         // then
         pools.awaitJobs();

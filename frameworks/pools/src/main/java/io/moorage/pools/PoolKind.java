@@ -14,6 +14,7 @@ import io.moorage.workload.kind.RejectedException;
 import io.moorage.workload.kind.Workload;
 import io.moorage.workload.kind.WorkloadKind;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -24,6 +25,9 @@ import java.util.Optional;
 record PoolKind(Fleet fleet, Controller controller, boolean mastersHaveDomain) implements WorkloadKind {
     static final int POOLS_MAX = 32;
     static final int DEFINITION_CHARS_MAX = 64 * 1024;
+
+    /** Acts once and is not stored, or a copy that is restored from a backup would inherit it. */
+    private static final String TERMINATE_UNKNOWN = "terminateUnknown";
 
     @Override
     public Collection<String> ids() {
@@ -51,6 +55,7 @@ record PoolKind(Fleet fleet, Controller controller, boolean mastersHaveDomain) i
         }
         var spec = PoolReader.read(change.id(), change.role(), definition);
         var lifetime = PoolReader.lifetime(definition);
+        boolean terminateUnknown = definition.bool(TERMINATE_UNKNOWN, false);
         if (spec.domain().isPresent() && !mastersHaveDomain) {
             definition.invalidAt(
                     "domain",
@@ -62,8 +67,13 @@ record PoolKind(Fleet fleet, Controller controller, boolean mastersHaveDomain) i
             });
         }
         ObjectNode stored = definition.node().deepCopy();
-        stored.remove("kind");
+        stored.remove(List.of("kind", TERMINATE_UNKNOWN));
         return () -> {
+            if (terminateUnknown) {
+                fleet.pool(spec.id())
+                        .ifPresent(pool ->
+                                fleet.terminateUnknown(pool, change.turn().now()));
+            }
             fleet.define(spec, stored, lifetime, change.turn().now());
             controller.pollNow();
         };
@@ -101,8 +111,11 @@ record PoolKind(Fleet fleet, Controller controller, boolean mastersHaveDomain) i
         var pool = fleet.pool(change.id()).orElseThrow();
         boolean neverWorked = !pool.reached() && fleet.rentals(pool).isEmpty();
         // Without this, a pool whose account was closed could never be removed.
-        boolean abandoned =
-                change.force() && !pool.active() && fleet.watch(pool).health().listFailed();
+        boolean abandoned = change.force()
+                && !pool.active()
+                && (fleet.watch(pool).health().listFailed()
+                        || (fleet.machines(pool).isEmpty()
+                                && !fleet.unknown(pool).isEmpty()));
         if (neverWorked || abandoned) {
             fleet.forget(pool);
         } else if (change.purge() || pool.active()) {

@@ -73,7 +73,23 @@ final class PoolReport {
                         .map(rental ->
                                 "The provider does not list '%s', whose agent is active, and so cannot terminate it. Check the pool's account and the machine's tags."
                                         .formatted(rental.id())))
-                .or(this::surplus);
+                .or(this::surplus)
+                .or(this::unknown);
+    }
+
+    private Optional<String> unknown() {
+        var unknown = fleet.unknown(pool);
+        return unknown.stream()
+                .findFirst()
+                .map(first ->
+                        "Machines with this pool's tags are left running, because their agents have not connected to this cluster: '%s' (%d in all). "
+                                        .formatted(first.id(), unknown.size())
+                                + "If another cluster uses them, %s. "
+                                        .formatted(
+                                                pool.active()
+                                                        ? "give this pool another ID"
+                                                        : "run 'moor rm %s --force'".formatted(pool.id()))
+                                + "To terminate them, run the pool's file once with 'terminateUnknown: true'.");
     }
 
     private Optional<String> surplus() {

@@ -37,7 +37,8 @@ final class PoolsScheduler extends TurnScheduler {
     private Optional<Boolean> labeled = Optional.empty();
 
     PoolsScheduler(Start start) {
-        fleet = new Fleet(correctedState(start, Fleet.TIMES));
+        fleet = new Fleet(
+                correctedState(start, Fleet.TIMES), start.incarnation().epoch().clusterId());
         controller = new Controller(fleet);
         kind = new PoolKind(
                 fleet,

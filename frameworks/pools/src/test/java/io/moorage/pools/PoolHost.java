@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.AgentId;
+import io.moorage.api.ClusterId;
+import io.moorage.api.ClusterLineage;
+import io.moorage.api.Epoch;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
@@ -15,9 +18,14 @@ import io.moorage.api.machine.ProviderException;
 import io.moorage.api.machine.RentedAgent;
 import io.moorage.api.machine.Retirement;
 import io.moorage.api.machine.Shortage;
+import io.moorage.api.scheduler.Incarnation;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.Response;
+import io.moorage.api.scheduler.Scheduler;
 import io.moorage.api.scheduler.SchedulerCall;
+import io.moorage.api.scheduler.SchedulerDescription;
+import io.moorage.api.scheduler.SchedulerFactory;
+import io.moorage.api.scheduler.Start;
 import io.moorage.testkit.SchedulerHost;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,7 +43,27 @@ final class PoolHost {
     static final String SMALL = "{'name': 'small', 'resources': {'cpus': 1, 'mem': 1024}, 'pricePerHour': 0.5}";
     static final String LARGE = "{'name': 'large', 'resources': {'cpus': 4, 'mem': 4096}, 'pricePerHour': 1.6}";
 
-    final SchedulerHost host = new SchedulerHost(new PoolsSchedulerFactory(), 1);
+    /** The ID with which the plugin is started next. */
+    ClusterId cluster = new ClusterId("11111111-2222-4333-8444-555555555555");
+
+    final SchedulerHost host = new SchedulerHost(
+            new SchedulerFactory() {
+                private final SchedulerFactory pools = new PoolsSchedulerFactory();
+
+                @Override
+                public SchedulerDescription describe() {
+                    return pools.describe();
+                }
+
+                @Override
+                public Scheduler create(Start start) {
+                    var incarnation = new Incarnation(
+                            new Epoch(cluster, 1), start.incarnation().startNumber());
+                    return pools.create(
+                            new Start(incarnation, start.state(), start.now(), start.entropy(), start.config()));
+                }
+            },
+            1);
 
     /** The provider's machines. Their IDs start with that of their pool. */
     final Map<String, Machine.State> cloud = new LinkedHashMap<>();
@@ -93,6 +121,12 @@ final class PoolHost {
         agent(id, RentedAgent.State.ACTIVE, false);
         run(6);
         return id;
+    }
+
+    /** Continues as a cluster that was restored from a backup of this moment. */
+    void restore() {
+        cluster = ClusterLineage.successor(cluster, host.now());
+        host.restart();
     }
 
     void agent(String id, RentedAgent.State state, boolean idle, String... keptBy) {

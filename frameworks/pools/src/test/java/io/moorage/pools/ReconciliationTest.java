@@ -107,21 +107,18 @@ final class ReconciliationTest {
     }
 
     @Test
-    void shouldAdoptUnknownMachinesThatJoinedAndTerminateOthersOnlyAfterACompleteSurvey() {
+    void shouldAdoptUnknownMachinesThatJoinedOnlyAfterACompleteSurvey() {
         pools.complete = false;
-        pools.waiting = 1;
         pools.cloud.put("p-small-aaaaaaaaaaaa", Machine.State.RUNNING);
-        pools.cloud.put("p-other", Machine.State.RUNNING);
         pools.agent("p-small-aaaaaaaaaaaa", RentedAgent.State.ACTIVE, false);
         pools.start("'max': 2, 'joinTimeoutSeconds': 60");
         pools.run(200);
-        assertThat(pools.deletes).isEmpty();
+        assertThat(pools.machines()).isEmpty();
+
         pools.complete = true;
-        pools.run(50);
-        assertThat(pools.creates).isEmpty();
-        pools.waiting = 0;
-        pools.run(20);
-        assertThat(pools.deletes).containsExactly("p-other");
+        pools.run(70);
+
+        assertThat(pools.deletes).isEmpty();
         assertThat(pools.machines().findValuesAsText("type")).containsExactly("small");
     }
 

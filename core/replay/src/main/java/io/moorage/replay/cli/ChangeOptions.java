@@ -138,6 +138,7 @@ final class ChangeOptions {
                 "joinTimeoutSeconds",
                 "noticeSeconds",
                 "removeAfterSeconds",
+                "terminateUnknown",
                 "rebalance",
                 "notify"));
         json.path("types")

@@ -2,6 +2,7 @@ package io.moorage.pools.fleet;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
+import io.moorage.api.ClusterId;
 import io.moorage.api.Resources;
 import io.moorage.api.machine.ProviderCall;
 import io.moorage.api.machine.RentedAgent;
@@ -36,12 +37,14 @@ public final class Fleet {
     private final StateTable<Pool> pools;
     private final StateTable<Rental> rentals;
     private final CostLedger costs;
+    private final Ownership ownership;
     private final Map<String, PoolWatch> poolWatches = new HashMap<>();
     private final Map<String, MachineWatch> machineWatches = new HashMap<>();
     private Map<String, Resources> overhead = Map.of();
     private boolean rentalEnded;
 
-    public Fleet(Map<String, Blob> state) {
+    public Fleet(Map<String, Blob> state, ClusterId cluster) {
+        ownership = new Ownership(cluster);
         store = new StateStore(state);
         pools = store.table("pool", Pool.class);
         rentals = store.table("machine", Rental.class);
@@ -71,6 +74,21 @@ public final class Fleet {
     /** Returns the pool's machines that may exist. */
     public List<Rental> machines(Pool pool) {
         return rentals(pool).stream().filter(Rental::live).toList();
+    }
+
+    /** Returns the machines that have the pool's tags but may belong to another cluster, as of the last complete survey. */
+    public List<Rental> unknown(Pool pool) {
+        return watch(pool).unknown;
+    }
+
+    /** Terminates the {@link #unknown} machines, at an operator's request. */
+    public void terminateUnknown(Pool pool, Instant now) {
+        unknown(pool).forEach(machine -> put(ownership.claim(machine).in(Rental.Phase.TERMINATING, now)));
+        watch(pool).unknown = List.of();
+    }
+
+    Ownership ownership() {
+        return ownership;
     }
 
     public double costPerHour(Pool pool) {

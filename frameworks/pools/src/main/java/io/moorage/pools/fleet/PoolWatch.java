@@ -2,6 +2,7 @@ package io.moorage.pools.fleet;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** What this leader has observed of one pool's provider since the definition last changed. */
@@ -15,6 +16,7 @@ public final class PoolWatch {
     final ProviderHealth health = new ProviderHealth();
     final Misfits misfits = new Misfits();
     Listing listing = Listing.NONE;
+    List<Rental> unknown = List.of();
     boolean checked;
     Optional<Instant> firstCallAt = Optional.empty();
 

@@ -7,8 +7,10 @@ import io.moorage.api.machine.Retirement;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.workload.Turn;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Advances the machines of one pool, given a complete survey and the provider's last list. */
@@ -48,27 +50,49 @@ record Reconciler(Fleet fleet, ProviderCalls calls, Turn turn, Pool pool) {
         // A machine that registered twice is represented by its connected agent.
         agents.forEach(agent -> byMachine.merge(
                 agent.machineId(), agent, (one, other) -> one.state() == RentedAgent.State.DISCONNECTED ? other : one));
-        for (var machine : listing().machines().values()) {
-            if (listing().showsAlive(machine.id()) && fleet.rental(machine.id()).isEmpty()) {
-                fleet.put(Rental.found(machine.id(), pool.spec(), turn.now()).reported(machine, true));
-            }
-        }
+        sortByOwner(byMachine);
         for (var agent : byMachine.values()) {
             // A machine that is newer than a restored backup can end before any list shows it.
             if (agent.state() == RentedAgent.State.DISCONNECTED
-                    && fleet.rental(agent.machineId()).isEmpty()) {
+                    && fleet.rental(agent.machineId()).isEmpty()
+                    && !listing().showsAlive(agent.machineId())) {
                 fleet.put(Rental.found(agent.machineId(), pool.spec(), turn.now()));
             }
         }
         for (var rental : fleet.rentals(pool)) {
             fleet.watch(rental).observe(Optional.ofNullable(byMachine.get(rental.id())), turn.now());
-            advance(compareWithList(rental));
+            if (listing().received() || fleet.ownership().owns(rental)) {
+                advance(compareWithList(rental));
+            }
         }
         if (pool.active()) {
             new Surplus(fleet, turn, pool).enforceLimits();
         } else {
             finishRemoval();
         }
+    }
+
+    /** Adopts the machines whose agents have joined, and keeps no record of a running machine that may be another cluster's. */
+    private void sortByOwner(Map<String, RentedAgent> agents) {
+        var ownership = fleet.ownership();
+        var unknown = new ArrayList<Rental>();
+        for (var machine : listing().machines().values()) {
+            var stored = fleet.rental(machine.id());
+            if (!listing().showsAlive(machine.id())
+                    || stored.filter(ownership::owns).isPresent()) {
+                continue;
+            }
+            var found = Rental.found(machine.id(), pool.spec(), turn.now()).reported(machine, true);
+            if (Optional.ofNullable(agents.get(machine.id()))
+                    .filter(ownership::hasJoined)
+                    .isPresent()) {
+                fleet.put(ownership.claim(stored.orElse(found)));
+            } else {
+                stored.ifPresent(fleet::forget);
+                unknown.add(found);
+            }
+        }
+        fleet.watch(pool).unknown = List.copyOf(unknown);
     }
 
     private Rental compareWithList(Rental rental) {
@@ -165,7 +189,11 @@ record Reconciler(Fleet fleet, ProviderCalls calls, Turn turn, Pool pool) {
                 || ended(rental)
                 || watch.is(RentedAgent.State.DISCONNECTED)
                 || watch.hasBeen(RentedAgent.State.RETIRING, DRAIN_MAX, turn.now())) {
-            calls.delete(turn, pool, rental);
+            if (fleet.ownership().owns(rental)) {
+                calls.delete(turn, pool, rental);
+            } else {
+                fleet.deleted(rental, turn.now()); // If a later list has the machine, it becomes an unknown one.
+            }
         } else {
             // The agent connected late. An earlier delete call may still take effect, so the machine cannot stay.
             drain(rental, INTERRUPTION_GRACE, Duration.ZERO);
@@ -205,6 +233,9 @@ record Reconciler(Fleet fleet, ProviderCalls calls, Turn turn, Pool pool) {
     }
 
     private void finishRemoval() {
+        if (pool.phase() != Pool.Phase.CLEARED && !fleet.unknown(pool).isEmpty()) {
+            return; // Nothing would report these machines any more.
+        }
         var rentals = fleet.rentals(pool);
         if (listing().received() && rentals.isEmpty()) {
             fleet.forget(pool);

@@ -1,5 +1,6 @@
 package io.moorage.pools.fleet;
 
+import io.moorage.api.ClusterId;
 import io.moorage.api.machine.Machine;
 import io.moorage.api.machine.NodeProvider;
 import io.moorage.pools.model.PoolSpec;
@@ -17,6 +18,7 @@ import java.util.Optional;
  * @param sequence orders the requests of all pools
  * @param listed whether a list of the provider has included the machine
  * @param surplus whether the pool has deactivated the machine's agent, because the machine exceeds the maximum or the budget
+ * @param claimedBy the restored cluster that requested the machine, or to which its agent has connected; see {@link Ownership}
  */
 public record Rental(
         String id,
@@ -31,7 +33,12 @@ public record Rental(
         Instant phaseSince,
         Optional<String> providerId,
         boolean listed,
-        boolean surplus) {
+        boolean surplus,
+        Optional<ClusterId> claimedBy) {
+    public Rental {
+        claimedBy = claimedBy == null ? Optional.empty() : claimedBy;
+    }
+
     /** The progress of a rental. */
     public enum Phase {
         /** The machine may or may not exist. */
@@ -60,7 +67,8 @@ public record Rental(
                 now,
                 Optional.empty(),
                 false,
-                false);
+                false,
+                Optional.empty());
     }
 
     /** A machine of an unknown type counts at the highest price, so that the budget holds. */
@@ -81,7 +89,8 @@ public record Rental(
                 now,
                 Optional.empty(),
                 false,
-                false);
+                false,
+                Optional.empty());
     }
 
     /** Returns whether the machine may exist. */
@@ -116,6 +125,24 @@ public record Rental(
         return with(phase, phaseSince, providerId, listed, beyondLimits);
     }
 
+    Rental claimed(ClusterId cluster) {
+        return new Rental(
+                id,
+                pool,
+                type,
+                resources,
+                pricePerHour,
+                sequence,
+                requestedAt,
+                joinBy,
+                phase,
+                phaseSince,
+                providerId,
+                listed,
+                surplus,
+                Optional.of(cluster));
+    }
+
     /** Returns a copy for a machine that the provider has reported. */
     Rental reported(Machine machine, boolean inList) {
         var next = phase == Phase.REQUESTED ? Phase.STARTING : phase;
@@ -136,6 +163,7 @@ public record Rental(
                 since,
                 knownAs,
                 inList,
-                beyondLimits);
+                beyondLimits,
+                claimedBy);
     }
 }

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Rents machines for shortages and retires idle ones, given a complete survey. */
 final class Scaler {
@@ -88,7 +89,9 @@ final class Scaler {
 
     private Supply supply(Pool pool, Map<DemandKey, Backlog> backlogs, Instant now) {
         var machines = fleet.machines(pool);
-        var counted = fleet.rentals(pool).stream()
+        // Only after a restore can this cluster's owner be paying for a machine that it has no record of.
+        var unknown = fleet.ownership().restored() ? fleet.unknown(pool) : List.<Rental>of();
+        var counted = Stream.concat(fleet.rentals(pool).stream(), unknown.stream())
                 .filter(rental -> rental.countsAt(now))
                 .toList();
         return new Supply(
@@ -127,7 +130,8 @@ final class Scaler {
             requested.put(pool.id(), waiting + 1);
             var type = pool.spec().type(order.type().name()).orElseThrow();
             var id = pool.spec().newMachineId(type, turn.entropy());
-            var rental = fleet.put(Rental.requested(id, pool.spec(), type, sequence++, turn.now()));
+            var rental =
+                    fleet.put(fleet.ownership().claim(Rental.requested(id, pool.spec(), type, sequence++, turn.now())));
             fleet.watch(rental).certainlyAbsent = true;
             fleet.watch(rental).demands = order.demands();
             order.demands().forEach(demand -> fleet.watch(rental).unserved.put(demand, backlogs.get(demand)));

@@ -50,3 +50,4 @@ budgetPerHour: "The limit on the sum of the machines' hourly prices, which must 
 noticeSeconds: "How long the provider's interruption notice lasts, from 0 to 3,600 seconds. The default is 120."
 rebalance: "Whether service instances move to owned agents that have room, so that their machines can be returned. The default is false."
 removeAfterSeconds: "The time from the last 'moor run' after which the pool is removed as by 'moor rm', from 1 to 604,800 seconds. By default, it stays."
+terminateUnknown: "Terminates the machines that the pool reports as left running, although another cluster may use them. It acts once, when you run the file, and is not stored."
