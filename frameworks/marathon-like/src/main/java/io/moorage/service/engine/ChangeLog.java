@@ -11,13 +11,18 @@ import io.moorage.service.model.GroupPath;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.state.StateWriter;
 import io.moorage.workload.state.StoredJson;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -30,21 +35,55 @@ final class ChangeLog {
     /** A larger change would not fit into its batch, so it clears the log instead. */
     static final long CHANGE_BYTES_MAX = 1_000_000;
 
+    /** How long a group can return to a version that needs the uploads of a removed app. */
+    static final Duration UPLOADS_KEPT = Duration.ofDays(7);
+
+    /** The master keeps a bundle while any record has its ID. An image's digest in a registry follows an at sign. */
+    private static final Pattern UPLOAD = Pattern.compile("(?<!@)sha256:[0-9a-f]{64}");
+
     private final NavigableMap<Instant, List<Entry>> byVersion = new TreeMap<>();
     private final StateWriter writer;
     private final Quarantine quarantine;
     private Instant newest = Instant.EPOCH;
+    private Instant expiresAt = Instant.MAX;
     private int count;
     private long bytes;
 
+    /** What an entry has of the replaced record. */
+    enum Content {
+        /** The change created the app or group. */
+        NONE,
+        RECORD,
+        RECORD_WITH_UPLOADS,
+        /** The record was deleted to free its uploads, so no group that contains the app can return to an earlier version. */
+        EXPIRED;
+
+        static Content of(JsonNode entry, Blob stored) {
+            if (!entry.has("before")) {
+                return entry.has("expired") ? EXPIRED : NONE;
+            }
+            var text = stored.toUtf8();
+            return text.contains("sha256:") && UPLOAD.matcher(text).find() ? RECORD_WITH_UPLOADS : RECORD;
+        }
+    }
+
     /** One replaced record, under its app ID or {@link GroupPath#prefix}. */
-    record Entry(String path, Instant version, Optional<Role> role, Blob stored) {
+    record Entry(String path, Instant version, Optional<Role> role, Blob stored, Content content) {
         static Entry of(String path, Instant version, Optional<Role> role, Optional<ObjectNode> before) {
+            return create(path, version, role, json -> before.ifPresent(replaced -> json.set("before", replaced)));
+        }
+
+        private Entry expired() {
+            return create(path, version, role, json -> json.put("expired", true));
+        }
+
+        private static Entry create(String path, Instant version, Optional<Role> role, Consumer<ObjectNode> body) {
             var json = StoredJson.begin(StateCodec.VERSION).put("path", path);
             StoredJson.time(json, "version", version);
             role.ifPresent(owner -> json.put("role", owner.value()));
-            before.ifPresent(replaced -> json.set("before", replaced));
-            return new Entry(path, version, role, Blob.utf8(JsonText.print(json)));
+            body.accept(json);
+            var stored = Blob.utf8(JsonText.print(json));
+            return new Entry(path, version, role, stored, Content.of(json, stored));
         }
 
         boolean ofGroup() {
@@ -105,6 +144,55 @@ final class ChangeLog {
         }
     }
 
+    /** Makes {@link #expireUploads} look at the log again. */
+    void appRemoved() {
+        expiresAt = Instant.MIN;
+    }
+
+    /** Returns when {@link #expireUploads} has work next, or {@link Instant#MAX}. */
+    Instant expiresAt() {
+        return expiresAt;
+    }
+
+    /**
+     * Deletes the records with uploads of apps that were removed {@link #UPLOADS_KEPT} ago, even if the ID is in use again.
+     *
+     * @param deploying whether the deployment of a version still runs, and so can be undone
+     */
+    void expireUploads(Instant now, Predicate<String> exists, Predicate<Instant> deploying) {
+        if (now.isBefore(expiresAt)) {
+            return;
+        }
+        expiresAt = Instant.MAX;
+        var existedAfter = new HashMap<String, Boolean>();
+        var removedAt = new HashMap<String, Instant>();
+        for (var change : byVersion.descendingMap().values()) {
+            change.replaceAll(entry -> {
+                if (entry.ofGroup()) {
+                    return entry;
+                }
+                if (!existedAfter.computeIfAbsent(entry.path, exists::test)) {
+                    removedAt.put(entry.path, entry.version);
+                }
+                existedAfter.put(entry.path, entry.content != Content.NONE);
+                var removal = removedAt.get(entry.path);
+                if (removal == null || entry.content != Content.RECORD_WITH_UPLOADS) {
+                    return entry;
+                }
+                var due = (deploying.test(removal) && !now.isBefore(removal.plus(UPLOADS_KEPT)) ? now : removal)
+                        .plus(UPLOADS_KEPT);
+                if (due.isAfter(now)) {
+                    expiresAt = due.isBefore(expiresAt) ? due : expiresAt;
+                    return entry;
+                }
+                var expired = entry.expired();
+                writer.put(expired.key(), expired.stored);
+                bytes += expired.stored.length() - entry.stored.length();
+                return expired;
+            });
+        }
+    }
+
     private void deleteOldest() {
         for (var entry : byVersion.pollFirstEntry().getValue()) {
             writer.delete(entry.key());
@@ -118,7 +206,9 @@ final class ChangeLog {
                 StoredJson.text(json, "path"),
                 StoredJson.time(json, "version"),
                 json.optional("role").map(role -> new Role(role.asText())),
-                stored));
+                stored,
+                Content.of(json, stored)));
+        expiresAt = Instant.MIN;
     }
 
     private void keep(Entry entry) {

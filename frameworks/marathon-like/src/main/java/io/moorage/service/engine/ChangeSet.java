@@ -172,6 +172,7 @@ final class ChangeSet {
             }
             if (step.action() == Action.StopApplication) {
                 new KeptVolumes(state).keep(turn, id, version);
+                state.changes().appRemoved();
             }
             app(id).ifPresentOrElse(state::put, () -> state.removeApp(id));
         }

@@ -38,8 +38,15 @@ public final class GroupCommands {
         var logged = state.changes()
                 .within(group)
                 .filter(entry -> view.owns(entry.role()))
-                .map(ChangeLog.Entry::version);
-        return Stream.concat(treeAt(turn, group, Instant.MIN).version().stream(), logged)
+                .toList();
+        var oldest = logged.stream()
+                .filter(entry -> entry.content() == ChangeLog.Content.EXPIRED)
+                .map(ChangeLog.Entry::version)
+                .reduce(Instant.MIN, (earlier, later) -> later);
+        return Stream.concat(
+                        treeAt(turn, group, Instant.MIN).version().stream(),
+                        logged.stream().map(ChangeLog.Entry::version))
+                .filter(version -> !version.isBefore(oldest))
                 .distinct()
                 .toList()
                 .reversed();

@@ -2,12 +2,13 @@ package io.moorage.service.engine;
 
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Deployment;
+import io.moorage.service.model.AppId;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Deletes old changes and versions when the master's state is nearly full. It keeps what a rollback needs. */
+/** Deletes old changes and versions when the master's state is nearly full, or to free uploads. It keeps what a rollback needs. */
 public record HistoryTrimmer(ServiceState state) {
     private static final int APPS_PER_TURN_MAX = 50;
 
@@ -26,6 +27,15 @@ public record HistoryTrimmer(ServiceState state) {
                 state.app(id).ifPresent(app -> state.appVersions().retain(id, needed(app)));
             }
         }
+    }
+
+    void expireUploads(Instant now) {
+        state.changes()
+                .expireUploads(
+                        now,
+                        id -> state.app(new AppId(id)).isPresent(),
+                        version -> state.deployments().stream()
+                                .anyMatch(deployment -> deployment.version().equals(version)));
     }
 
     private Set<Instant> needed(App app) {

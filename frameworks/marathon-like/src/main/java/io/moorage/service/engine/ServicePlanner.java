@@ -225,6 +225,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
                             rebalancer.takeRevived(queue.takeGrown()));
         }
         demands.settle(turn);
+        new HistoryTrimmer(state).expireUploads(turn.now());
         setTimer(turn);
         state.flush(turn);
     }
@@ -517,6 +518,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
                         demand.nextRevival(),
                         state.volumes().adoptions().wakeAt().filter(any -> reconciliation.subscribed()),
                         Optional.of(state.volumes().detached().wakeAt()),
+                        Optional.of(state.changes().expiresAt()),
                         agents.nextChange(turn.now()),
                         Optional.of(reconciliation.wakeAt(turn.now()))));
     }

@@ -1,0 +1,96 @@
+package io.moorage.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class RemovedUploadsTest extends DeploymentScenario {
+    private static final String FIRST = "sha256:" + "a".repeat(64);
+    private static final String SECOND = "sha256:" + "b".repeat(64);
+
+    private void deploy(String id, String upload) {
+        host.request(
+                "PUT", "/v2/apps/" + id, "{'cmd':'run','instances':0,'fetch':[{'uri':'bundle:%s'}]}".formatted(upload));
+        host.settle(3);
+        assertThat(isKept(upload)).isTrue();
+    }
+
+    private void remove(String id) {
+        send("DELETE", "/v2/apps/" + id, "", 200);
+        host.settle(3);
+    }
+
+    /** The master's rule. */
+    private boolean isKept(String upload) {
+        return host.committed().values().stream()
+                .anyMatch(value -> value.toUtf8().contains(upload));
+    }
+
+    private List<String> versions(String group) {
+        return host.get("/v2/groups/%s/versions".formatted(group))
+                .valueStream()
+                .map(version -> version.asText())
+                .toList();
+    }
+
+    @Test
+    void shouldFreeAllUploadsOfARemovedServiceAfterAWeekAlsoAcrossAFailover() {
+        deploy("shop/web", FIRST);
+        deploy("shop/web", SECOND);
+        remove("shop/web");
+        host.advance(Duration.ofDays(6));
+        host.restart();
+        assertThat(isKept(FIRST) && isKept(SECOND)).isTrue();
+
+        host.advance(Duration.ofHours(25));
+
+        assertThat(isKept(FIRST) || isKept(SECOND)).isFalse();
+    }
+
+    @Test
+    void shouldOfferOnlyTheVersionsOfAGroupThatStillHaveTheirUploads() {
+        deploy("blog/web", SECOND);
+        deploy("shop/db", SECOND);
+        deploy("shop/web", FIRST);
+        var withUpload = versions("shop").getFirst();
+        remove("shop/web");
+        var removal = versions("shop").getFirst();
+        var ofOtherGroup = versions("blog");
+
+        host.advance(Duration.ofDays(8));
+        host.restart();
+
+        assertThat(versions("shop")).containsExactly(removal);
+        assertThat(versions("blog")).isEqualTo(ofOtherGroup).isNotEmpty();
+        send("PUT", "/v2/groups/shop", "{'version':'%s'}".formatted(withUpload), 404);
+    }
+
+    @Test
+    void shouldKeepTheUploadsOfAServiceThatARollbackBroughtBack() {
+        deploy("shop/db", SECOND);
+        deploy("shop/web", FIRST);
+        var withUpload = versions("shop").getFirst();
+        remove("shop/web");
+        host.advance(Duration.ofDays(6));
+
+        send("PUT", "/v2/groups/shop", "{'version':'%s'}".formatted(withUpload), 200);
+        host.advance(Duration.ofDays(8));
+
+        assertThat(host.get("/v2/apps/shop/web").toString()).contains(FIRST);
+        assertThat(isKept(FIRST)).isTrue();
+    }
+
+    @Test
+    void shouldFreeTheUploadOfARemovedServiceWhoseIdIsInUseAgain() {
+        deploy("shop/web", FIRST);
+        remove("shop/web");
+        deploy("shop/web", SECOND);
+
+        host.advance(Duration.ofDays(8));
+
+        assertThat(isKept(FIRST)).isFalse();
+        assertThat(isKept(SECOND)).isTrue();
+    }
+}
