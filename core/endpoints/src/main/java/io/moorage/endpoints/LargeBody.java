@@ -15,25 +15,50 @@ public final class LargeBody {
 
     private static final long PAUSE_MILLIS = 1;
 
+    private static final BodyBudget OF_PROCESS =
+            new BodyBudget(Runtime.getRuntime().maxMemory() / 8);
+
     private final HttpServerResponse response;
+    private final Runnable release;
     private final Buffer body;
     private int sent;
     /** A part is being written, or others have their turn. */
     private boolean busy;
 
-    private LargeBody(HttpServerResponse response, Buffer body) {
+    private LargeBody(HttpServerResponse response, Buffer body, Runnable release) {
         this.response = response;
+        this.release = release;
         this.body = body;
     }
 
-    /** Ends the response with it; on the event loop of the request. */
+    /**
+     * Ends the response with the body, or with status 503 if large bodies that are still being sent take an eighth of the heap. Call
+     * it on the event loop of the request.
+     */
     public static void end(HttpServerResponse response, Buffer body) {
+        end(response, body, OF_PROCESS);
+    }
+
+    static void end(HttpServerResponse response, Buffer body, BodyBudget budget) {
         if (body.length() <= PART_BYTES) {
             response.end(body);
             return;
         }
+        if (response.closed()) {
+            return;
+        }
+        var release = budget.take(body);
+        if (release.isEmpty()) {
+            response.headers().remove("content-encoding").remove("etag");
+            response.setStatusCode(503)
+                    .putHeader("retry-after", "1")
+                    .putHeader("content-type", "application/json")
+                    .end(
+                            "{\"message\":\"Cannot send the response: too many large responses are being sent. Retry in a moment.\"}\n");
+            return;
+        }
         response.putHeader("content-length", Integer.toString(body.length()));
-        var parts = new LargeBody(response, body);
+        var parts = new LargeBody(response, body, release.get());
         response.drainHandler(drained -> parts.send());
         parts.send();
     }
@@ -46,11 +71,18 @@ public final class LargeBody {
         int parts = 0;
         while (parts < PARTS_IN_TURN && sent < body.length() && !response.closed() && !response.writeQueueFull()) {
             int end = Math.min(body.length(), sent + PART_BYTES);
-            response.write(body.slice(sent, end));
+            boolean last = end == body.length();
+            // A closed connection fails its waiting writes. The response's own handlers belong to the router.
+            response.write(body.slice(sent, end)).onComplete(written -> {
+                if (last || written.failed()) {
+                    release.run();
+                }
+            });
             sent = end;
             parts++;
         }
         if (response.closed()) {
+            release.run();
             return;
         }
         if (sent == body.length()) {

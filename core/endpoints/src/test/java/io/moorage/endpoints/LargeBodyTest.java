@@ -2,6 +2,7 @@ package io.moorage.endpoints;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.testing.Await;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import java.util.Random;
@@ -26,6 +27,46 @@ class LargeBodyTest {
             assertThat(beside).asString().isEqualTo("ok");
             assertThat(large.headers().firstValueAsLong("content-length")).hasValue(body.length);
             assertThat(large.body().readAllBytes()).isEqualTo(body);
+        }
+    }
+
+    @Test
+    void shouldRejectALargeBodyWhileSlowReadersHoldTheBudgetUntilTheyFinishOrLeave() throws Exception {
+        // given
+        var budget = new BodyBudget(1 << 20);
+        var shared = Buffer.buffer(new byte[48 << 20]);
+        try (var served = new ServedRequests(
+                Vertx.vertx(),
+                request -> LargeBody.end(
+                        request.response().putHeader("etag", "1"),
+                        switch (request.path()) {
+                            case "/shared" -> shared;
+                            case "/own" -> Buffer.buffer(new byte[1 << 18]);
+                            default -> Buffer.buffer("ok");
+                        },
+                        budget))) {
+            var leaving = served.send(served.request("/shared"));
+            var finishing = served.send(served.request("/shared"));
+
+            // when
+            var rejected = served.send(served.request("/own"));
+
+            // then
+            assertThat(finishing.statusCode()).isEqualTo(200);
+            assertThat(rejected.statusCode()).isEqualTo(503);
+            assertThat(rejected.headers().map()).containsKey("retry-after").doesNotContainKey("etag");
+            assertThat(served.send(served.request("/small")).statusCode()).isEqualTo(200);
+
+            // when
+            assertThat(finishing.body().readAllBytes()).hasSize(shared.length());
+            assertThat(served.send(served.request("/own")).statusCode()).isEqualTo(503);
+            leaving.body().close();
+
+            // then
+            Await.until(
+                    "the budget is free",
+                    () -> served.send(served.request("/own")).statusCode(),
+                    status -> status == 200);
         }
     }
 }

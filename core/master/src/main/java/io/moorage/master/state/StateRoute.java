@@ -9,13 +9,20 @@ import io.moorage.master.server.Routes;
 import io.moorage.master.server.Sequence;
 import io.moorage.master.server.SharedRendering;
 import io.moorage.protocol.api.StateApi;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The whole state. One rendering serves everybody who asks between two turns; it is made on a worker, never on an event loop. */
 public final class StateRoute implements Feature {
+    /** Each tenant's body is built separately, and they must not fill the heap together. */
+    private static final int WORKERS = 2;
+
     private final SharedRendering rendering;
+    private @Nullable WorkerExecutor workers;
 
     /** Creates the route. The resources named in {@code excluded} count in nobody's share. */
     public StateRoute(Supplier<Published> latest, Set<String> excluded) {
@@ -28,7 +35,7 @@ public final class StateRoute implements Feature {
     }
 
     public void respond(RoutingContext context, Published published, Sight sight) {
-        context.vertx()
+        workers(context.vertx())
                 .executeBlocking(() -> rendering.of(published, sight), false)
                 .onSuccess(done -> LargeBody.end(
                         context.response()
@@ -39,5 +46,12 @@ public final class StateRoute implements Feature {
                                         Sequence.of(done.published()).toString()),
                         done.body()))
                 .onFailure(context::fail);
+    }
+
+    private synchronized WorkerExecutor workers(Vertx vertx) {
+        if (workers == null) {
+            workers = vertx.createSharedWorkerExecutor("state-bodies", WORKERS);
+        }
+        return workers;
     }
 }
