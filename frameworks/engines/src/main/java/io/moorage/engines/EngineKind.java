@@ -1,8 +1,10 @@
 package io.moorage.engines;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
 import io.moorage.api.TaskId;
+import io.moorage.api.scheduler.Response;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.engines.cluster.Cluster;
 import io.moorage.engines.cluster.Clusters;
@@ -10,12 +12,15 @@ import io.moorage.engines.cluster.Controller;
 import io.moorage.engines.cluster.PortProtection;
 import io.moorage.engines.model.ClusterReader;
 import io.moorage.engines.model.ClusterSpec;
+import io.moorage.engines.model.Variables;
 import io.moorage.engines.template.Templates;
 import io.moorage.framework.model.SharedLimit;
 import io.moorage.workload.Turn;
+import io.moorage.workload.http.Answer;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.JsonText;
+import io.moorage.workload.json.Parsed;
 import io.moorage.workload.json.Problems;
 import io.moorage.workload.kind.Change;
 import io.moorage.workload.kind.KindFormat;
@@ -32,11 +37,17 @@ import io.moorage.workload.volume.PersistentVolumes;
 import io.moorage.workload.volume.VolumeBinding;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The requests that create, change and remove clusters. */
-record EngineKind(Clusters clusters, Controller controller, Notifier notifier) implements WorkloadKind {
+/**
+ * The requests that create, change and remove clusters.
+ *
+ * @param warnings those of the current request
+ */
+record EngineKind(Clusters clusters, Controller controller, Notifier notifier, List<String> warnings)
+        implements WorkloadKind {
     static final int CLUSTERS_MAX = 1000;
     private static final int DEFINITION_CHARS_MAX = 128 * 1024;
 
@@ -115,7 +126,40 @@ record EngineKind(Clusters clusters, Controller controller, Notifier notifier) i
             return () -> {};
         }
         var cluster = admit(change, spec, template, definition.node());
+        warnOfRestart(change.id(), spec);
         return () -> clusters.put(cluster);
+    }
+
+    /** In the older syntax, a head learns the sizes of its workers only at its launch. */
+    private void warnOfRestart(String id, ClusterSpec changed) {
+        clusters.find(id)
+                .filter(stored -> stored.phase() == Cluster.Phase.ACTIVE && !stored.inFormat())
+                .map(clusters::spec)
+                .ifPresent(running -> changed.components().forEach((name, head) -> {
+                    var before = running.components().get(name);
+                    if (before != null
+                            && before.digest().equals(head.digest())
+                            && clusters.first(id, before).isPresent()
+                            && !Variables.demandedSizes(running, before)
+                                    .equals(Variables.demandedSizes(changed, head))) {
+                        warnings.add(
+                                "This change of the workers restarts '%s' of engine '%s', which can lose running jobs. With 'moorage: 1', it keeps running; see 'moor convert'."
+                                        .formatted(name, id));
+                    }
+                }));
+    }
+
+    /** Adds the warnings of the current request to its response. The older syntax has no other place for them. */
+    Response withWarnings(Response response) {
+        var all = List.copyOf(warnings);
+        warnings.clear();
+        if (all.isEmpty()
+                || response.status() >= 300
+                || !(JsonText.parse(response.body().toUtf8()) instanceof Parsed.Document(ObjectNode json))) {
+            return response;
+        }
+        all.forEach(json.putArray("warnings")::add);
+        return Answer.json(response.status(), json);
     }
 
     static void checkSize(JsonNode definition, String fetchField) {
@@ -234,10 +278,11 @@ record EngineKind(Clusters clusters, Controller controller, Notifier notifier) i
         }
         var scaled = cluster.withCount(clusters.spec(cluster).component(component), count);
         var problems = new Problems(Dialect.NATIVE);
-        ClusterReader.read(scaled.template(), scaled.definition(), problems);
+        var spec = ClusterReader.read(scaled.template(), scaled.definition(), problems);
         if (!problems.all().isEmpty()) {
             throw new RejectedException(422, problems.all().getFirst().message());
         }
+        warnOfRestart(change.id(), spec);
         clusters.put(scaled);
         if (change.force()) {
             controller.skipDrain(change.turn(), scaled, component);

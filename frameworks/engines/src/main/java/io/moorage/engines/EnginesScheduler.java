@@ -19,6 +19,7 @@ import io.moorage.workload.spec.HomeRegion;
 import io.moorage.workload.spec.TaskSpec;
 import io.moorage.workload.volume.VolumeRoutes;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -37,7 +38,7 @@ final class EnginesScheduler extends BundledScheduler {
         super("engines");
         clusters = new Clusters(correctedState(start, Clusters.TIMES));
         controller = new Controller(clusters, framework, HomeRegion.of(start), ReleaseDefaults.of(start));
-        kind = new EngineKind(clusters, controller, new Notifier());
+        kind = new EngineKind(clusters, controller, new Notifier(), new ArrayList<>());
         addParticipant(kind.notifier().start(start, kind::observe));
     }
 
@@ -63,7 +64,7 @@ final class EnginesScheduler extends BundledScheduler {
         }
         return request.path().equals(RecordRoutes.PATH)
                 ? new RecordRoutes(clusters, turn).answer(request)
-                : KindRoutes.answer(kind, turn, request);
+                : kind.withWarnings(KindRoutes.answer(kind, turn, request));
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.moorage.testkit.SchedulerHost;
 import io.moorage.testkit.SimTask;
 import java.time.Duration;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -243,5 +244,28 @@ class ChangingWorkersTest {
         assertThat(cluster.leaving())
                 .hasSize(3)
                 .allSatisfy(task -> assertThat(cluster.gracePeriod(task)).contains(Duration.ofSeconds(10)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ray,head,cpus,true", "dask,scheduler,cpus,true", "ray,head,count,false"})
+    void shouldWarnInTheOlderSyntaxExactlyIfAChangeOfWorkersRestartsTheHead(
+            String template, String head, String field, boolean restarts) {
+        var definition = "{'id': 'c', 'template': '%s', 'components': {'worker': {%s}}}";
+        assertThat(host.request("POST", EngineHost.PATH, definition.formatted(template, ""))
+                        .body()
+                        .toUtf8())
+                .doesNotContain("warnings");
+        engine.converge();
+        var before = engine.task(head + "-0");
+        var changed = definition.formatted(template, "'%s': 2".formatted(field));
+
+        var preview = host.request("POST", EngineHost.PATH + "?dryRun=true", changed);
+        var response = host.request("POST", EngineHost.PATH, changed);
+        engine.converge();
+
+        assertThat(response.status()).isEqualTo(200);
+        assertThat(before.killWanted()).isEqualTo(restarts);
+        assertThat(Stream.of(preview, response))
+                .allMatch(one -> one.body().toUtf8().contains("restarts '%s'".formatted(head)) == restarts);
     }
 }

@@ -8,7 +8,9 @@ import io.moorage.cli.volumes.VolumeCommands;
 import io.moorage.cli.workload.definition.Definition;
 import io.moorage.cli.workload.definition.PassedVariables;
 import io.moorage.cli.workload.definition.Rejections;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 
 /** Submits a definition that names its {@code kind} to the plugin that serves the kind. */
 public final class KindRun implements Submission {
@@ -19,6 +21,7 @@ public final class KindRun implements Submission {
     private final VolumeCommands volumes;
     private final boolean needsSibling;
     private final RunHooks hooks;
+    private final Set<String> warned = new HashSet<>();
     private String id;
 
     /** Whether the workload was absent before the first attempt to submit it. */
@@ -118,6 +121,7 @@ public final class KindRun implements Submission {
                         "Fix the error above and retry.")
                 .json();
         id = result.path("id").asText(id);
+        Json.texts(result.path("warnings")).stream().filter(warned::add).forEach(verb::warn);
         return result;
     }
 }

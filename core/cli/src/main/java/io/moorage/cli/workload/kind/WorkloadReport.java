@@ -150,6 +150,7 @@ public class WorkloadReport implements Workload {
     public void scale(Verb verb, Optional<String> component, int count, ChangeOptions options)
             throws InterruptedException {
         var result = client.scale(id(), component, count, options.force());
+        Json.texts(result.path("warnings")).forEach(verb::warn);
         verb.say("Scaled %s of %s to %d.".formatted(result.path("component").asText(), label(), count));
         var after = options.detach()
                 ? client.get(id())
