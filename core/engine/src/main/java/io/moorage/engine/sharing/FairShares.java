@@ -2,6 +2,7 @@ package io.moorage.engine.sharing;
 
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Quota;
+import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.Value.Scalar;
 import io.moorage.api.demand.Demand;
@@ -316,6 +317,12 @@ public final class FairShares {
     /** Returns the dominant share to which they are entitled, from 0 to 1. */
     public double fair(Role role) {
         return Optional.ofNullable(roles.get(role)).map(node -> node.fair).orElse(0.0);
+    }
+
+    /** Returns whether one more task would put the role above its share. */
+    public boolean exceededBy(Role role, Resources task) {
+        var node = roles.get(role);
+        return node != null && ratio(node, axes.regular(task)) > 1 + TOLERANCE;
     }
 
     /** Changes what a claimant uses, without changing the entitlements. */

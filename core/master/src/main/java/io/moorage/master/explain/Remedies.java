@@ -6,6 +6,7 @@ import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.demand.Demand;
+import io.moorage.api.demand.SharingLabels;
 import io.moorage.api.machine.SupplyNote;
 import io.moorage.engine.EngineConfig;
 import io.moorage.engine.explain.Amounts;
@@ -239,7 +240,7 @@ public final class Remedies {
         if (remedy.isEmpty() || (remedy.get().kind() == Remedy.Kind.BLOCKED && fitsForeignHold(work))) {
             return undecided(work);
         }
-        return switch (remedy.get().kind()) {
+        var cause = switch (remedy.get().kind()) {
             case FITS -> cause("Free resources suffice, so the master is offering them.", "");
             case HOLDING -> cause(held(work) + start(remedy.get()), "");
             case RELEASING ->
@@ -272,6 +273,33 @@ public final class Remedies {
                                         demand.role().value(), percent(shares().fair(demand.role())), inTheWay(work)),
                         "Raise its weight with 'moor weight set', or add capacity.");
         };
+        return remedy.get().kind() == Remedy.Kind.BLOCKED && exceedsShare(work) ? aboveShare(demand, cause) : cause;
+    }
+
+    /** Only a job gets a turn above its share, because only a job returns the resources. */
+    private boolean exceedsShare(Reported work) {
+        var demand = work.demand();
+        boolean finite = demand.timeLimit().isPresent()
+                || state.live()
+                        .framework(work.frameworkId())
+                        .filter(framework -> Boolean.parseBoolean(
+                                framework.info().profile().labels().get(SharingLabels.FINITE)))
+                        .isPresent();
+        return !finite
+                && obstacles.tasks(demand).stream()
+                        .anyMatch(task -> !task.role().equals(demand.role()))
+                && shares().exceededBy(demand.role(), demand.shapes().getFirst().resources());
+    }
+
+    private Cause aboveShare(Demand demand, Cause blocked) {
+        var role = demand.role().value();
+        return cause(
+                blocked.message()
+                        + " The next task would put role '%s' above its fair share, %s of the cluster, so engines need not shrink for it."
+                                .formatted(role, percent(shares().fair(demand.role()))),
+                sight.flags()
+                        ? "Make the task smaller, or raise the role's weight with 'moor weight set'. " + blocked.fix()
+                        : "Make the task smaller, or ask an operator for a higher weight.");
     }
 
     private Cause undecided(Reported work) {
@@ -280,7 +308,10 @@ public final class Remedies {
             return cause("The tasks are delayed until %s.".formatted(seconds(demand.since())), "");
         }
         if (demand.revocable()) {
-            return cause("The tasks wait for idle resources. No regular task is stopped for revocable work.", "");
+            return cause(
+                    "The tasks wait for idle resources. No regular task is stopped for revocable work. "
+                            + RevocableRemedies.OVERTAKEN,
+                    RevocableRemedies.USE_REGULAR);
         }
         var inTheWay = inTheWay(work);
         var gapEnd = foreignHold(work)

@@ -15,6 +15,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Explains revocable work that waits for the revocable tasks of other roles. One instance serves one request. */
 final class RevocableRemedies {
+    /** Idle resources come and go with the regular tasks' use, so a hold could waste them without ever collecting enough. */
+    static final String OVERTAKEN =
+            "Idle resources are not held, so smaller revocable tasks can overtake this work, whatever its priority.";
+
+    static final String USE_REGULAR = "To keep its place, submit it without 'revocable'.";
+
     private static final double TOLERANCE = 1e-6;
 
     private final Obstacles obstacles;
@@ -65,14 +71,15 @@ final class RevocableRemedies {
         var tasks = obstacles.revocableTasks(demand);
         return new Cause(
                 Cause.Type.SHARING,
-                "The idle resources of %s are in use by %s. Role '%s' has %d%% of the cluster as revocable resources, and its fair share is %d%%."
+                "The idle resources of %s are in use by %s. Role '%s' has %d%% of the cluster as revocable resources, and its fair share is %d%%. %s"
                         .formatted(
                                 agentName.apply(tasks.getFirst().agentId()),
                                 obstacles.name(tasks),
                                 demand.role().value(),
                                 Math.round(shares().used(demand.role()) * 100),
-                                Math.round(shares().fair(demand.role()) * 100)),
-                fix(kind));
+                                Math.round(shares().fair(demand.role()) * 100),
+                                OVERTAKEN),
+                USE_REGULAR + " " + fix(kind));
     }
 
     private String fix(Remedy.Kind kind) {

@@ -270,6 +270,33 @@ class RemediesTest {
                 .endsWith("More may follow for its other tasks.");
     }
 
+    @Test
+    void shouldNameTheWeightThatLetsALargeServicePastAnEngine() {
+        pool.team("ray").submit("workers", 1, 8).elasticAbove(0);
+        pool.run(1);
+        var service = pool.team("web").submit("new", 4, 1);
+        pool.run(200);
+        assertThat(service.starts()).isEmpty();
+        assertThat(text("new", Sight.ALL)).contains("role 'web' above its fair share, 50%", "moor weight set");
+        assertThat(text("new", TENANT)).contains("above its fair share", "ask an operator for a higher weight");
+
+        pool.weight("web", 100);
+        pool.run(30);
+
+        assertThat(service.starts()).hasSize(1);
+    }
+
+    @Test
+    void shouldSayThatRevocableWorkCanBeOvertakenAndHowToAvoidThat() {
+        var batch = pool.batch("batch");
+        batch.submit("small", 1, 3).revocable();
+        pool.run(1);
+        batch.submit("large", 4, 1).revocable();
+        pool.run(30);
+
+        assertThat(text("large", Sight.ALL)).contains("can overtake this work", "without 'revocable'");
+    }
+
     private void blockBehindAnotherRole() {
         pool.team("spark").submit("old", 1, 4);
         pool.run(1);
