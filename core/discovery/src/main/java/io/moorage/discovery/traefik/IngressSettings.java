@@ -13,6 +13,8 @@ import java.util.Set;
  * @param servicePorts the ports to open on the host of {@code http}
  * @param groups the groups to serve; empty for all services
  * @param drain the longest time for which the ingress delays the stop of an instance, or its own
+ * @param publicHttpPort the port in URLs, which differs from that of {@code http} behind a port mapping
+ * @param publicHttpsPort the port in URLs and redirects
  */
 public record IngressSettings(
         String program,
@@ -21,7 +23,9 @@ public record IngressSettings(
         InetSocketAddress https,
         Set<Integer> servicePorts,
         Set<String> groups,
-        Duration drain) {
+        Duration drain,
+        int publicHttpPort,
+        int publicHttpsPort) {
 
     /** Returns whether the operator has configured the certificate resolver {@code acme}. */
     boolean hasAcme() {

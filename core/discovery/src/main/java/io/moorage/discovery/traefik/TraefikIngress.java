@@ -77,8 +77,8 @@ public final class TraefikIngress implements AutoCloseable {
         var masters = clients.get();
         registration = new Registration(masters);
         ports = Registration.description(
-                settings.http().getPort(),
-                settings.https().getPort(),
+                settings.publicHttpPort(),
+                settings.publicHttpsPort(),
                 settings.groups(),
                 Set.copyOf(settings.servicePorts())::contains);
         catalog = new Catalog<>(masters, "&view=ingress", PublishedService.class);
@@ -213,7 +213,7 @@ public final class TraefikIngress implements AutoCloseable {
                 routes,
                 certificates.served(),
                 settings.hasAcme() ? acme.ordering(Instant.now()) : Set.of(),
-                settings.https().getPort(),
+                settings.publicHttpsPort(),
                 new DynamicConfig.Automatic(automatic, open.challenges(), endpoint.url(), settings.takesChallenges()));
         if (!config.equals(Optional.of(next))) {
             withdrawals.update(routes, ++version, System.nanoTime());

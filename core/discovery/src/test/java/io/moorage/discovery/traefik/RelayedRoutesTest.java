@@ -29,7 +29,7 @@ class RelayedRoutesTest {
     private static final Scale SCALE = new Scale(1, 5, 60, true, 0, List.of());
     private static final InetSocketAddress ANY = new InetSocketAddress(0);
     private static final IngressSettings SETTINGS =
-            new IngressSettings("traefik", Map.of(), ANY, ANY, Set.of(7000), Set.of(), Duration.ofSeconds(30));
+            new IngressSettings("traefik", Map.of(), ANY, ANY, Set.of(7000), Set.of(), Duration.ofSeconds(30), 80, 443);
 
     private final FakeMasters masters = new FakeMasters();
     private final Poller routes = new Poller("routes");

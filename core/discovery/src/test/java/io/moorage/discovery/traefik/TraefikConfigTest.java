@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TraefikConfigTest {
     private static final InetSocketAddress ANY = InetSocketAddress.createUnresolved("127.0.0.1", 443);
     private static final IngressSettings SETTINGS =
-            new IngressSettings("traefik", Map.of(), ANY, ANY, Set.of(7000), Set.of(), Duration.ofSeconds(60));
+            new IngressSettings("traefik", Map.of(), ANY, ANY, Set.of(7000), Set.of(), Duration.ofSeconds(60), 80, 443);
     private static final Backend ONE = new Backend("one", "127.0.0.1", 31_000, 1);
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
 

@@ -31,6 +31,7 @@ public final class IngressVerb extends BalancerVerb {
     private static final int SERVICE_PORTS_MAX = 200;
 
     private static final int SERVING_SECONDS_MAX = 60;
+    private static final Pattern TWO_PORTS = Pattern.compile("([1-9]\\d{0,4}),([1-9]\\d{0,4})");
     private static final Pattern RANGE = Pattern.compile("([1-9]\\d{0,4})(?:-(\\d{1,5}))?");
 
     @Option(names = "--traefik", paramLabel = "PROGRAM", description = "Traefik's path (default: ${DEFAULT-VALUE})")
@@ -51,6 +52,13 @@ public final class IngressVerb extends BalancerVerb {
             split = ",",
             description = "service ports to open (default: none)")
     private List<String> servicePorts = List.of();
+
+    @Option(
+            names = "--public-ports",
+            paramLabel = "HTTP,HTTPS",
+            description =
+                    "ports for URLs and redirects behind a port mapping, such as 80,443 (default: the listening ports)")
+    private String publicPorts = "";
 
     public IngressVerb(Surroundings surroundings) {
         super(surroundings);
@@ -94,14 +102,29 @@ public final class IngressVerb extends BalancerVerb {
     }
 
     IngressSettings settings() {
+        var plain = address(http, "--http");
+        var secure = address(https, "--https");
         return new IngressSettings(
                 program,
                 surroundings().environment(),
-                address(http, "--http"),
-                address(https, "--https"),
+                plain,
+                secure,
                 ports(),
                 groups,
-                drainTimeout());
+                drainTimeout(),
+                publicPorts.isEmpty() ? plain.getPort() : publicPort(1),
+                publicPorts.isEmpty() ? secure.getPort() : publicPort(2));
+    }
+
+    private int publicPort(int position) {
+        var match = TWO_PORTS.matcher(publicPorts);
+        if (!match.matches() || Integer.parseInt(match.group(position)) > PORT_MAX) {
+            throw FailedException.usage(
+                    "Invalid value for --public-ports: '%s'.".formatted(publicPorts),
+                    "Expected the ports for HTTP and HTTPS.",
+                    "Example: 80,443");
+        }
+        return Integer.parseInt(match.group(position));
     }
 
     private static InetSocketAddress address(String text, String flag) {
