@@ -47,8 +47,9 @@ final class NamedVolumeOptions {
 
     @Option(
             names = "--force",
-            description = "for recover: replace data that is still available; its agent keeps a copy")
-    private boolean force;
+            description =
+                    "for recover: replace data that is still available; its agent keeps a copy. For destroy: even if it is lost or unreachable")
+    boolean force;
 
     @Option(
             names = {"--no-wait", "--detach"},
@@ -82,8 +83,11 @@ final class NamedVolumeOptions {
 
     /** Returns why a flag does not apply. Ignoring one could make 'destroy --snapshot ID' destroy the volume. */
     Optional<String> misuse(String action) {
-        if (!action.equals("recover") && (snapshot.isPresent() || empty || copyOn.isPresent() || force)) {
-            return Optional.of("--snapshot, --empty, --copy-on and --force apply only to 'recover NAME'.");
+        if (!action.equals("recover") && (snapshot.isPresent() || empty || copyOn.isPresent())) {
+            return Optional.of("--snapshot, --empty and --copy-on apply only to 'recover NAME'.");
+        }
+        if (force && !List.of("recover", "destroy").contains(action)) {
+            return Optional.of("--force applies only to 'recover NAME' and 'destroy NAME'.");
         }
         if (from.isPresent() && !action.equals("create")) {
             return Optional.of("--from applies only to 'create NAME'.");

@@ -168,7 +168,7 @@ public final class VolumeVerb extends AskingVerb {
             case snapshots -> volume.get().snapshots();
             case move -> volume.get().move(named.agent);
             case recover -> volume.get().recover(named.recoverRequest());
-            case destroy -> volume.get().destroy();
+            case destroy -> volume.get().destroy(named.force);
             case restore -> volume.get().restore();
             default -> {
                 return false;

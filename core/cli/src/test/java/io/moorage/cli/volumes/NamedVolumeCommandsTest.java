@@ -83,6 +83,18 @@ class NamedVolumeCommandsTest {
         assertThat(master.requests()).allMatch(request -> request.startsWith("GET"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"lost", "unreachable"})
+    void shouldDestroyAVolumeThatAWorkloadMayWaitForOnlyByForce(String status) {
+        states("'status':'%s','workloads':[{'id':'/shop/db'}]".formatted(status));
+        answer("GET", "lists/volumes", "{'total':0,'items':[]}");
+
+        assertFails(
+                1, "would start with an empty volume. It was last mounted by '/shop/db'", "volume", "destroy", "db");
+        assertThat(master.requests()).allMatch(request -> request.startsWith("GET"));
+        assertThat(terminal.run("volume", "destroy", "db", "--force").output()).contains("Destroyed volume 'db'");
+    }
+
     @Test
     void shouldChangeNothingOnAnOlderMaster() {
         assertFails(1, "release 0.5", "drain", "one", "--dry-run", "--mark-gone");

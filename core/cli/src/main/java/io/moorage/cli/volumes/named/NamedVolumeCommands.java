@@ -16,7 +16,9 @@ import io.moorage.protocol.api.NamedVolumeApi.VolumeResizeRequest;
 import io.moorage.protocol.json.RecordWriter;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The commands for one named volume. Their JSON output is the volume afterwards.
@@ -104,7 +106,25 @@ public record NamedVolumeCommands(Verb verb, NamedVolumeClient client, Optional<
                 .ifPresent(volume -> verb.say("Recovered volume '%s'%s.".formatted(volume.name(), where(volume))));
     }
 
-    public void destroy() {
+    public void destroy(boolean force) {
+        var volume = client.read().volume();
+        // The master rejects the request for a workload that waits, but can tell that only while the agent is
+        // connected.
+        if (!force
+                && !volume.workloads().isEmpty()
+                && Set.of("lost", "unreachable").contains(volume.status())) {
+            throw FailedException.refused(
+                    "Cannot destroy volume '%s'.".formatted(client.name()),
+                    "It is %s, and a workload that waits for it would start with an empty volume. It was last mounted by %s."
+                            .formatted(
+                                    volume.status(),
+                                    volume.workloads().stream()
+                                            .map(user -> "'" + user.id() + "'")
+                                            .distinct()
+                                            .collect(Collectors.joining(", "))),
+                    "To keep the data, run '%s'. To destroy it anyway, add --force."
+                            .formatted(client.command("recover")));
+        }
         client.change(NamedVolumeApi.DESTROY_NAMED_VOLUME, new Empty());
         verb.say("Destroyed volume '%s'.".formatted(client.name()));
         client.find()
