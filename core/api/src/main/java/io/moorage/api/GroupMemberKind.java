@@ -24,6 +24,14 @@ public enum GroupMemberKind {
     /** The task label whose value is a {@link #labelValue}. */
     public static final String LABEL = "moorage.group.kind";
 
+    /**
+     * The task label that, with the value {@code true}, makes a {@link #SIDECAR} start first. The other members, including init
+     * tasks, wait until its process has started. Agents before 0.5 ignore it.
+     *
+     * @since 0.5
+     */
+    public static final String FIRST_LABEL = "moorage.group.first";
+
     /** The capability that an agent needs for {@link #INIT} and {@link #SIDECAR}. */
     public static final String CAPABILITY = "group-lifecycle";
 

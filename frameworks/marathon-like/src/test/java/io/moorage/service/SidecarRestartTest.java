@@ -88,6 +88,30 @@ class SidecarRestartTest {
                 .containsExactly(2);
     }
 
+    @Test
+    void shouldRunASidecarThatStartsFirstBesideTheInitContainersAndKeepIt() {
+        var answer = cluster.put(ROUTE, """
+            {"moorage": 1, "kind": "service", "id": "q", "containers": {
+              "app": {"command": "app"}, "migrate": {"kind": "init", "command": "migrate"},
+              "proxy": {"kind": "sidecar", "start": "first", "command": "proxy"}}}""");
+        assertThat(answer.status()).as(answer.body()).isEqualTo(201);
+        cluster.advance(Duration.ofSeconds(20));
+        var proxy = task("proxy").orElseThrow();
+        assertThat(task("app")).isEmpty();
+
+        cluster.restartMaster();
+        cluster.exit(task("migrate").orElseThrow(), 0);
+        cluster.advance(Duration.ofMinutes(1));
+
+        assertThat(task("app")).isPresent();
+        assertThat(task("proxy")).contains(proxy);
+        assertThat(cluster.get("/v2/deployments").json()).isEmpty();
+        assertThat(cluster.get(ROUTE + "/q?view=definition").body()).contains("\"start\":\"first\"");
+        assertThat(cluster.put(ROUTE, POD.formatted("x", ", \"start\": \"first\", \"restart\": \"instance\""))
+                        .body())
+                .contains("must restart alone");
+    }
+
     private void crash(String command, int seconds) {
         for (int i = 0; i < seconds; i++) {
             task(command).ifPresent(task -> cluster.exit(task, 1));

@@ -86,10 +86,11 @@ final class ExecutorLifecycle {
             case ContainerEvent.Progress progress ->
                 executor.ifPresent(known -> known.progressed(turn, progress.message(), progressDue(turn, progress)));
             case ContainerEvent.Started started -> {
+                var before = task(turn, id);
                 executor.ifPresentOrElse(
                         known -> known.started(turn, started),
                         () -> turn.order(new AgentOutput.Signal(id, SignalNames.SIGKILL)));
-                task(turn, id).ifPresent(member -> groups.releaseNetwork(turn, member));
+                before.ifPresent(member -> groups.started(turn, member));
             }
             case ContainerEvent.Exited exited -> {
                 exited.reason()

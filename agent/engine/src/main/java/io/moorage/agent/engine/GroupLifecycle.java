@@ -18,7 +18,7 @@ import java.util.Optional;
  * The order in which the members of a task group start and stop.
  *
  * <pre>
- * init, one at a time -> main and sidecars -> main terminated -> sidecars stopped
+ * sidecars that start first -> init, one at a time -> main and other sidecars -> main terminated -> sidecars stopped
  * </pre>
  */
 final class GroupLifecycle {
@@ -36,12 +36,20 @@ final class GroupLifecycle {
         this.lifecycle = lifecycle;
     }
 
-    /** Launches those of the journalled members that wait for no init container. */
+    /** Launches those of the journalled members that wait for no other. */
     void launch(Turn turn, List<HeldTask> members) {
         for (var member : members) {
             if (TaskGroups.isWaiting(turn.image(), member)) {
                 // Schedulers give up on a task that stays in TASK_STAGING.
-                executor(turn, member).progressed(turn, "Waiting for init containers.", false);
+                executor(turn, member)
+                        .progressed(
+                                turn,
+                                TaskGroups.awaited(turn.image(), member)
+                                                .filter(TaskGroups::startsFirst)
+                                                .isPresent()
+                                        ? "Waiting for sidecars."
+                                        : "Waiting for init containers.",
+                                false);
             } else {
                 turn.order(new AgentOutput.Launch(member.container().orElseThrow()));
             }
@@ -50,12 +58,12 @@ final class GroupLifecycle {
 
     /** Stops the members that must terminate before this one, and returns whether there are any. */
     boolean stopOthersFirst(Turn turn, HeldTask task, Optional<Duration> gracePeriod) {
-        var init = TaskGroups.awaitedInit(turn.image(), task);
-        if (init.isPresent()) {
-            lifecycle.stop(turn, init.get().containerId(), Optional.empty());
+        var awaited = TaskGroups.awaited(turn.image(), task);
+        if (awaited.isPresent()) {
+            lifecycle.stop(turn, awaited.get().containerId(), Optional.empty());
             return true;
         }
-        if (!TaskGroups.isNeededSidecar(turn.image(), task)) {
+        if (TaskGroups.isAwaitedSidecar(task) || !TaskGroups.isNeededSidecar(turn.image(), task)) {
             return false;
         }
         mains(turn, task).forEach(main -> lifecycle.stop(turn, main.containerId(), Optional.empty()));
@@ -82,8 +90,22 @@ final class GroupLifecycle {
         }
     }
 
+    /** @param task the task before its start */
+    void started(Turn turn, HeldTask task) {
+        releaseNetwork(turn, task);
+        if (!TaskGroups.isAwaitedSidecar(task)) {
+            return;
+        }
+        var members = TaskGroups.members(turn, task);
+        if (members.stream().anyMatch(member -> member.killDeadline().isPresent())) {
+            cancel(turn, members, "Sidecar '%s' was killed.".formatted(task.name()), true);
+        } else {
+            launch(turn, later(members));
+        }
+    }
+
     /** Removes the init container that has kept the network for a member, which no longer needs it. */
-    void releaseNetwork(Turn turn, HeldTask member) {
+    private void releaseNetwork(Turn turn, HeldTask member) {
         if (!member.group().isEmpty()) {
             Optional.ofNullable(networkKeepers.remove(groupKey(member)))
                     .ifPresent(id -> turn.order(new AgentOutput.Remove(id)));
@@ -111,9 +133,21 @@ final class GroupLifecycle {
             turn.order(new AgentOutput.Remove(task.containerId()));
         }
         if (init && finished) {
-            launch(turn, rest);
+            launch(turn, later(rest));
         } else if (init) {
-            cancel(turn, task, status, rest);
+            cancel(
+                    turn,
+                    rest,
+                    failure(status).orElse("Init container '%s' was killed.".formatted(task.name())),
+                    wasKilled(task));
+        } else if (TaskGroups.isAwaitedSidecar(task)) {
+            cancel(
+                    turn,
+                    rest,
+                    "Sidecar '%s' did not start. %s"
+                            .formatted(task.name(), failure(status).orElse(""))
+                            .strip(),
+                    wasKilled(task));
         } else if (task.kind() == GroupMemberKind.MAIN && mains(turn, task).isEmpty()) {
             rest.forEach(sidecar -> stopSidecar(turn, sidecar));
         } else if (!finished) {
@@ -122,17 +156,29 @@ final class GroupLifecycle {
     }
 
     /** Each waiting member repeats the cause, because a scheduler may receive its status before that of the init container. */
-    private void cancel(Turn turn, HeldTask init, Optional<TaskStatus> status, List<HeldTask> waiting) {
-        boolean killed = init.killDeadline().isPresent() && init.timeRanOut().isEmpty();
-        var cause = status.filter(last -> last.state() == TaskState.TASK_FAILED)
-                .map(TaskStatus::message)
-                .orElse("Init container '%s' was killed.".formatted(init.name()));
-        for (var member : waiting) {
+    private void cancel(Turn turn, List<HeldTask> members, String cause, boolean killed) {
+        for (var member : later(members)) {
             if (killed) {
                 turn.journal(executor(turn, member).stopping(turn.now()));
             }
             executor(turn, member).cancelled(turn, cause);
         }
+        members.stream().filter(TaskGroups::startsFirst).forEach(sidecar -> stopSidecar(turn, sidecar));
+    }
+
+    /** Returns the members that are not launched at once. */
+    private static List<HeldTask> later(List<HeldTask> members) {
+        return members.stream()
+                .filter(member -> !TaskGroups.startsFirst(member))
+                .toList();
+    }
+
+    private static boolean wasKilled(HeldTask task) {
+        return task.killDeadline().isPresent() && task.timeRanOut().isEmpty();
+    }
+
+    private static Optional<String> failure(Optional<TaskStatus> status) {
+        return status.filter(last -> last.state() == TaskState.TASK_FAILED).map(TaskStatus::message);
     }
 
     private void stopSidecar(Turn turn, HeldTask sidecar) {

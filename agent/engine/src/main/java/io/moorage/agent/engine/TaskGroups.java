@@ -14,16 +14,34 @@ final class TaskGroups {
         return members(turn.image(), held).toList();
     }
 
-    /** Returns the running init container that a task waits for. No runtime knows a waiting task's container. */
-    static Optional<HeldTask> awaitedInit(AgentImage image, HeldTask held) {
+    /** Returns the starting sidecar or running init container that a task waits for. No runtime knows a waiting task's container. */
+    static Optional<HeldTask> awaited(AgentImage image, HeldTask held) {
+        if (startsFirst(held)) {
+            return Optional.empty();
+        }
         return members(image, held)
-                .filter(member -> member.kind() == GroupMemberKind.INIT)
+                .filter(TaskGroups::isAwaitedSidecar)
                 .findFirst()
-                .filter(init -> !init.key().equals(held.key()));
+                .or(() -> members(image, held)
+                        .filter(member -> member.kind() == GroupMemberKind.INIT)
+                        .findFirst()
+                        .filter(init -> !init.key().equals(held.key())));
+    }
+
+    static boolean startsFirst(HeldTask held) {
+        return held.kind() == GroupMemberKind.SIDECAR
+                && held.task()
+                        .filter(task -> "true".equals(task.labels().get(GroupMemberKind.FIRST_LABEL)))
+                        .isPresent();
+    }
+
+    /** Returns whether a task is a sidecar that starts first, and has never started. */
+    static boolean isAwaitedSidecar(HeldTask held) {
+        return startsFirst(held) && held.pid().isEmpty() && held.restart().isEmpty();
     }
 
     static boolean isWaiting(AgentImage image, HeldTask held) {
-        return awaitedInit(image, held).isPresent();
+        return awaited(image, held).isPresent();
     }
 
     /** Returns whether a task is a sidecar that must keep running for other members. */

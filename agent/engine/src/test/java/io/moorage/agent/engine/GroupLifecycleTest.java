@@ -257,6 +257,69 @@ class GroupLifecycleTest {
                 .containsExactly("remove sidecar1", "signal15 main1");
     }
 
+    @Test
+    void shouldStartInitContainersOnceTheFirstSidecarsRunAndLaunchEachMemberOnce() {
+        restartsAlone = true;
+        assertThat(orders(launch("init1", "main1", "first1", "first2", "sidecar1")))
+                .containsExactly("launch first1", "launch first2");
+        assertThat(orders(agent.started("first1"))).isEmpty();
+        assertThat(orders(agent.restart("boot-1"))).containsExactly("recover first1", "recover first2");
+        assertThat(orders(agent.started("first2"))).containsExactly("launch init1");
+        agent.restart("boot-1");
+        assertThat(orders(agent.started("first2"))).isEmpty();
+
+        assertThat(orders(agent.exited("first1", new ExitStatus.Exited(1)))).containsExactly("remove first1");
+        assertThat(orders(agent.after(Duration.ofSeconds(1)))).containsExactly("launch first1");
+        assertThat(orders(agent.started("first1"))).isEmpty();
+
+        assertThat(orders(agent.exited("init1", SUCCESS)))
+                .containsExactly("remove init1", "launch main1", "launch sidecar1");
+    }
+
+    @Test
+    void shouldStopAFirstSidecarWhenAnInitContainerFails() {
+        launch("first1", "init1", "main1");
+        agent.started("first1");
+
+        assertThat(orders(agent.exited("init1", new ExitStatus.Exited(3))))
+                .containsExactly("remove init1", "signal15 first1");
+        assertThat(last("main1").state()).isEqualTo(TaskState.TASK_FAILED);
+        agent.exited("first1", SUCCESS);
+        assertThat(agent.engine.image().used()).isEqualTo(Resources.NONE);
+    }
+
+    @Test
+    void shouldFailTheWaitingMembersIfAFirstSidecarNeverStarts() {
+        launch("first1", "first2", "init1", "main1");
+        agent.started("first2");
+
+        assertThat(orders(agent.handle(new AgentInput.Container(
+                        new ContainerEvent.Failed(agent.container("first1"), "No such image.")))))
+                .containsExactly("remove first1", "signal15 first2");
+        assertThat(last("main1").message()).contains("Sidecar 'first1' did not start.", "No such image.");
+    }
+
+    @Test
+    void shouldLaunchNothingIfTheGroupIsKilledWhileAFirstSidecarStarts() {
+        launch("first1", "init1", "main1");
+        agent.kill("main1");
+        agent.restart("boot-1");
+
+        assertThat(orders(agent.started("first1"))).containsExactly("signal15 first1");
+        agent.exited("first1", SUCCESS);
+        assertThat(names).allMatch(name -> agent.held(name).state() == TaskState.TASK_KILLED);
+    }
+
+    @Test
+    void shouldStopAFirstSidecarAfterTheInitContainerThatUsesIt() {
+        launch("first1", "init1", "main1");
+        agent.started("first1");
+        agent.started("init1");
+
+        assertThat(orders(agent.kill("first1"))).containsExactly("signal15 init1");
+        assertThat(orders(agent.exited("init1", SUCCESS))).containsExactly("remove init1", "signal15 first1");
+    }
+
     private void runWithRestarts() {
         restartsAlone = true;
         run("main1", "sidecar1");
@@ -286,7 +349,9 @@ class GroupLifecycleTest {
                         .group(names.stream().map(TaskId::new).toList())
                         .labels(new TreeMap<>(Map.of(
                                 GroupMemberKind.LABEL,
-                                name.replaceAll("\\d", ""),
+                                name.replaceAll("\\d", "").replace("first", "sidecar"),
+                                GroupMemberKind.FIRST_LABEL,
+                                String.valueOf(name.startsWith("first")),
                                 DrainConfig.LAST_LABEL,
                                 String.valueOf(drainedLast))))
                         .build())

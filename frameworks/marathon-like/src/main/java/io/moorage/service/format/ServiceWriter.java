@@ -152,6 +152,9 @@ public final class ServiceWriter {
                 own.put("timeout", container.timeLimit().map(Units::text).orElse("never"));
             } else if (container.kind() == GroupMemberKind.SIDECAR) {
                 own.put("restart", container.restartsAlone() ? "alone" : "instance");
+                if (container.startsFirst()) {
+                    own.put("start", "first");
+                }
             }
             if (!container.task().labels().equals(app.labels())) {
                 lost.add("'containers.labels': all containers have the service's labels.");

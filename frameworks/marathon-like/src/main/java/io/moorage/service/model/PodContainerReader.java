@@ -70,6 +70,7 @@ final class PodContainerReader {
                         endpoints.indicesOf(container),
                         directories,
                         Optional.empty(),
+                        false,
                         false));
     }
 

@@ -76,6 +76,7 @@ public record PodDefinition(ObjectNode json, List<Container> containers, Sizes e
      * @param ports the indices of its endpoints among the ports of the pod
      * @param timeLimit of an init container
      * @param restartsAlone whether a sidecar that fails leaves the other containers running
+     * @param startsFirst whether a sidecar starts before the init containers
      */
     public record Container(
             String name,
@@ -84,7 +85,8 @@ public record PodDefinition(ObjectNode json, List<Container> containers, Sizes e
             List<Integer> ports,
             List<SharedDirectory> directories,
             Optional<Duration> timeLimit,
-            boolean restartsAlone) {
+            boolean restartsAlone,
+            boolean startsFirst) {
         public Container {
             ports = List.copyOf(ports);
             directories = List.copyOf(directories);

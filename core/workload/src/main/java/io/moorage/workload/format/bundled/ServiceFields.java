@@ -75,7 +75,11 @@ final class ServiceFields {
                                                             "Whether a failed sidecar restarts alone, or the whole instance is replaced.")
                                                     .byDefault(
                                                             "alone for a sidecar",
-                                                            one -> ifKind(one, "sidecar", "alone"))))
+                                                            one -> ifKind(one, "sidecar", "alone")),
+                                            Field.choice(
+                                                    "start",
+                                                    List.of("with-main", "first"),
+                                                    "When a sidecar starts. With 'first', the other containers wait for its process to start, so init containers can use it. By default, with the main ones.")))
                             .flatMap(List::stream)
                             .toList())
             .map("NAME", 32)

@@ -125,6 +125,10 @@ public record PodTasks(App app, Instance instance, List<Integer> hostPorts) {
     private static SortedMap<String, String> labels(PodDefinition.Container container, AppDefinition definition) {
         var labels = new TreeMap<>(definition.labels());
         labels.remove(GroupMemberKind.LABEL);
+        labels.remove(GroupMemberKind.FIRST_LABEL);
+        if (container.startsFirst()) {
+            labels.put(GroupMemberKind.FIRST_LABEL, "true");
+        }
         if (container.kind() != GroupMemberKind.MAIN) {
             labels.put(GroupMemberKind.LABEL, container.kind().labelValue());
         }
