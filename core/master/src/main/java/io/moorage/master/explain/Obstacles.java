@@ -67,25 +67,31 @@ final class Obstacles {
 
     /** Returns the revocable tasks of other roles on the first agent where they keep a revocable task of the demand out. */
     List<LiveTask> revocableTasks(Demand demand) {
-        return revocable.computeIfAbsent(
-                need(demand),
-                need -> agents.stream()
-                        .filter(agent -> agent.lendsIdleResources()
-                                && agent.used().anyRevocable()
-                                && !agent.estimate().paused())
-                        .filter(suits(need))
-                        .limit(AGENTS_COMPARED_MAX)
-                        .map(agent -> revocableTasks(need, agent))
-                        .filter(tasks -> !tasks.isEmpty())
-                        .findFirst()
-                        .orElse(List.of()));
+        return revocable.computeIfAbsent(need(demand), need -> revocableTasks(need, role -> !role.equals(need.role())));
     }
 
-    private static List<LiveTask> revocableTasks(Need need, LiveAgent agent) {
+    /** Returns whether revocable tasks of any role, including the demand's own, keep a revocable task of the demand out. */
+    boolean anyRevocableTask(Demand demand) {
+        return !revocableTasks(need(demand), role -> true).isEmpty();
+    }
+
+    private List<LiveTask> revocableTasks(Need need, Predicate<Role> roles) {
+        return agents.stream()
+                .filter(agent -> agent.lendsIdleResources()
+                        && agent.used().anyRevocable()
+                        && !agent.estimate().paused())
+                .filter(suits(need))
+                .limit(AGENTS_COMPARED_MAX)
+                .map(agent -> revocableTasks(need, agent, roles))
+                .filter(tasks -> !tasks.isEmpty())
+                .findFirst()
+                .orElse(List.of());
+    }
+
+    private static List<LiveTask> revocableTasks(Need need, LiveAgent agent, Predicate<Role> roles) {
         var others = agent.tasks().values().stream()
-                .filter(task -> !task.latest().terminal()
-                        && task.info().resources().anyRevocable()
-                        && !task.role().equals(need.role()))
+                .filter(task ->
+                        !task.latest().terminal() && task.info().resources().anyRevocable() && roles.test(task.role()))
                 .toList();
         var idle = agent.unused().allocatableTo(need.role()).scalars().plus(agent.reclaimed());
         var held = agent.used().revocable().scalars();

@@ -180,7 +180,9 @@ public final class Remedies {
                     case HOLDING, RELEASING, PREEMPTING, BLOCKED, AT_FAIR_SHARE, AWAITING_TURN -> true;
                     case FITS, TOO_LARGE, OVER_QUOTA -> false;
                 })
-                .orElseGet(() -> !demand.revocable() && !inTheWay(work).isEmpty());
+                .orElseGet(() -> demand.revocable()
+                        ? obstacles.anyRevocableTask(demand)
+                        : !inTheWay(work).isEmpty());
         return otherWork ? Optional.of(explain(work)) : Optional.empty();
     }
 

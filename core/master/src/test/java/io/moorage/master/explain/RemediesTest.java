@@ -288,7 +288,9 @@ class RemediesTest {
 
     @Test
     void shouldSayThatRevocableWorkCanBeOvertakenAndHowToAvoidThat() {
-        var batch = pool.batch("batch");
+        pool = new Pool(0, config);
+        pool.addLending(Resources.of(4, 1024, 0));
+        var batch = pool.revocableTeam("batch");
         batch.submit("small", 1, 3).revocable();
         pool.run(1);
         batch.submit("large", 4, 1).revocable();
