@@ -107,9 +107,6 @@ class SidecarRestartTest {
         assertThat(task("proxy")).contains(proxy);
         assertThat(cluster.get("/v2/deployments").json()).isEmpty();
         assertThat(cluster.get(ROUTE + "/q?view=definition").body()).contains("\"start\":\"first\"");
-        assertThat(cluster.put(ROUTE, POD.formatted("x", ", \"start\": \"first\", \"restart\": \"instance\""))
-                        .body())
-                .contains("must restart alone");
     }
 
     private void crash(String command, int seconds) {

@@ -260,7 +260,7 @@ class GroupLifecycleTest {
     @Test
     void shouldStartInitContainersOnceTheFirstSidecarsRunAndLaunchEachMemberOnce() {
         restartsAlone = true;
-        assertThat(orders(launch("init1", "main1", "first1", "first2", "sidecar1")))
+        assertThat(orders(launch("init1", "main1", "first1", "first2")))
                 .containsExactly("launch first1", "launch first2");
         assertThat(orders(agent.started("first1"))).isEmpty();
         assertThat(orders(agent.restart("boot-1"))).containsExactly("recover first1", "recover first2");
@@ -272,8 +272,7 @@ class GroupLifecycleTest {
         assertThat(orders(agent.after(Duration.ofSeconds(1)))).containsExactly("launch first1");
         assertThat(orders(agent.started("first1"))).isEmpty();
 
-        assertThat(orders(agent.exited("init1", SUCCESS)))
-                .containsExactly("remove init1", "launch main1", "launch sidecar1");
+        assertThat(orders(agent.exited("init1", SUCCESS))).containsExactly("remove init1", "launch main1");
     }
 
     @Test

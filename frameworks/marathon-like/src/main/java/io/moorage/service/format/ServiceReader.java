@@ -208,11 +208,8 @@ public final class ServiceReader {
         if (container.has("restart") && kind != GroupMemberKind.SIDECAR) {
             container.invalid("restart", "Only a sidecar can restart alone.");
         }
-        // Restarting alone needs an agent that also knows this order.
         if (container.has("start") && kind != GroupMemberKind.SIDECAR) {
             container.invalid("start", "Only a sidecar can choose when it starts.");
-        } else if (container.is("start", "first") && !container.is("restart", "alone")) {
-            container.invalid("start", "A sidecar that starts first must restart alone.");
         }
         var options = new AppOptions(
                 Optional.empty(),
