@@ -20,12 +20,12 @@ class ProtectedPortsTest {
     private static final int OTHER = 1_900_000_002;
     private static final String OFFICE = "198.51.100.7";
 
-    /** Listens with a short queue on the offered port, one of the kernel's choice and two fixed ones. */
+    /** Listens with a short queue on the offered port, one of the kernel's choice and three fixed ones. */
     private static final String SERVER = """
             /usr/bin/python3 -c '
             import os, select, socket, sys
             servers = [socket.create_server(("::", port), family=socket.AF_INET6, dualstack_ipv6=True, backlog=16)
-                       for port in (int(os.environ["PORT0"]), 0, 23000, 24000)]
+                       for port in (int(os.environ["PORT0"]), 0, 23000, 8000, 24000)]
             print(*[server.getsockname()[1] for server in servers], flush=True)
             os.fork() and sys.exit()
             while True:
@@ -54,7 +54,7 @@ class ProtectedPortsTest {
         cluster.install("firewall");
         cluster.task("other", user(OTHER), "true");
         var request =
-                ", 'portDefinitions': [{'port': 0}], 'env': {'MOORAGE_PROTECT_PORTS': 'true', 'MOORAGE_PROTECT_EXTRA_PORTS': '23000', 'MOORAGE_PROTECT_ALLOW': '198.51.100.0/24'}";
+                ", 'portDefinitions': [{'port': 0}], 'env': {'MOORAGE_PROTECT_PORTS': 'true', 'MOORAGE_PROTECT_EXTRA_PORTS': '23000', 'MOORAGE_PROTECT_OPEN_PORTS': '24000', 'MOORAGE_PROTECT_ALLOW': '198.51.100.0/24'}";
         ports = List.of(
                 cluster.task("server", user(OWNER) + request, SERVER).getFirst().split(" ", -1));
     }
@@ -67,7 +67,7 @@ class ProtectedPortsTest {
     @Test
     void shouldAdmitOnlyTheOwnerOnEveryAddress() throws Exception {
         for (var address : List.of(AGENT_IP, "::1")) {
-            for (var port : ports.subList(0, 3)) {
+            for (var port : ports.subList(0, 4)) {
                 assertThat(List.of(
                                 connects(OWNER, address, port),
                                 connects(OTHER, address, port),
@@ -77,7 +77,7 @@ class ProtectedPortsTest {
             }
         }
         assertThat(connects(OTHER, AGENT_IP, ports.getLast()))
-                .as("a fixed port that is not listed")
+                .as("a fixed port that is listed as open")
                 .isTrue();
     }
 

@@ -72,6 +72,26 @@ class FirewallTest extends IsolatorContract {
         assertThat(kernel).contains("delete table");
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, 1900000001, true", "false, 1900000001, false", "true, 1000, false"})
+    void shouldGuardATeamsFixedPortsInANewClusterAlsoAfterARestart(boolean newCluster, int uid, boolean guarded) {
+        var task = task(uid, 31_000, Map.of(Protection.REQUEST, "true", Protection.OPEN_PORTS, "8000"));
+        var rules = new FakeRules();
+        rules.failsClosed = newCluster;
+        rules.enabled = false;
+        var first = (PortFilter) start();
+        first.follow(rules);
+        first.prepare(task);
+        assertThat(kernel.contains("tcp sport { 1-7999, 8001-65535 }")).isEqualTo(guarded);
+        var before = kernel;
+        first.close();
+
+        kernel = "";
+        start(task.config());
+
+        assertThat(kernel).isEqualTo(before);
+    }
+
     @Test
     void shouldRestoreDeletedRulesOrElseKillOnlyProtectedTasks() {
         var firewall = start();

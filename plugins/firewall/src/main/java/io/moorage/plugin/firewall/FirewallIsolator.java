@@ -125,11 +125,12 @@ public final class FirewallIsolator implements PortFilter, Configurable {
         var tasks = new HashMap<ContainerId, Ruleset.Task>();
         var files = known.stream()
                 .map(ContainerConfig::containerId)
-                .flatMap(id -> Stream.of(userFile(id), accessFile(id).path()))
+                .flatMap(id -> Stream.of(
+                        userFile(id), fixedPortsFile(id), accessFile(id).path()))
                 .collect(Collectors.toSet());
         try (var recorded = Files.list(stateDirectory)) {
             for (var file : recorded.filter(
-                            file -> file.toString().matches(".*\\.(uid|access|new)") && !files.contains(file))
+                            file -> file.toString().matches(".*\\.(uid|fixed|access|new)") && !files.contains(file))
                     .toList()) {
                 Files.delete(file);
             }
@@ -141,7 +142,9 @@ public final class FirewallIsolator implements PortFilter, Configurable {
                 int uid = prepared
                         ? Integer.parseInt(Files.readString(file))
                         : config.task().command().user().flatMap(RoleUser::id).orElse(0);
-                var protection = prepared ? Protection.read(config.environment()) : Optional.<Protection>empty();
+                var protection = prepared
+                        ? Protection.read(config.environment(), Files.exists(fixedPortsFile(id)))
+                        : Optional.<Protection>empty();
                 var access = accessFile(id).read();
                 access.ifPresent(any -> networks.recover(id));
                 configs.put(id, config);
@@ -208,7 +211,9 @@ public final class FirewallIsolator implements PortFilter, Configurable {
         var config = launch.config();
         int uid = launch.uid().orElse(0);
         try {
-            var protection = Protection.read(config.environment());
+            // Any other user may also have programs of the host.
+            boolean fixedPorts = failsClosed() && RoleUser.id(uid + ":" + uid).isPresent();
+            var protection = Protection.read(config.environment(), fixedPorts);
             // Until a master responds, a container that may run as root admits only its own user.
             boolean undecided = config.hasImageUser()
                     && rules.filter(source -> !source.complete() && !source.enabled())
@@ -244,6 +249,9 @@ public final class FirewallIsolator implements PortFilter, Configurable {
         var id = config.containerId();
         if (task.uid() > 0) {
             Files.writeString(userFile(id), Integer.toString(task.uid()));
+        }
+        if (task.protection().flatMap(Protection::openPorts).isPresent()) {
+            Files.writeString(fixedPortsFile(id), "");
         }
         if (task.access().isPresent() || bridged) {
             accessFile(id).write(task.access());
@@ -359,6 +367,7 @@ public final class FirewallIsolator implements PortFilter, Configurable {
             table().remove(containerId);
             accessFile(containerId).write(Optional.empty());
             Files.deleteIfExists(userFile(containerId));
+            Files.deleteIfExists(fixedPortsFile(containerId));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } finally {
@@ -379,6 +388,11 @@ public final class FirewallIsolator implements PortFilter, Configurable {
 
     private Path userFile(ContainerId id) {
         return stateDirectory.resolve(hash(id.value()) + ".uid");
+    }
+
+    /** Exists if the task's request covers fixed ports. */
+    private Path fixedPortsFile(ContainerId id) {
+        return stateDirectory.resolve(hash(id.value()) + ".fixed");
     }
 
     private static String hash(String text) {

@@ -15,10 +15,12 @@ import java.util.stream.Stream;
  *
  * @param extraPorts ports outside the offer that the task may open
  * @param allowed IPv4 networks whose untagged connections are accepted
+ * @param openPorts present if all the user's fixed ports are protected, except these
  */
-record Protection(Ranges extraPorts, List<String> allowed) {
+record Protection(Ranges extraPorts, List<String> allowed, Optional<Ranges> openPorts) {
     static final String REQUEST = "MOORAGE_PROTECT_PORTS";
     static final String EXTRA_PORTS = "MOORAGE_PROTECT_EXTRA_PORTS";
+    static final String OPEN_PORTS = "MOORAGE_PROTECT_OPEN_PORTS";
     static final String ALLOW = "MOORAGE_PROTECT_ALLOW";
     static final int ENTRIES_MAX = 32;
 
@@ -29,26 +31,31 @@ record Protection(Ranges extraPorts, List<String> allowed) {
     private static final String PORTS_FORM = "ports such as 23000-23999";
 
     /** Returns the request in a task's variables, or throws {@link IllegalArgumentException} if it is invalid. */
-    static Optional<Protection> read(Map<String, String> variables) {
+    static Optional<Protection> read(Map<String, String> variables, boolean fixedPorts) {
         return switch (variables.getOrDefault(REQUEST, "false")) {
             case "false" -> Optional.empty();
             case "true" ->
                 Optional.of(new Protection(
-                        new Ranges(entries(variables, EXTRA_PORTS, PORTS, PORTS_FORM)
-                                .map(Protection::range)
-                                .toList()),
+                        ports(variables, EXTRA_PORTS),
                         entries(variables, ALLOW, NETWORK, "IPv4 networks such as 10.1.0.0/16")
                                 .map(MatchResult::group)
-                                .toList()));
+                                .toList(),
+                        fixedPorts ? Optional.of(ports(variables, OPEN_PORTS)) : Optional.empty()));
             default -> throw new IllegalArgumentException(REQUEST + " must be true or false");
         };
     }
 
-    private static Range range(MatchResult ports) {
+    private static Ranges ports(Map<String, String> variables, String name) {
+        return new Ranges(entries(variables, name, PORTS, PORTS_FORM)
+                .map(ports -> range(name, ports))
+                .toList());
+    }
+
+    private static Range range(String name, MatchResult ports) {
         int first = Integer.parseInt(ports.group(1));
         int last = ports.group(2) == null ? first : Integer.parseInt(ports.group(2));
         if (first > last || last > 65_535) {
-            throw invalid(EXTRA_PORTS, PORTS_FORM);
+            throw invalid(name, PORTS_FORM);
         }
         return new Range(first, last);
     }

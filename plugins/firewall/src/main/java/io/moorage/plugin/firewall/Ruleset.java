@@ -73,6 +73,13 @@ record Ruleset(String table, long lowestPort, Ranges ephemeral) {
         if (!services) {
             script.rule("output", "%s tcp ackseq 0 tcp dport >= %d jump tag".formatted(SYN, lowestPort));
         }
+        boolean fixedPorts = tasks.stream()
+                .anyMatch(
+                        task -> task.protection().flatMap(Protection::openPorts).isPresent());
+        if (fixedPorts) {
+            // A connection within the host passes no other firewall, so it can have a tag at any port.
+            script.rule("output", SYN + " tcp ackseq 0 fib daddr type local jump tag");
+        }
         // Root gets a tag only where it has a task, because the host's other programs share it.
         var root = tasks.stream().map(Task::uid).filter(uid -> uid == 0 && services);
         Stream.concat(users.stream(), root.limit(1))
@@ -113,8 +120,14 @@ record Ruleset(String table, long lowestPort, Ranges ephemeral) {
     private void guardOtherPorts(Script script, int uid, List<Task> tasks) {
         var requests =
                 tasks.stream().flatMap(task -> task.protection().stream()).toList();
-        var candidates =
-                union(Stream.concat(Stream.of(ephemeral), requests.stream().map(Protection::extraPorts)));
+        var exceptions = requests.stream()
+                .flatMap(request -> request.openPorts().stream())
+                .toList();
+        var fixed = exceptions.isEmpty()
+                ? Resources.NONE
+                : union(Stream.of(Ranges.of(1, 65_535))).minusUpTo(union(exceptions.stream()));
+        var candidates = union(Stream.concat(
+                Stream.of(ephemeral, fixed.ports()), requests.stream().map(Protection::extraPorts)));
         var open =
                 union(tasks.stream().filter(task -> task.protection().isEmpty()).map(Task::ports));
         var ports = candidates.minusUpTo(open).ports();

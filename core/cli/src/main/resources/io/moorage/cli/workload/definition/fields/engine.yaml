@@ -48,6 +48,7 @@ env.IDLE_SECONDS: "Seconds without work after which an added worker leaves. The 
 env.ENGINE_CACHE: "The directory for installations. The default is ~/.cache/moorage/engines, or /var/tmp/moorage-engines-UID for a user without a home."
 env.MOORAGE_PROTECT_ALLOW: "Up to 32 networks, separated by commas, from which anyone may connect to a protected engine."
 env.MOORAGE_PROTECT_EXTRA_PORTS: "Up to 32 fixed ports or ranges to protect besides the allocated ones."
+env.MOORAGE_PROTECT_OPEN_PORTS: "Up to 32 fixed ports or ranges of a team's protected engine that stay open to everyone."
 env.OBJECT_STORE_PERCENT: "The percentage of mem for Ray's object store. The default is 30, or 10 on the head."
 env.JAVA_OPTIONS: "Further JVM options for Flink and Hadoop."
 env.HADOOP_CLASSPATH: "The output of 'hadoop classpath' on the agents, which Flink needs for HDFS."
