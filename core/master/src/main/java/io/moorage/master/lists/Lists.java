@@ -202,6 +202,9 @@ public final class Lists {
                 .certificates(sources.certificates.apply(read.caller))
                 .cluster(read.viewer)
                 .clocks(sources.clockProblem, read.viewer)
+                .openServices(
+                        read.viewer,
+                        sources.authority.rules().current().launchPolicy().serviceProtection())
                 .volumes(sources.volumes.rows(read.viewer.state(), read.viewer.sight()))
                 .ingresses(sources.proxyPolls, read.viewer)
                 .workloads(workloads, explain, Instant.now())

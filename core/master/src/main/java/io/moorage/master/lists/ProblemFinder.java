@@ -1,5 +1,6 @@
 package io.moorage.master.lists;
 
+import io.moorage.api.tenancy.ServiceProtection;
 import io.moorage.engine.notice.Subject;
 import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.ClusterState;
@@ -163,6 +164,11 @@ final class ProblemFinder {
                             .orElse(id.value()))
                     .ifPresent(problems::add);
         }
+        return this;
+    }
+
+    ProblemFinder openServices(Viewer viewer, Optional<ServiceProtection> protection) {
+        protection.ifPresent(setting -> problems.addAll(OpenServiceProblems.find(viewer, setting)));
         return this;
     }
 
