@@ -8,12 +8,15 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
@@ -77,8 +80,52 @@ final class MountTree {
         }
     }
 
-    /** Shows an entry of a covered directory again. The directory that covers it must be root's and sticky. */
-    void uncover(Descriptor covered, Path directory, Path name) throws IOException {
+    /**
+     * Returns whether a shared directory is needed as a whole, and then makes it a mount. A team's root container can give the files
+     * of a volume any owner, and programs trust the owner of an entry in a shared directory. No rename or hard link crosses a
+     * mount, so the task can only copy files there, as its own.
+     */
+    boolean keepIfNeeded(Path shared, Collection<Path> needed) throws IOException {
+        if (!forms(needed).contains(shared)) {
+            return false;
+        }
+        try (var directory = open(shared)) {
+            MountCalls.bind(directory.path(), directory.path(), true);
+            return true;
+        }
+    }
+
+    /** Covers a shared directory with one that is root's and sticky, takes a step, and then shows the entries with needed paths. */
+    void cover(Path shared, Descriptor own, Collection<Path> needed, Step between) throws IOException {
+        var kept = forms(needed).stream()
+                .filter(path -> path.startsWith(shared))
+                .map(path -> path.getName(shared.getNameCount()))
+                .distinct()
+                .toList();
+        try (var ofHost = open(shared)) {
+            MountCalls.bind(own.path(), ofHost.path(), false);
+            between.take();
+            for (var name : kept) {
+                uncover(ofHost, shared, name);
+            }
+        }
+    }
+
+    interface Step {
+        void take() throws IOException;
+    }
+
+    private static Set<Path> forms(Collection<Path> paths) throws IOException {
+        var forms = new TreeSet<>(paths);
+        for (var path : paths) {
+            if (Files.exists(path)) {
+                forms.add(path.toRealPath());
+            }
+        }
+        return forms;
+    }
+
+    private void uncover(Descriptor covered, Path directory, Path name) throws IOException {
         var entry = covered.path().resolve(name);
         var copy = staged(directory).resolve(name);
         if (!Files.exists(copy, LinkOption.NOFOLLOW_LINKS)) {
@@ -253,7 +300,7 @@ final class MountTree {
         }
     }
 
-    private static Descriptor openExactly(Path path) throws IOException {
+    static Descriptor openExactly(Path path) throws IOException {
         return openExactly(path, path);
     }
 

@@ -6,25 +6,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The mounts that keep a team's process task apart from other teams: its own {@code /tmp}, and a {@code /proc} that lists
+ * The mounts that keep a team's process task apart from other teams: its own {@code /tmp}, its {@link TeamDirectories}, and a {@code /proc} that lists
  * only the processes of its user.
  *
  * <p>A PID namespace would add nothing between teams. It would put an init process between the keeper and the task, and
  * break programs that share GPU memory or {@code /dev/shm} by process ID.
  *
  * @param sandbox a path without links
- * @param needed the host's paths that the task needs even if they are below {@code /tmp}
+ * @param needed the host's paths that the task needs even if they are in a directory that is replaced
  */
-record PrivateView(Path sandbox, int uid, List<Path> needed) {
+record PrivateView(Path sandbox, TeamDirectories team, List<Path> needed) {
     static final Path TMP = Path.of("/tmp");
-
-    /** Stays the host's, because a team's tasks share the installations of engines and Slurm's files there. */
-    static final Path VAR_TMP = Path.of("/var/tmp");
 
     /** The content of {@code /tmp} is in the sandbox, so it is measured, limited and deleted with that. */
     static final String DIRECTORY = ".moorage-tmp";
@@ -46,47 +42,24 @@ record PrivateView(Path sandbox, int uid, List<Path> needed) {
 
     /** Call this after the task's other mounts, so that the entries which stay visible include them. */
     void mountTmp(MountTree tree) throws IOException {
-        if (Files.isDirectory(VAR_TMP)) {
-            preventRenamesInto(tree, VAR_TMP.toRealPath());
-        }
+        team.mount(tree, needed);
         if (!Files.isDirectory(TMP)) {
             return;
         }
-        var tmp = TMP.toRealPath();
-        var kept = new TreeSet<Path>();
-        for (var path : needed) {
-            for (var form : Files.exists(path) ? List.of(path, path.toRealPath()) : List.of(path)) {
-                if (form.equals(tmp)) {
-                    preventRenamesInto(tree, tmp);
-                    return;
-                }
-                if (form.startsWith(tmp)) {
-                    kept.add(form.getName(tmp.getNameCount()));
-                }
-            }
+        if (tree.keepIfNeeded(TMP.toRealPath(), needed)) {
+            return;
         }
-        try (var own = openDirectory(tree);
-                var ofHost = tree.open(tmp)) {
-            MountCalls.bind(own.path(), ofHost.path(), false);
+        try (var own = openDirectory(tree)) {
             // Otherwise 'cp -r . /tmp/copy' would copy into itself, and a task that empties its sandbox would lose
             // /tmp.
-            MountCalls.tmpfs(own.path(), "size=4k,nr_inodes=2,mode=700,uid=" + uid);
-            for (var name : kept) {
-                tree.uncover(ofHost, tmp, name);
-            }
+            tree.cover(
+                    TMP.toRealPath(),
+                    own,
+                    needed,
+                    () -> MountCalls.tmpfs(own.path(), "size=4k,nr_inodes=2,mode=700,uid=" + team.uid()));
         } catch (IOException e) {
             throw new IOException(
                     "cannot mount the sandbox's '%s' at /tmp (%s)".formatted(DIRECTORY, e.getMessage()), e);
-        }
-    }
-
-    /**
-     * A team's root container can give the files of a volume any owner, and programs trust the owner of an entry in a shared
-     * directory. No rename or hard link crosses a mount, so the task can only copy files there, as its own.
-     */
-    private static void preventRenamesInto(MountTree tree, Path shared) throws IOException {
-        try (var directory = tree.open(shared)) {
-            MountCalls.bind(directory.path(), directory.path(), true);
         }
     }
 

@@ -17,6 +17,9 @@ public final class PrivateViews {
     /** With the value {@code false}, a task uses the host's {@code /tmp}. That exposes only its own files. */
     static final String VARIABLE = "MOORAGE_PRIVATE_TMP";
 
+    /** The directory in the agent's data with the {@code /var/tmp} of each role's user. */
+    public static final String VAR_TMP_DIRECTORY = "var-tmp";
+
     /** A task's view for a command outside the task. The exec prefix, which may be empty, is valid until this is closed. */
     public record Entry(List<String> prefix, List<Descriptor> held) implements AutoCloseable {
         public static final Entry NONE = new Entry(List.of(), List.of());
@@ -42,7 +45,11 @@ public final class PrivateViews {
 
     /** Builds a second view with the same {@code /tmp}, for the checks of a task that cannot be entered. Blocks. */
     public Entry open(ContainerConfig container) throws IOException {
-        var view = of(container, List.of(), List.of());
+        // The configuration lacks the volumes of secret files.
+        var secrets = TeamDirectories.secretsOf(container.containerId().value()).stream()
+                .map(path -> new Mount(path.toString(), path.toString(), true))
+                .toList();
+        var view = of(container, secrets, List.of());
         if (view.isEmpty()) {
             return Entry.NONE;
         }
@@ -78,6 +85,10 @@ public final class PrivateViews {
         }
         needed.replaceAll(Path::normalize);
         int uid = config.users().of(container.task()).orElseThrow().uid();
-        return Optional.of(new PrivateView(MountPoints.realSandbox(container), uid, needed));
+        var team = new TeamDirectories(
+                config.keeperDirectory().toAbsolutePath().resolveSibling(VAR_TMP_DIRECTORY),
+                uid,
+                container.environment().containsKey("ENGINE_NAME"));
+        return Optional.of(new PrivateView(MountPoints.realSandbox(container), team, needed));
     }
 }

@@ -35,6 +35,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The own {@code /tmp} and process list of real processes, with the agent's data below the host's {@code /tmp}. */
 @Tag("root")
@@ -106,6 +108,63 @@ class PrivateViewTest {
         assertThat(agent.output(as(RED, script))).containsExactly(inode, "all");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"/var/tmp/", "/dev/shm/"})
+    void shouldShareADirectoryOnlyWithinATeamAlsoAfterARestartOfTheAgent(String shared) throws Exception {
+        var file = shared + UUID.randomUUID();
+        var probe = "test -e %s && echo found || echo absent".formatted(file);
+        agent.output(as(RED, "echo red >" + file));
+        agent.close();
+        open(agent.launched);
+        reset();
+
+        assertThat(Path.of(file)).doesNotExist();
+        assertThat(agent.output(as(BLUE, probe))).containsExactly("absent");
+        assertThat(agent.output(as("nobody", probe))).containsExactly("absent");
+        assertThat(agent.output(as(RED, "cat %1$s; rm %1$s".formatted(file)))).containsExactly("red");
+    }
+
+    @Test
+    void shouldKeepTheEngineInstallationsThatEarlierTasksUse() throws Exception {
+        var cache = "/var/tmp/moorage-engines-1900000011";
+        var slurm = "/var/tmp/moorage-slurm-1900000011";
+        views.enableIf(() -> false);
+        agent.output(as(RED, "mkdir -p -m 700 %1$s; echo old >%1$s/ray".formatted(cache)));
+        reset();
+        var script = "cat %s/ray; stat -c %%u:%%a %s".formatted(cache, slurm);
+        try {
+            assertThat(agent.output(shell("")
+                            .command(CommandInfo.shell(script, Map.of("ENGINE_NAME", "ray"))
+                                    .as(Optional.of(RED)))))
+                    .containsExactly("old", "1900000011:700");
+            assertThat(Path.of(slurm)).isDirectory();
+            assertThat(agent.output(as(BLUE, "ls -A /var/tmp; echo end"))).containsExactly("end");
+        } finally {
+            for (var path : List.of(cache + "/ray", cache, slurm)) {
+                Files.deleteIfExists(Path.of(path));
+            }
+        }
+    }
+
+    @Test
+    void shouldShowATaskOnlyItsOwnSecretFilesAndLeaveNoMountPoint() throws Exception {
+        var secrets = Files.createDirectory(TeamDirectories.SHM.resolve("moorage-secrets-" + UUID.randomUUID()));
+        var key = Files.writeString(secrets.resolve("key"), "found\n");
+        var volume = new ContainerInfo.Volume(key.toString(), "key", false);
+        var info = ContainerInfo.process(List.of(), List.of(), List.of()).withVolumes(List.of(volume));
+        try {
+            assertThat(agent.output(as(RED, "cat key").container(Optional.of(info))))
+                    .containsExactly("found");
+            assertThat(agent.output(as(RED, "test -e %s || echo absent".formatted(key))))
+                    .containsExactly("absent");
+        } finally {
+            Files.delete(key);
+            Files.delete(secrets);
+        }
+        assertThat(agent.output(as(RED, "test -e %s || echo absent".formatted(secrets))))
+                .containsExactly("absent");
+    }
+
     @Test
     void shouldNotLetATaskMoveAnotherOwnersFileIntoASharedDirectory() throws Exception {
         var volume = Files.createDirectory(directory.resolve("volume"));
@@ -113,7 +172,8 @@ class PrivateViewTest {
         var file = Files.createFile(volume.resolve("file"));
         Files.setAttribute(file, "unix:mode", 0644);
         var script = "mv %1$s %2$s && stat -c %%u %2$s && rm %2$s"
-                .formatted(file, PrivateView.VAR_TMP.resolve(UUID.randomUUID().toString()));
+                .formatted(
+                        file, TeamDirectories.VAR_TMP.resolve(UUID.randomUUID().toString()));
         var withHostsTmp = CommandInfo.shell(script, Map.of(PrivateViews.VARIABLE, "false"))
                 .as(Optional.of(RED));
 
