@@ -124,10 +124,25 @@ final class DiskEvictions {
     }
 
     private Optional<Eviction> forInodes(AgentImage image) throws IOException {
-        return SandboxInodes.toEvict(SandboxInodes.count(image.runningContainers()), DiskSpace.read(workDirectory))
+        var docker = host.dockerRootApartFrom(workDirectory).isEmpty()
+                ? host.containerDirectories()
+                : Map.<ContainerId, List<Path>>of();
+        return forInodes(
+                "the agent's", SandboxInodes.count(image.runningContainers(), docker), DiskSpace.read(workDirectory));
+    }
+
+    /** Chooses for a disk that holds Docker's data and has few free inodes. */
+    static Optional<Eviction> forDockerInodes(
+            List<ContainerConfig> running, Map<ContainerId, List<Path>> docker, DiskSpace space) throws IOException {
+        return forInodes("Docker's", SandboxInodes.countOnly(running, docker), space);
+    }
+
+    private static Optional<Eviction> forInodes(String disk, List<SandboxInodes> counts, DiskSpace space) {
+        return SandboxInodes.toEvict(counts, space)
                 .map(most -> new Eviction(
                         most.container(),
-                        "Evicted because the agent's disk has few free inodes: task '%s' has %d files in its sandbox. Create fewer files."
-                                .formatted(most.container().task().taskId().value(), most.inodes())));
+                        "Evicted because %s disk has few free inodes: task '%s' has %d files. Create fewer files."
+                                .formatted(
+                                        disk, most.container().task().taskId().value(), most.inodes())));
     }
 }

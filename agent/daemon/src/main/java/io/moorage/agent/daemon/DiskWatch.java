@@ -5,6 +5,8 @@ import io.moorage.agent.daemon.disk.LaunchSpace;
 import io.moorage.agent.daemon.disk.LogTimes;
 import io.moorage.agent.daemon.disk.SandboxUsage;
 import io.moorage.agent.daemon.disk.TaskLog;
+import io.moorage.agent.daemon.disk.VolumeUsage;
+import io.moorage.agent.daemon.volumes.CopyStore;
 import io.moorage.agent.engine.AgentImage;
 import io.moorage.agent.engine.AgentInput;
 import io.moorage.api.ContainerId;
@@ -110,7 +112,8 @@ final class DiskWatch implements AutoCloseable {
             });
         }
         if (limits.enforceQuota()) {
-            repeat("disk-quota", new Semaphore(0), this::checkQuotas);
+            var quotas = new DiskQuotas(relief.managedFiles(), limits.manageDisk());
+            repeat("disk-quota", new Semaphore(0), () -> checkQuotas(quotas));
         }
     }
 
@@ -181,27 +184,35 @@ final class DiskWatch implements AutoCloseable {
         });
     }
 
-    /** As in Mesos, a task without a disk resource has no quota. */
-    private Duration checkQuotas() throws IOException {
-        var limited = running().stream()
-                .filter(container -> SandboxUsage.requestedBytes(container) > 0)
-                .toList();
-        for (var usage : SandboxUsage.measure(limited)) {
-            if (usage.excessBytes() > 0 && exceedsQuotaOnceTrimmed(usage)) {
+    private Duration checkQuotas(DiskQuotas quotas) throws IOException {
+        for (var usage : quotas.measure(running())) {
+            if (usage.excessBytes() > 0 && exceedsQuotaOnceTrimmed(usage, quotas)) {
                 kill(usage.container(), "Disk limit exceeded: %s. %s".formatted(usage.describe(), WRITE_LESS));
             }
+        }
+        if (limits.manageDisk()) {
+            var volumes =
+                    VolumeUsage.measure(workDirectory, image.get().converted(), new CopyStore(workDirectory).sizes());
+            quotas.forVolumes(volumes, running()).forEach(writer -> kill(writer.container(), writer.message()));
         }
         return limits.quotaInterval();
     }
 
     /** Output that is about to be trimmed must not count against the quota. Trimming pauses during the measurement. */
-    private synchronized boolean exceedsQuotaOnceTrimmed(SandboxUsage usage) throws IOException {
+    private synchronized boolean exceedsQuotaOnceTrimmed(SandboxUsage usage, DiskQuotas quotas) throws IOException {
         if (limits.logBytesMax().isEmpty()) {
             return true;
         }
         long max = limits.logBytesMax().get();
 
-        var again = SandboxUsage.measure(List.of(usage.container()));
+        var container = usage.container();
+        var group = running().stream()
+                .filter(other -> other.containerId().equals(container.containerId())
+                        || (other.parent().isPresent() && other.parent().equals(container.parent())))
+                .toList();
+        var again = quotas.measure(group).stream()
+                .filter(now -> now.container().containerId().equals(container.containerId()))
+                .toList();
         long pending = TaskLog.of(Path.of(usage.container().sandbox())).stream()
                 .filter(log -> !untrimmable.contains(log))
                 .mapToLong(log -> Math.max(0, log.keptBytes() - max))

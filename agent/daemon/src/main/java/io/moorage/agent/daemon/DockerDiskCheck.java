@@ -3,6 +3,7 @@ package io.moorage.agent.daemon;
 import io.moorage.agent.daemon.disk.DiskSpace;
 import io.moorage.agent.daemon.disk.HostDisk;
 import io.moorage.api.containerizer.ContainerConfig;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -31,7 +32,7 @@ final class DockerDiskCheck {
     }
 
     /** Frees space, and returns the task to evict if that was not enough. */
-    Optional<DiskEvictions.Eviction> run(Supplier<List<ContainerConfig>> running) {
+    Optional<DiskEvictions.Eviction> run(Supplier<List<ContainerConfig>> running) throws IOException {
         host.dockerRoot()
                 .ifPresent(root -> DiskRelief.removeUntil(
                         () -> DiskSpace.read(root).usage() <= USAGE_MAX, () -> host.removeImage(root, UNUSED_MIN)));
@@ -48,6 +49,10 @@ final class DockerDiskCheck {
             return Optional.empty();
         }
         var eviction = DiskEvictions.forDockerDisk(running.get(), host.containerBytes(), DiskSpace.read(full.get()));
+        if (eviction.isEmpty() && DiskSpace.read(full.get()).missingInodes() > 0) {
+            eviction = DiskEvictions.forDockerInodes(
+                    running.get(), host.containerDirectories(), DiskSpace.read(full.get()));
+        }
         nextEvictionNanos = System.nanoTime()
                 + (eviction.isPresent() ? DiskWatch.EVICTION_WAIT : DiskWatch.MEASURE_INTERVAL).toNanos();
         return eviction;

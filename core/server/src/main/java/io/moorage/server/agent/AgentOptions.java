@@ -97,7 +97,7 @@ public final class AgentOptions {
             arity = "0..1",
             fallbackValue = "true",
             description =
-                    "kill tasks whose sandbox, including logs, exceeds their disk resource (default: ${DEFAULT-VALUE})")
+                    "kill tasks whose sandbox, including logs, exceeds their disk resource; with --manage-disk, layers and volumes count too (default: ${DEFAULT-VALUE})")
     private boolean enforceDiskQuota;
 
     @Option(

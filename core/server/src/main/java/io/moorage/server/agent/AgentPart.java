@@ -93,6 +93,7 @@ public final class AgentPart {
         fetcher = new Fetcher(flags.fetcher().apply(data), System.getenv());
         var ip = flags.ip().orElse(LOOPBACK);
         var extensions = new AgentExtensions(data, ip);
+        access.follow(() -> defaults.get());
         extensions.filterPortsBy(access);
         var plugins = new PluginIsolation(extensions, users);
         secrets = new TaskSecrets(data, users, fileUpdates);
@@ -112,6 +113,7 @@ public final class AgentPart {
         }
         var docker = DockerPart.runtime(flags, data, ip, plugins.prepared(), secrets, names.source(), runtime -> {
             runtime.imageAccess().enableIf(this::separatesTeams);
+            runtime.openSandboxesIf(() -> defaults.get().atLeast(5));
             runtime.imageAccess().findRolesWith(id -> roles.join().apply(id));
             runtime.storedImages().connect(fetcher.imageDownloads(), fetcher.images());
         });
@@ -217,6 +219,7 @@ public final class AgentPart {
                                     layers,
                                     models.cache(),
                                     users,
+                                    data.resolve(PrivateViews.VAR_TMP_DIRECTORY),
                                     flags.retention().limits().manageDisk())));
             defaults = agent::defaults;
             names.connect(agent);
@@ -233,7 +236,6 @@ public final class AgentPart {
             fetcher.imageDownloads().servedIf(agent.bundles()::servesImages);
             agent.forwardPortsWith(new TaskSockets(users, settings.ip())::connect);
             agent.findAddressUseWith(this::addressUse);
-            access.follow(agent::defaults);
             access.connect(id -> agent.image().termsOf(InstallContainer.taskOf(id)));
             agent.sendProtectionTo(protection -> {
                 access.receive(protection);

@@ -2,6 +2,7 @@ package io.moorage.server.agent;
 
 import io.moorage.agent.daemon.disk.DiskCache;
 import io.moorage.agent.daemon.disk.HostDisk;
+import io.moorage.agent.daemon.disk.VolumeUsage;
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.build.LayerCaches;
 import io.moorage.agent.runtime.docker.DockerContainerizer;
@@ -12,6 +13,8 @@ import io.moorage.agent.runtime.model.ModelCache;
 import io.moorage.agent.runtime.python.EnvironmentCache;
 import io.moorage.api.ContainerId;
 import io.moorage.api.containerizer.ContainerConfig;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -34,6 +37,7 @@ final class RuntimeDisk implements HostDisk {
             LayerCaches layers,
             ModelCache models,
             HostUsers users,
+            Path teamFiles,
             boolean managed) {
         this.discovery = discovery;
         this.models = models;
@@ -43,7 +47,8 @@ final class RuntimeDisk implements HostDisk {
                 new DiskCache(python::usedBytes, python::removeOne),
                 new DiskCache(layers::usedBytes, layers::removeOne),
                 new DiskCache(engines::measure, disk -> managed && engines.removeOne(disk)),
-                new DiskCache(models::usedBytes, models::removeOne));
+                new DiskCache(models::usedBytes, models::removeOne),
+                new DiskCache(() -> bytes(teamFiles), disk -> false));
     }
 
     @Override
@@ -76,8 +81,21 @@ final class RuntimeDisk implements HostDisk {
 
     @Override
     public Map<ContainerId, ContainerBytes> containerBytes() {
-        return docker().map(docker -> docker.disk().containerBytes(ContainerBytes::new))
+        return docker().map(docker -> docker.disk().containerBytes(RuntimeDisk::bytes, ContainerBytes::new))
                 .orElse(Map.of());
+    }
+
+    @Override
+    public Map<ContainerId, List<Path>> containerDirectories() {
+        return docker().map(docker -> docker.disk().containerDirectories()).orElse(Map.of());
+    }
+
+    private static long bytes(Path directory) {
+        try {
+            return Files.exists(directory) ? VolumeUsage.bytes(directory) : 0;
+        } catch (IOException cannotStartDu) {
+            return 0;
+        }
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.moorage.server.setup.host.HostCommands;
 import io.moorage.server.setup.host.HostService;
 import io.moorage.trust.Certificates;
 import io.moorage.trust.Identity;
+import io.moorage.trust.image.ImageConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,6 +55,7 @@ final class AgentSetup extends ServiceSetup {
         }
         if (!wasSetUp() && !Files.exists(data().resolve("journal"))) {
             requireFreePort("http");
+            config.setIfAbsent("text-attribute", "platform=" + ImageConfig.platformOf(System.getProperty("os.arch")));
         }
         planFirewall();
         planMesh();

@@ -61,6 +61,7 @@ class SetupVerbTest {
         assertThat(host.config("master"))
                 .containsKeys("cluster-secret", "protect-services", "archive", "backups", "renew-expired-certificates");
         assertThat(host.config("agent")).containsEntry("task-log-max", "100MB").containsEntry("manage-disk", "true");
+        assertThat(host.config("agent").get("text-attribute")).asString().matches("platform=linux/(amd64|arm64)");
         assertThat(host.config("ingress")).containsKey("credential").containsEntry("service-ports", "none");
         assertThat(host.root.resolve("var/lib/moorage/agent/agent-plugins/firewall.zip"))
                 .exists();

@@ -99,11 +99,15 @@ public final class ImageConfig {
 
     /** Returns false if the image is known not to run on such a host. */
     public boolean runsOn(String hostArchitecture) {
+        return os.equals("linux") && isCompatible(architecture, hostArchitecture);
+    }
+
+    /** Returns false if a host is known not to run the programs of an image's architecture. */
+    public static boolean isCompatible(String architecture, String hostArchitecture) {
         var host = ARCHITECTURES.getOrDefault(hostArchitecture, hostArchitecture);
-        return os.equals("linux")
-                && (architecture.isEmpty()
-                        || !ALSO_RUNS.containsKey(host)
-                        || architecture.equals(host)
-                        || architecture.equals(ALSO_RUNS.get(host)));
+        return architecture.isEmpty()
+                || !ALSO_RUNS.containsKey(host)
+                || architecture.equals(host)
+                || architecture.equals(ALSO_RUNS.get(host));
     }
 }

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 public interface HostDisk {
     HostDisk NONE = new HostDisk() {};
 
-    /** The size of a container's writable layer and of Docker's copy of its output. */
+    /** The size of a container's writable layer with its temporary volumes, and of Docker's copy of its output. */
     record ContainerBytes(long layer, long log) {
         public static final ContainerBytes NONE = new ContainerBytes(0, 0);
 
@@ -48,6 +48,11 @@ public interface HostDisk {
     }
 
     default Map<ContainerId, ContainerBytes> containerBytes() {
+        return Map.of();
+    }
+
+    /** Returns the writable layers and temporary volumes that are visible to the agent. */
+    default Map<ContainerId, List<Path>> containerDirectories() {
         return Map.of();
     }
 

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The disk space that a running task's sandbox occupies, without its volumes. */
@@ -22,26 +23,41 @@ public record SandboxUsage(ContainerConfig container, long usedBytes) {
     private static final int SANDBOXES_PER_COMMAND = 100;
     private static final long MB = 1 << 20;
 
-    /** Runs {@code du}, as Mesos does: the JDK reports file sizes, which include holes, but not allocated blocks. */
+    /** Measures the tasks, which must include whole groups, with their shared directories. */
     public static List<SandboxUsage> measure(List<ContainerConfig> containers) throws IOException {
-        return du("-k", containers, (container, kib) -> new SandboxUsage(container, kib << 10));
+        return measure(containers, TaskDirectories.shared(containers));
     }
 
-    /** Returns the total of each sandbox, in the unit that an option of {@code du} selects. */
-    static <T> List<T> du(String unit, List<ContainerConfig> containers, BiFunction<ContainerConfig, Long, T> result)
+    /** Runs {@code du}, as Mesos does: the JDK reports file sizes, which include holes, but not allocated blocks. */
+    public static List<SandboxUsage> measure(List<ContainerConfig> containers, Map<ContainerId, List<Path>> others)
             throws IOException {
+        return du("-k", containers, others, (container, kib) -> new SandboxUsage(container, kib << 10));
+    }
+
+    /** Returns the total of each sandbox and its task's other directories, in the unit that an option of {@code du} selects. */
+    static <T> List<T> du(
+            String unit,
+            List<ContainerConfig> containers,
+            Map<ContainerId, List<Path>> others,
+            BiFunction<ContainerConfig, Long, T> result)
+            throws IOException {
+        Function<ContainerConfig, Stream<String>> directories = container -> Stream.concat(
+                Stream.of(container.sandbox(), uploads(container)),
+                others.getOrDefault(container.containerId(), List.of()).stream().map(Path::toString));
         var totals = du(
                 unit,
                 containers.stream()
-                        .flatMap(container -> Stream.concat(
-                                Stream.of(container.sandbox()),
-                                Stream.of(uploads(container)).filter(path -> Files.exists(Path.of(path)))))
+                        .flatMap(directories)
+                        .filter(path -> Files.exists(Path.of(path)))
                         .toList());
         return containers.stream()
                 .filter(container -> totals.containsKey(container.sandbox()))
                 .map(container -> result.apply(
                         container,
-                        totals.getOrDefault(container.sandbox(), 0L) + totals.getOrDefault(uploads(container), 0L)))
+                        directories
+                                .apply(container)
+                                .mapToLong(path -> totals.getOrDefault(path, 0L))
+                                .sum()))
                 .toList();
     }
 

@@ -12,13 +12,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The space that a persistent volume occupies. Nothing enforces its size while the disk has room. */
+/** The space that a persistent volume occupies. Only a disk quota enforces its size while the disk has room. */
 public record VolumeUsage(String path, long usedBytes, long sizeBytes) {
     private static final long MB = 1 << 20;
 
     /** Returns the volume on the work directory's file system that exceeds its size the most, by more than the minimum. */
     public static Optional<VolumeUsage> furthestOver(
             Path workDirectory, Resources converted, Map<Path, Long> namedSizes, long excessMin) throws IOException {
+        return measure(workDirectory, converted, namedSizes).stream()
+                .filter(usage -> usage.excessBytes() > excessMin)
+                .max(Comparator.comparingLong(VolumeUsage::excessBytes));
+    }
+
+    /** Measures the volumes on the work directory's file system. */
+    public static List<VolumeUsage> measure(Path workDirectory, Resources converted, Map<Path, Long> namedSizes)
+            throws IOException {
         var device = Files.getAttribute(workDirectory, "unix:dev");
         var sizes = new HashMap<String, Long>();
         for (var volume : converted.persistentVolumes().special()) {
@@ -37,8 +45,7 @@ public record VolumeUsage(String path, long usedBytes, long sizeBytes) {
         return SandboxUsage.du("-k", List.copyOf(sizes.keySet())).entrySet().stream()
                 .map(used ->
                         new VolumeUsage(used.getKey(), used.getValue() << 10, sizes.getOrDefault(used.getKey(), 0L)))
-                .filter(usage -> usage.excessBytes() > excessMin)
-                .max(Comparator.comparingLong(VolumeUsage::excessBytes));
+                .toList();
     }
 
     /** Returns what a directory occupies; 0 if it does not exist. */

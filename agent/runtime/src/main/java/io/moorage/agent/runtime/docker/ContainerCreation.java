@@ -23,12 +23,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * Says in Docker's words what a task asks for.
- *
- * <p>Docker takes only the CPU shares of cgroup v1, which its runtime converts to a v2 weight. Since runc 1.3.2, and in
- * crun, that favors small containers: 0.1, 1 and 8 CPUs get the weights 17, 100 and 532.
- */
+/** Says in Docker's words what a task asks for. */
 final class ContainerCreation {
     /** Tells a process which run of which task it belongs to, as for tasks without an image. */
     private static final String TOKEN = "MOORAGE_TASK_TOKEN";

@@ -13,7 +13,6 @@ import io.moorage.api.Blob;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.ExitStatus;
-import io.moorage.api.GroupMemberKind;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.ContainerListener;
@@ -28,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -120,6 +120,11 @@ public final class DockerContainerizer implements Containerizer, ImageUsers {
         return work.access();
     }
 
+    /** Sets when the users that a root container switches to can write its sandbox. */
+    public void openSandboxesIf(BooleanSupplier condition) {
+        work.openSandboxesIf(condition);
+    }
+
     public StoredImages storedImages() {
         return work.stored();
     }
@@ -190,6 +195,7 @@ public final class DockerContainerizer implements Containerizer, ImageUsers {
         switch (state) {
             case EngineState.Running running -> {
                 if (container.stage() == Stage.ADOPTING) {
+                    work.adopt(container.config(), container.name(), running.pid());
                     started(container, running.pid(), running.ip());
                 } else {
                     container.log().follow();
@@ -351,10 +357,10 @@ public final class DockerContainerizer implements Containerizer, ImageUsers {
     private void end(DockerContainer container, EngineState.Ended ended) {
         container.moveTo(Stage.ENDING);
         work.finish(
-                container.id(),
+                container.config(),
                 container.log(),
-                ended.code() == 0 && GroupMemberKind.of(container.config().task()) == GroupMemberKind.INIT,
-                limitation -> turns.post(() -> {
+                ended.code(),
+                (limitation, hint) -> turns.post(() -> {
                     var seen = new EngineState.Ended(ended.code(), ended.outOfMemory() || container.outOfMemory());
                     var exit = seen.exit(container.wasSent(EngineWork.SIGKILL));
                     if (limitation.isPresent() && ended.code() != 0) {
@@ -366,7 +372,7 @@ public final class DockerContainerizer implements Containerizer, ImageUsers {
                         container.moveTo(Stage.EXITED);
                         emit(RevocableContainers.evictedByKernel(container.id()));
                     } else {
-                        exited(container, exit, seen.sentence(exit));
+                        exited(container, exit, seen.sentence(exit) + (exit instanceof ExitStatus.Exited ? hint : ""));
                     }
                 }));
     }

@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.docker;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.moorage.api.ContainerId;
 import java.io.IOException;
@@ -9,11 +10,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -99,28 +103,64 @@ public final class DockerDisk {
         }
     }
 
-    /** Returns a value for each of the agent's containers, from the sizes of its writable layer and of its log. */
-    public <T> Map<ContainerId, T> containerBytes(BiFunction<Long, Long, T> value) {
+    /**
+     * Returns a value for each of the agent's containers, from the sizes of its writable layer with its temporary volumes, and
+     * of its log.
+     */
+    public <T> Map<ContainerId, T> containerBytes(
+            ToLongFunction<Path> directoryBytes, BiFunction<Long, Long, T> value) {
+        return perContainer("size=1", container -> {
+            long log = root.map(path -> fileBytes(path.resolve("containers")
+                            .resolve(container.path("Id").asText())))
+                    .orElse(0L);
+            long volumes = temporaryVolumes(container).mapToLong(directoryBytes).sum();
+            return value.apply(Math.max(0, container.path("SizeRw").asLong()) + volumes, log);
+        });
+    }
+
+    /** Returns the temporary volumes of each container, and its writable layer if the storage driver reports that. */
+    public Map<ContainerId, List<Path>> containerDirectories() {
+        return perContainer("size=0", container -> {
+            var layer = Path.of(engine.json(
+                            "/containers/%s/json".formatted(container.path("Id").asText()))
+                    .at("/GraphDriver/Data/UpperDir")
+                    .asText());
+            return Stream.concat(temporaryVolumes(container), root.filter(layer::startsWith).map(any -> layer).stream())
+                    .toList();
+        });
+    }
+
+    /** Volumes without a name, which include those that an image declares, have a random ID. */
+    private Stream<Path> temporaryVolumes(JsonNode container) {
+        return container
+                .path("Mounts")
+                .valueStream()
+                .map(mount -> mount.path("Name").asText())
+                .filter(name -> name.matches("[0-9a-f]{64}"))
+                .flatMap(name -> root.map(path -> path.resolve("volumes").resolve(name)).stream());
+    }
+
+    private interface Reading<T> {
+        T of(JsonNode container) throws EngineUnavailableException;
+    }
+
+    private <T> Map<ContainerId, T> perContainer(String option, Reading<T> reading) {
         var filter = JsonNodeFactory.instance.objectNode();
         filter.putArray("label").add(ContainerLabels.AGENT + "=" + config.owner());
-        var sizes = new HashMap<ContainerId, T>();
+        var values = new HashMap<ContainerId, T>();
         try {
-            for (var container : engine.json("/containers/json?all=1&size=1&filters="
-                    + URLEncoder.encode(filter.toString(), StandardCharsets.UTF_8))) {
+            findRoot();
+            for (var container : engine.json("/containers/json?all=1&%s&filters=%s"
+                    .formatted(option, URLEncoder.encode(filter.toString(), StandardCharsets.UTF_8)))) {
                 var id = container.path("Labels").path(ContainerLabels.CONTAINER);
                 if (id.isTextual()) {
-                    long log = root.map(path -> fileBytes(path.resolve("containers")
-                                    .resolve(container.path("Id").asText())))
-                            .orElse(0L);
-                    sizes.put(
-                            new ContainerId(id.asText()),
-                            value.apply(Math.max(0, container.path("SizeRw").asLong()), log));
+                    values.put(new ContainerId(id.asText()), reading.of(container));
                 }
             }
         } catch (EngineUnavailableException e) {
             LOG.debug("Cannot measure containers: {}", e.getMessage());
         }
-        return sizes;
+        return values;
     }
 
     /** The logs of every driver are in the first two levels, which only root can read. */

@@ -16,6 +16,7 @@ import io.moorage.api.isolation.Preparation.Isolation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 
 /** Creates and starts one container. Blocks; used by several threads. */
@@ -48,6 +49,8 @@ final class DockerStart {
     private final IdlePriority idle;
     private final ContainerUser user;
     private final DockerNames names;
+    private final ContainerWeights weights;
+    private volatile BooleanSupplier opensSandboxes = () -> false;
 
     DockerStart(
             DockerEngine engine,
@@ -59,6 +62,7 @@ final class DockerStart {
             IdlePriority idle,
             ContainerUser user,
             DockerNames names) {
+        this.weights = new ContainerWeights(engine);
         this.user = user;
         this.names = names;
         this.idle = idle;
@@ -69,6 +73,14 @@ final class DockerStart {
         this.isolators = isolators;
         this.creation = new ContainerCreation(config);
         this.config = config;
+    }
+
+    ContainerWeights weights() {
+        return weights;
+    }
+
+    void openSandboxesIf(BooleanSupplier condition) {
+        opensSandboxes = condition;
     }
 
     /** May be called again for the same container after the engine did not answer. */
@@ -108,7 +120,12 @@ final class DockerStart {
                 }
                 throw e;
             }
-            return fresh ? run(container, name, gate) : runUnlessItRan(container, name, gate);
+            var outcome = fresh ? run(container, name, gate) : runUnlessItRan(container, name, gate);
+            if (outcome instanceof Outcome.Started(EngineState.Running running)) {
+                var limits = ContainerCreation.lowered(isolation.limits(), container);
+                weights.correct(name, running.pid(), idle.restrict(container, limits));
+            }
+            return outcome;
         } catch (IllegalArgumentException e) {
             return failed(container, String.valueOf(e.getMessage()));
         } catch (IOException e) {
@@ -136,6 +153,7 @@ final class DockerStart {
         user.addAccount(container, create);
         names.describe(container, Objects.requireNonNull(create.getHostConfig()));
         idle.apply(container, Objects.requireNonNull(create.getHostConfig()));
+        weights.describe(Objects.requireNonNull(create.getHostConfig()));
         if (engine.local() && SelinuxLabels.enabled(engine.info())) {
             SelinuxLabels.apply(container, Objects.requireNonNull(create.getHostConfig()));
         }
@@ -178,6 +196,8 @@ final class DockerStart {
             ImageUserFiles.of(container).prepare(uid.orElse(0));
         } else if (uid.isPresent() && uid.get() != 0) {
             SandboxAccess.grant(container, uid.get());
+        } else if (uid.isPresent() && opensSandboxes.getAsBoolean()) {
+            SandboxAccess.openToAllUsers(container);
         }
         RequestedDirectories.createInVolumes(container);
         TemporaryMounts.fill(container);

@@ -11,6 +11,7 @@ import io.moorage.agent.runtime.account.ImageUsers;
 import io.moorage.agent.runtime.account.UserIds;
 import io.moorage.api.Blob;
 import io.moorage.api.ContainerId;
+import io.moorage.api.GroupMemberKind;
 import io.moorage.api.bundle.StoredImage;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.Limitation;
@@ -32,6 +33,8 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -388,9 +391,13 @@ final class EngineWork implements AutoCloseable {
     /**
      * It has ended: brings the rest of its output home.
      *
-     * @param keepsNetwork whether its group's network must stay until {@link #remove}, for members that start later
+     * @param finished receives the limit that it hit, and a text to append to its message
      */
-    void finish(ContainerId id, SandboxLog log, boolean keepsNetwork, Consumer<Optional<Limitation>> finished) {
+    void finish(
+            ContainerConfig container, SandboxLog log, int code, BiConsumer<Optional<Limitation>, String> finished) {
+        var id = container.containerId();
+        // The group's network stays until the removal, for members that start later.
+        boolean keepsNetwork = code == 0 && GroupMemberKind.of(container.task()) == GroupMemberKind.INIT;
         submit(orders, () -> {
             if (!log.finish(OUTPUT_STALL_MAX)) {
                 LOG.warn("The output of container '{}' may be incomplete in its sandbox.", id.value());
@@ -399,7 +406,7 @@ final class EngineWork implements AutoCloseable {
             if (!keepsNetwork) {
                 groups.leave(id);
             }
-            finished.accept(isolators.limitation(id));
+            finished.accept(isolators.limitation(id), code == 0 ? "" : ImagePlatform.hint(engine, container));
         });
     }
 
@@ -473,16 +480,30 @@ final class EngineWork implements AutoCloseable {
         }
     }
 
+    /** Checks the CPU weight of a running container of the agent's previous run. */
+    void adopt(ContainerConfig container, String name, long pid) {
+        submit(growers, () -> {
+            var limits = ContainerCreation.lowered(Limits.of(container.task()), container);
+            starting.weights().adopt(name, pid, idle.restrict(container, limits));
+        });
+    }
+
+    void openSandboxesIf(BooleanSupplier condition) {
+        starting.openSandboxesIf(condition);
+    }
+
     /** Raises the limits of a running container. */
     void grow(ContainerConfig container, String name, Runnable done) {
         submit(growers, () -> {
             try {
                 var limits = Limits.of(container.task());
                 isolators.grow(container.containerId(), limits);
-                var update = ContainerCreation.update(
-                        idle.restrict(container, ContainerCreation.lowered(limits, container)));
+                var own = idle.restrict(container, ContainerCreation.lowered(limits, container));
+                var update = ContainerCreation.update(own);
                 if (!engine.post("/containers/%s/update".formatted(name), update)) {
                     LOG.warn("The Docker engine rejected new limits for container '{}'.", name);
+                } else if (EngineState.ask(engine, name) instanceof EngineState.Running running) {
+                    starting.weights().correct(name, running.pid(), own);
                 }
             } catch (EngineUnavailableException e) {
                 LOG.warn("Cannot raise the limits of container '{}': {}", name, e.getMessage());

@@ -10,12 +10,14 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
-/** Lets a container that does not run as root use its sandbox and the files fetched into it. Runs before the container starts. */
+/** Lets the users of a container use its sandbox and the files fetched into it. Runs before the container starts. */
 final class SandboxAccess {
     private static final String UID = "unix:uid";
     private static final String MODE = "unix:mode";
+    private static final int NEW_DIRECTORY = 040750;
 
     private SandboxAccess() {}
 
@@ -41,6 +43,39 @@ final class SandboxAccess {
                     Files.setAttribute(path, MODE, 0777);
                 }
             }
+        }
+    }
+
+    /**
+     * Opens the sandbox of a root container to the users that it may switch to. The parent directory then keeps out those whom the
+     * sandbox did. It stays open if the group may have process tasks, whose users must pass it.
+     */
+    static void openToAllUsers(ContainerConfig container) throws IOException {
+        var sandbox = Path.of(container.sandbox());
+        var self = Files.getAttribute(Path.of("/proc/self"), UID);
+        if (!self.equals(Files.getAttribute(sandbox, UID))
+                || (container.parent().isPresent()
+                        && ContainerCreation.networkMode(container).equals("host"))) {
+            return;
+        }
+        var outermost =
+                container.parent().map(parent -> Path.of(parent.sandbox())).orElse(sandbox);
+        var parent = Objects.requireNonNull(outermost.getParent());
+        Files.setAttribute(parent, MODE, (int) Files.getAttribute(parent, MODE) & 07770);
+        for (var volume : container.volumes()) {
+            var shared = Path.of(volume.hostPath());
+            // A mode that another member has set stays.
+            if (outermost.equals(shared.getParent())
+                    && Files.readAttributes(shared, "unix:mode,uid", LinkOption.NOFOLLOW_LINKS)
+                            .equals(Map.of("mode", NEW_DIRECTORY, "uid", self))) {
+                Files.setAttribute(shared, MODE, 0777);
+            }
+        }
+        for (var path : contents(sandbox)) {
+            int mode = (int) Files.getAttribute(path, MODE) & 07777;
+            // Files do not become writable for all, because programs such as MySQL ignore such a configuration.
+            int added = Files.isDirectory(path) ? 0777 : ((mode >> 6) & 5) * 0b001_001_001;
+            Files.setAttribute(path, MODE, mode | added);
         }
     }
 

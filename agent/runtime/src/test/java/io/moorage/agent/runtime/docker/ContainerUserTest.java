@@ -11,6 +11,7 @@ import io.moorage.api.isolation.Preparation;
 import io.moorage.testing.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +39,7 @@ class ContainerUserTest {
 
     private static DockerEngine engine;
     private static ExtendedRuntime agent;
+    private static DockerContainerizer runtime;
     private static String withAccounts;
 
     @BeforeAll
@@ -57,8 +59,10 @@ class ContainerUserTest {
                 .exec(new BuildImageResultCallback())
                 .awaitImageId();
         var config = DockerConfig.of(OWNER, directory.resolve("docker"), "127.0.0.1");
-        agent = new ExtendedRuntime(
-                        directory, Duration.ofSeconds(60), plugins -> new DockerContainerizer(config, List.of(plugins)))
+        agent = new ExtendedRuntime(directory, Duration.ofSeconds(60), plugins -> {
+                    runtime = new DockerContainerizer(config, List.of(plugins));
+                    return runtime;
+                })
                 .recover(List.of());
     }
 
@@ -89,6 +93,59 @@ class ContainerUserTest {
 
         assertThat(agent.output(task(withAccounts, "echo $IDS; echo $(id -u) $(id -g)", parameter)))
                 .containsExactly(ids, ids);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, written, rwxr-x---", "false, denied, rwxr-xr-x"})
+    void shouldOpenTheSandboxOnlyToTheUserThatRootSwitchesTo(boolean newCluster, String result, String parent)
+            throws Exception {
+        runtime.openSandboxesIf(() -> newCluster);
+        Files.setAttribute(Files.createDirectories(directory.resolve("sandboxes")), "unix:mode", 0755);
+        var script = "su web -c 'touch /mnt/mesos/sandbox/file && echo written || echo denied'";
+
+        assertThat(agent.output(task(withAccounts, script, "user=root"))).containsExactly(result);
+        assertThat(Files.getPosixFilePermissions(
+                        Path.of(agent.launched.getLast().sandbox()).getParent()))
+                .isEqualTo(PosixFilePermissions.fromString(parent));
+    }
+
+    @Test
+    void shouldMeasureTheWritableLayerAndTemporaryVolumes() throws Exception {
+        var script = "echo 123456789 >/layer; touch /scratch/volume; echo; sleep 600";
+        var id = agent.launch(task(TestEngine.IMAGE, script, "mount=type=volume,target=/scratch"));
+        agent.events.started(id);
+        Await.until(
+                "it has written",
+                () -> agent.sandbox(id).resolve("stdout").toFile().length() > 0);
+
+        assertThat(runtime.disk().containerDirectories().get(id))
+                .satisfiesExactly(
+                        volume -> assertThat(volume.resolve("_data/volume")).exists(),
+                        layer -> assertThat(layer.resolve("layer")).exists());
+        assertThat(runtime.disk().containerBytes(volume -> 1000, (layer, log) -> layer))
+                .containsEntry(id, 1010L);
+    }
+
+    @Test
+    void shouldNameTheArchitectureOfAnImageThatFailsOnAnotherCpu() throws Exception {
+        var name = "moorage-test/" + OWNER;
+        var script = """
+                set -e; cd "$1"; mkdir bin; echo none >bin/sh; chmod +x bin/sh
+                tar -c bin | docker import --platform linux/s390x - "$0"
+                """;
+        var root = Files.createDirectory(directory.resolve("foreign")).toString();
+        assertThat(new ProcessBuilder("sh", "-c", script, name, root).start().waitFor())
+                .isZero();
+        try {
+            assertThat(agent.events.exited(agent.launch(task(name, ":"))).message())
+                    .contains("built for linux/s390x", "--platform");
+            assertThat(agent.events
+                            .exited(agent.launch(task(TestEngine.IMAGE, "exit 1")))
+                            .message())
+                    .isEqualTo("Container exited with status 1");
+        } finally {
+            engine.streams().removeImageCmd(name).withForce(true).exec();
+        }
     }
 
     @Test
