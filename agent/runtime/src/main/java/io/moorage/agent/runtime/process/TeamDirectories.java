@@ -27,7 +27,6 @@ record TeamDirectories(Path data, int uid, boolean engine) {
     static final String SHM_TEAMS = "moorage-teams";
 
     private static final String SECRETS = "moorage-secrets-*";
-    private static final int ROOTS_DIRECTORY = 040700;
 
     /** Tasks that start together would create the same mount points. */
     private static final Object LOCK = new Object();
@@ -85,8 +84,8 @@ record TeamDirectories(Path data, int uid, boolean engine) {
     /** The parent keeps the host's users out. Root owns the directory, so that tasks cannot replace its mount points. */
     private Path ownDirectory(Path parent) throws IOException {
         while (!createPrivate(parent)
-                && !Files.readAttributes(parent, "unix:mode,uid", LinkOption.NOFOLLOW_LINKS)
-                        .equals(Map.of("mode", ROOTS_DIRECTORY, "uid", 0))) {
+                && !Files.readAttributes(parent, "unix:isDirectory,uid", LinkOption.NOFOLLOW_LINKS)
+                        .equals(Map.of("isDirectory", true, "uid", 0))) {
             // Another user has taken the name.
             Files.move(parent, parent.resolveSibling(parent.getFileName() + "-" + UUID.randomUUID()));
         }

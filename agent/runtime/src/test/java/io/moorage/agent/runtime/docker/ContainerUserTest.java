@@ -52,6 +52,7 @@ class ContainerUserTest {
                 FROM %s
                 RUN echo web:x:70:80::/:/bin/sh >/users && ln -s ../users /etc/passwd && echo staff:x:50: >/etc/group
                 ENV LOGNAME=image OWNER=%s
+                VOLUME /scratch
                 USER web
                 """.formatted(TestEngine.IMAGE, OWNER));
         withAccounts = engine.streams()
@@ -103,7 +104,7 @@ class ContainerUserTest {
         Files.setAttribute(Files.createDirectories(directory.resolve("sandboxes")), "unix:mode", 0755);
         var script = "su web -c 'touch /mnt/mesos/sandbox/file && echo written || echo denied'";
 
-        assertThat(agent.output(task(withAccounts, script, "user=root"))).containsExactly(result);
+        assertThat(agent.output(task(withAccounts, script, "user=0"))).containsExactly(result);
         assertThat(Files.getPosixFilePermissions(
                         Path.of(agent.launched.getLast().sandbox()).getParent()))
                 .isEqualTo(PosixFilePermissions.fromString(parent));
@@ -112,7 +113,7 @@ class ContainerUserTest {
     @Test
     void shouldMeasureTheWritableLayerAndTemporaryVolumes() throws Exception {
         var script = "echo 123456789 >/layer; touch /scratch/volume; echo; sleep 600";
-        var id = agent.launch(task(TestEngine.IMAGE, script, "mount=type=volume,target=/scratch"));
+        var id = agent.launch(task(withAccounts, script, "user=0"));
         agent.events.started(id);
         Await.until(
                 "it has written",
@@ -131,7 +132,11 @@ class ContainerUserTest {
         var name = "moorage-test/" + OWNER;
         var script = """
                 set -e; cd "$1"; mkdir bin; echo none >bin/sh; chmod +x bin/sh
-                tar -c bin | docker import --platform linux/s390x - "$0"
+                tar -cf layer.tar bin
+                printf '{"architecture":"s390x","os":"linux","config":{},"rootfs":{"type":"layers","diff_ids":["sha256:%s"]}}' \\
+                  "$(sha256sum layer.tar | cut -c-64)" >config.json
+                printf '[{"Config":"config.json","RepoTags":["%s:latest"],"Layers":["layer.tar"]}]' "$0" >manifest.json
+                tar -c layer.tar config.json manifest.json | docker load
                 """;
         var root = Files.createDirectory(directory.resolve("foreign")).toString();
         assertThat(new ProcessBuilder("sh", "-c", script, name, root).start().waitFor())
