@@ -34,8 +34,9 @@ class Arm64ReleaseTest {
     @Test
     void shouldStartAClusterAndRunATask() throws Exception {
         var output = emulated("""
+                trap "tail -n 40 home/.moor/data/up.log >&2" ERR
                 release/moor version
-                release/moor up --detach --http 127.0.0.1:0 || { cat home/.moor/data/up.log; exit 1; }
+                release/moor up --detach --http 127.0.0.1:0
                 release/moor batch run --cpus 0.1 -- sh -c "$PWD/release/libexec/restic version"
                 release/moor down""");
 
