@@ -19,8 +19,8 @@ print_new_warnings() {
   done
 }
 
-# Drops the warnings about the plugin API's deprecated types, which are deprecated only for plugin authors. The architecture rules keep
-# the plugins from using them. A deprecated method, or a deprecated type of the JDK or a library, remains a warning.
+# Drops the warnings about the plugin API's deprecated types, which are deprecated only for plugin authors. StableApiTest keeps
+# the shipped plugins from using them. A deprecated method, or a deprecated type of the JDK or a library, remains a warning.
 drop_own_deprecations() {
   grep -avE --line-buffered '^\[WARNING\] .* in io\.moorage\.(api|workload)(\.[a-z]+)* has been deprecated$' || true
 }

@@ -17,21 +17,41 @@ pack() {
   mv "$2.$$" "$2"
 }
 
+# One reference covers all modules, so that its overview and links work from each module's jar.
+generate() {
+  echo "moor: generating the Javadoc of the plugin API" >&2
+  local sources
+  sources=$(printf '%s/src/main/java:' "$root"/{core/api,core/workload,plugins/plugin-testkit,core/replay})
+  # The test kit refers to JUnit and AssertJ, which are not in the build; their names appear without links.
+  "$JAVA_HOME/bin/javadoc" -J-XX:TieredStopAtLevel=1 -quiet -notimestamp -Xdoclint:none --ignore-source-errors \
+    -encoding UTF-8 -classpath "${class_path%:}" -sourcepath "${sources%:}" -notree \
+    -doctitle 'Moorage plugin API' -windowtitle 'Moorage plugin API' -overview "$root/core/api/src/main/javadoc/overview.html" \
+    -group 'Interfaces and values' 'io.moorage.api*' -group 'Scheduler library' 'io.moorage.workload*' \
+    -group 'Test kit' 'io.moorage.testkit*' \
+    -subpackages io.moorage.api:io.moorage.workload:io.moorage.testkit -d "$scratch/reference" >"$scratch/log" 2>&1 || {
+    cat "$scratch/log" >&2
+    exit 1
+  }
+  # The bundled fonts would add 4 MB to each jar.
+  rm -rf "$scratch/reference/resource-files/fonts"
+  pack "$scratch/reference" "$scratch/javadoc.jar"
+}
+
+names=()
+outdated=no
 for module in core/api core/workload plugins/plugin-testkit; do
   for pom in "$built/maven/io/moorage/moorage-${module#*/}"/*/*.pom; do
     name=${pom%.pom}
+    names+=("$name")
     if [ "$name-javadoc.jar" -nt "$name.jar" ]; then continue; fi
-    echo "moor: generating the Javadoc of $module" >&2
+    outdated=yes
     pack "$root/$module/src/main/java" "$name-sources.jar"
-    # The test kit refers to JUnit and AssertJ, which are not in the build; their names appear without links.
-    "$JAVA_HOME/bin/javadoc" -J-XX:TieredStopAtLevel=1 -quiet -notimestamp -Xdoclint:none --ignore-source-errors \
-      -encoding UTF-8 -classpath "${class_path%:}" -sourcepath "$root/$module/src/main/java" \
-      -subpackages "io.moorage.${module##*[/-]}" -d "$scratch/$module" >"$scratch/log" 2>&1 || {
-      cat "$scratch/log" >&2
-      exit 1
-    }
-    # The bundled fonts would add 4 MB to each jar.
-    rm -rf "$scratch/$module/resource-files/fonts"
-    pack "$scratch/$module" "$name-javadoc.jar"
   done
 done
+if [ "$outdated" = yes ]; then
+  generate
+  for name in "${names[@]}"; do
+    cp "$scratch/javadoc.jar" "$name-javadoc.jar.$$"
+    mv "$name-javadoc.jar.$$" "$name-javadoc.jar"
+  done
+fi

@@ -14,8 +14,9 @@ import java.util.Optional;
  * @param imageUser present for a tenant's confined container that runs as a user of its image, which may be root: that
  *     user's name or IDs, or an empty string for the image's default. The parameter {@code user} then holds the role's
  *     user, which stands for the tenant on the host. The container must have its own network. Since 0.5.
+ * @since 0.1
  */
-@Experimental(since = "0.1")
+@Stable(since = "0.5")
 public record ContainerInfo(
         String image,
         Network network,
@@ -24,7 +25,7 @@ public record ContainerInfo(
         List<Parameter> parameters,
         boolean forcePullImage,
         boolean privileged,
-        @Requires("networks") List<NamedNetwork> networks,
+        @Experimental @Requires("networks") List<NamedNetwork> networks,
         @Requires("mesos-images") Boolean mesosImage,
         @Requires(ContainerInfo.IMAGE_USERS_CAPABILITY) Optional<String> imageUser) {
     /** The capability of agents that confine a container with an {@link #imageUser}; since 0.5. */
@@ -40,6 +41,7 @@ public record ContainerInfo(
     }
 
     /** Creates settings without an {@link #imageUser}. */
+    @Experimental
     public ContainerInfo(
             String image,
             Network network,
@@ -64,6 +66,7 @@ public record ContainerInfo(
     }
 
     /** Creates the settings of a process or of a container of type DOCKER. */
+    @Experimental
     public ContainerInfo(
             String image,
             Network network,
@@ -89,12 +92,14 @@ public record ContainerInfo(
     }
 
     /** Returns the settings of a process task. Port mappings need a named network. */
+    @Experimental
     public static ContainerInfo process(
             List<Volume> volumes, List<NamedNetwork> networks, List<PortMapping> portMappings) {
         return new ContainerInfo("", Network.HOST, portMappings, volumes, List.of(), false, false, networks);
     }
 
     /** Returns a copy that joins the given networks. */
+    @Experimental
     public ContainerInfo withNetworks(List<NamedNetwork> others) {
         return new ContainerInfo(
                 image,
@@ -205,7 +210,9 @@ public record ContainerInfo(
             String hostPath,
             String containerPath,
             boolean readOnly,
-            @Requires(TemporaryMount.CAPABILITY) Optional<TemporaryMount> temporary) {
+
+            @Experimental @Requires(TemporaryMount.CAPABILITY)
+            Optional<TemporaryMount> temporary) {
         public Volume {
             temporary = temporary == null ? Optional.empty() : temporary;
         }

@@ -33,7 +33,7 @@ public record TaskInfo(
         AgentId agentId,
         Resources resources,
         CommandInfo command,
-        @Experimental Optional<ContainerInfo> container,
+        Optional<ContainerInfo> container,
         @Experimental Optional<HealthCheck> healthCheck,
         Optional<Duration> killGracePeriod,
         SortedMap<String, String> labels,

@@ -42,15 +42,9 @@ class MarkRulesTest {
     @ArchTest
     static final ArchRule SPI_TYPES_ARE_MARKED = classes()
             .that()
-            .resideInAnyPackage(
-                    "io.moorage.api.scheduler..",
-                    "io.moorage.api.isolation..",
-                    "io.moorage.api.mesh..",
-                    "io.moorage.api.resource..",
-                    "io.moorage.api.allocation..",
-                    "io.moorage.api.containerizer..",
-                    "io.moorage.api.hook..",
-                    "io.moorage.workload..")
+            .resideInAnyPackage("io.moorage.api..", "io.moorage.workload..")
+            .and()
+            .doNotBelongToAnyOf(Stable.class, Experimental.class)
             .and()
             .arePublic()
             .and()
@@ -71,6 +65,6 @@ class MarkRulesTest {
             .as("Public types of the plugin SPI carry either @Stable or @Experimental")
             .because(
                     "plugin authors must know what they may rely on before they compile against it. What to do: mark it "
-                            + "@Experimental(since = \"...\") until two plugins use it, then @Stable; or make it package-private.")
+                            + "@Experimental(since = \"...\") until a tutorial needs it, then @Stable; or make it package-private.")
             .allowEmptyShould(true);
 }

@@ -95,7 +95,8 @@ class NewPluginTest {
         try (var shell = new AuthorShell("mine")) {
             install(shell, "scheduler", "mine 1.0 is running");
 
-            shell.await("curl -s http://127.0.0.1:5050/moorage/v1/mine", "1 tasks");
+            shell.output(MOOR + "run demo.yaml");
+            shell.await(MOOR + "logs demo", "Ahoy from mine");
             assertThat(shell.output(MOOR + "plugin install licenses --set file=$HOME/seats"))
                     .contains("resource licenses");
             shell.await(MOOR + "plugin list", "licenses", "unhealthy", "seats");

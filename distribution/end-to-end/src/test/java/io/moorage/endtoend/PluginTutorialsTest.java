@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,20 +25,40 @@ class PluginTutorialsTest {
         var source = Files.readString(
                 AuthorShell.ROOT.resolve("plugins/example-crew/src/main/java/io/moorage/crew/%s.java".formatted(name)));
 
-        assertThat(Files.readString(AuthorShell.ROOT.resolve("docs/extend/your-first-workload-kind.md")))
-                .contains(source.replace("io.moorage.crew", "demo"));
+        assertThat(read("workload-kind")).contains(source.replace("io.moorage.crew", "demo"));
     }
 
     @ParameterizedTest
-    @CsvSource({"scheduler, hello", "isolator, guard", "resource-type, licenses", "workload-kind, crew"})
+    @CsvSource({"isolator, guard", "resource-type, licenses", "workload-kind, crew"})
     void shouldLeadFromAnEmptyDirectoryToARunningPlugin(String kind, String project) throws IOException {
-        var tutorial = Tutorial.read(
-                Files.readString(AuthorShell.ROOT.resolve("docs/extend/your-first-%s.md".formatted(kind))));
+        follow(read(kind), project);
+    }
+
+    /** The only change to the tutorial is that its package comes from an index on loopback. */
+    @Test
+    @Tag("uv")
+    void shouldGiveANewKindTheTaskFieldsVolumesAndPythonEnvironments(@TempDir Path directory) throws IOException {
+        var wheels = new TestWheels(directory);
+        var wheel = wheels.publish("humanize", "1");
+
+        try (var index = new PythonIndex(wheels)) {
+            var requirements = "printf '%%s\\n' '--index-url http://%s/simple' humanize".formatted(index.address());
+            follow(read("scheduler").replace("echo humanize", requirements), "hello");
+
+            assertThat(index.downloads(wheel)).isPositive();
+        }
+    }
+
+    private static String read(String kind) throws IOException {
+        return Files.readString(AuthorShell.ROOT.resolve("docs/extend/your-first-%s.md".formatted(kind)));
+    }
+
+    private static void follow(String text, String project) throws IOException {
+        var tutorial = Tutorial.read(text);
         assertThat(tutorial.steps()).hasSizeGreaterThan(10);
 
         try (var shell = new AuthorShell(project)) {
             shell.linkBuild();
-            Files.createSymbolicLink(shell.home().resolve("moorage/examples"), AuthorShell.ROOT.resolve("examples"));
             shell.follow(tutorial);
         }
     }

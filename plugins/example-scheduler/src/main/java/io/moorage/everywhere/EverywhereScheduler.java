@@ -29,21 +29,16 @@ import io.moorage.api.scheduler.SchedulerCall.Respond;
 import io.moorage.api.scheduler.SchedulerCall.Revive;
 import io.moorage.api.scheduler.SchedulerCall.SetTimer;
 import io.moorage.api.scheduler.SchedulerCall.TaskReference;
-import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.SchedulerEvent.AgentRecovered;
 import io.moorage.api.scheduler.SchedulerEvent.Error;
 import io.moorage.api.scheduler.SchedulerEvent.Failure;
-import io.moorage.api.scheduler.SchedulerEvent.InverseOffers;
 import io.moorage.api.scheduler.SchedulerEvent.Offers;
 import io.moorage.api.scheduler.SchedulerEvent.Recovered;
 import io.moorage.api.scheduler.SchedulerEvent.Requested;
 import io.moorage.api.scheduler.SchedulerEvent.Rescind;
-import io.moorage.api.scheduler.SchedulerEvent.RescindInverseOffer;
 import io.moorage.api.scheduler.SchedulerEvent.Subscribed;
 import io.moorage.api.scheduler.SchedulerEvent.TimerFired;
 import io.moorage.api.scheduler.SchedulerEvent.Update;
-import io.moorage.api.scheduler.SchedulerEvent.UpdateOperationStatus;
-import io.moorage.api.scheduler.SchedulerEvent.UpdateRefused;
 import io.moorage.api.scheduler.Start;
 import java.time.Duration;
 import java.time.Instant;
@@ -97,24 +92,14 @@ final class EverywhereScheduler implements Scheduler {
             case Subscribed subscribed -> {} // offers arrive without a request
             case Offers made -> made.offers().forEach(offer -> use(offer, delivery, calls));
             case Rescind rescind -> {} // this scheduler never holds an offer
-            case InverseOffers asked -> {} // during maintenance, tasks stay until the agent goes down
-            case RescindInverseOffer rescind -> {}
             case Update update -> heard(update.status(), delivery.now(), calls);
-            case UpdateOperationStatus update -> {} // this scheduler reserves nothing
-            case SchedulerEvent.ExecutorMessage message -> {}
-            case SchedulerEvent.ExecutorExited exited -> {}
-            case SchedulerEvent.CapacitySurveyed surveyed -> {}
-            case SchedulerEvent.AgentsChanged changed -> {}
-            case SchedulerEvent.VolumesChanged changed -> {}
-            case SchedulerEvent.ConnectionsCounted counted -> {}
-            case SchedulerEvent.ReleaseRequested release -> {} // this scheduler has no elastic tasks
-            case UpdateRefused refused -> {} // this scheduler never sends UpdateFramework
             case Failure failure -> {} // tasks are tied to their agent, so wait for it to return
             case AgentRecovered recovered -> reconcile(recovered.agentId(), calls);
             case Recovered recovered -> calls.add(new Reconcile(List.of())); // heard() kills any unknown tasks
             case TimerFired fired -> calls.add(new Revive(Set.of())); // a backoff expired: clear the filters
             case Requested asked -> calls.add(new Respond(asked.requestId(), answer(asked.request(), calls)));
             case Error error -> {} // an operator removed the framework; no more events follow
+            default -> {} // events of features that this scheduler does not use, and those of later releases
         }
         return new Batch(calls);
     }

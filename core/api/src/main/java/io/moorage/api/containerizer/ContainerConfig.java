@@ -43,10 +43,7 @@ public record ContainerConfig(
      *
      * @param portMappings the mappings of the executor and of all members, which their shared network publishes
      */
-    public record Parent(
-            ContainerId containerId,
-            String sandbox,
-            @Experimental List<ContainerInfo.PortMapping> portMappings) {
+    public record Parent(ContainerId containerId, String sandbox, List<ContainerInfo.PortMapping> portMappings) {
         public Parent {
             portMappings = List.copyOf(portMappings);
         }

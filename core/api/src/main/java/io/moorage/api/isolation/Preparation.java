@@ -1,7 +1,6 @@
 package io.moorage.api.isolation;
 
 import io.moorage.api.ContainerInfo;
-import io.moorage.api.Experimental;
 import io.moorage.api.Stable;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -44,7 +43,7 @@ public sealed interface Preparation {
             List<String> commandPrefix,
             List<Mount> mounts,
             List<Device> devices,
-            @Experimental List<ContainerInfo.Parameter> dockerOptions,
+            List<ContainerInfo.Parameter> dockerOptions,
             SortedMap<String, String> addresses)
             implements Preparation {
         public Isolation {

@@ -1,6 +1,5 @@
 package io.moorage.api.machine;
 
-import io.moorage.api.Experimental;
 import io.moorage.api.Stable;
 import io.moorage.api.format.Compatible;
 import java.util.Objects;
@@ -35,7 +34,6 @@ public record Machine(
     }
 
     /** The state of the machine, whether or not its agent has joined. */
-    @Experimental(since = "0.3")
     public enum State {
         STARTING,
         RUNNING,

@@ -1,6 +1,5 @@
 package io.moorage.api.machine;
 
-import io.moorage.api.Experimental;
 import io.moorage.api.Stable;
 
 /**
@@ -13,7 +12,6 @@ public final class ProviderException extends Exception {
     private final Kind kind;
 
     /** Why a call failed. With all but the last, the call had no effect. */
-    @Experimental(since = "0.3")
     public enum Kind {
         /** The provider has no machine of this type now. Another type may work. */
         NO_CAPACITY,

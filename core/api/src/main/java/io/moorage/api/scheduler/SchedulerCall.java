@@ -140,6 +140,7 @@ public sealed interface SchedulerCall {
      * Requests the status of the given operations, or of all unacknowledged operations if the list is empty. The master
      * responds for every operation.
      */
+    @Experimental
     @TypeName("ReconcileOperations")
     record ReconcileOperations(List<OperationReference> operations) implements SchedulerCall {
         public ReconcileOperations {

@@ -1,6 +1,5 @@
 package io.moorage.api.store;
 
-import io.moorage.api.Experimental;
 import io.moorage.api.Stable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,7 +23,6 @@ import org.pf4j.ExtensionPoint;
 @Stable(since = "0.5")
 public interface ObjectStore extends ExtensionPoint {
     /** An object and its size in bytes. */
-    @Experimental(since = "0.4")
     record Entry(String key, long size) {}
 
     /** Returns the scheme of the locations that this store serves, such as {@code s3}. A directory has the scheme {@code file}. */

@@ -1,6 +1,5 @@
 package io.moorage.testkit.rehearsal;
 
-import io.moorage.api.Experimental;
 import io.moorage.api.Resources;
 import io.moorage.api.Stable;
 import io.moorage.api.allocation.SnapshotAllocator;
@@ -29,7 +28,6 @@ public final class Rehearsal {
      *
      * @param cpuUtilization the requested CPUs as a part of the capacity
      */
-    @Experimental(since = "0.4")
     public record Result(
             int started,
             int neverStarted,

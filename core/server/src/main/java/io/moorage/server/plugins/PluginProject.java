@@ -30,6 +30,10 @@ public record PluginProject(String kind, Path directory) {
             "qos-controller",
             "store");
 
+    /** A scheduler's ID names its workload kind and its class, so it must not be a bundled kind or make the class extend itself. */
+    private static final List<String> TAKEN_KINDS =
+            List.of("service", "pod", "cron", "batch", "job", "workflow", "engine", "pool", "group", "task", "kind");
+
     /** Returns the plugin ID, which is the directory's name in lower case. */
     public String id() {
         return Objects.toString(directory.toAbsolutePath().normalize().getFileName(), "")
@@ -43,7 +47,7 @@ public record PluginProject(String kind, Path directory) {
         var rehearse = "moor rehearse --plugin " + zip;
         var install = "moor plugin install " + zip;
         var steps = switch (kind) {
-            case "scheduler" -> List.of(install, "moor frameworks");
+            case "scheduler" -> List.of(install, "moor run " + definition(), "moor logs demo");
             // The pool is not ready until the author runs the machine's start script.
             case "node-provider" -> List.of(install, "moor run --detach " + definition());
             case "allocator" ->
@@ -66,6 +70,12 @@ public record PluginProject(String kind, Path directory) {
                     failure,
                     "The directory's name becomes the plugin ID, and '%s' is not a valid one.".formatted(id()),
                     "Use fewer than 60 letters, digits and inner hyphens, starting with a letter.");
+        }
+        if (kind.equals("scheduler") && TAKEN_KINDS.contains(id())) {
+            throw FailedException.usage(
+                    failure,
+                    "The directory's name becomes the kind of workload, and '%s' is reserved.".formatted(id()),
+                    "Choose another name.");
         }
         var files = files();
         for (var file : files.keySet()) {
@@ -106,7 +116,9 @@ public record PluginProject(String kind, Path directory) {
         }
         if (rehearses()) {
             files.put(directory.resolve("history.jsonl"), "history.jsonl");
-        } else if (!kind.matches("scheduler|store")) {
+        } else if (kind.equals("scheduler")) {
+            files.put(directory.resolve(definition()), "scheduler.yaml");
+        } else if (!kind.equals("store")) {
             files.put(directory.resolve(definition()), kind + ".json");
         }
         return files;
@@ -117,7 +129,11 @@ public record PluginProject(String kind, Path directory) {
     }
 
     private String definition() {
-        return kind.equals("node-provider") ? "pool.json" : "service.json";
+        return switch (kind) {
+            case "scheduler" -> "demo.yaml";
+            case "node-provider" -> "pool.json";
+            default -> "service.json";
+        };
     }
 
     private String render(String template) throws IOException {

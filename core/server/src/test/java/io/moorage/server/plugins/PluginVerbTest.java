@@ -254,6 +254,8 @@ class PluginVerbTest {
                 .contains("already exists");
         assertThat(terminal.run("plugin", "new", "isolator", home + "/3d").errors())
                 .contains("starting with a letter");
+        assertThat(terminal.run("plugin", "new", "scheduler", home + "/job").errors())
+                .contains("'job' is reserved");
         assertThat(terminal.run("plugin", "new", "hook", home + "/a").errors())
                 .contains("scheduler|isolator|resource-type");
     }

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The fields with which every kind describes its tasks in the format {@code moorage: 1}. A kind adds them to its {@link FieldTable},
+ * The fields with which every kind describes its tasks in the format {@code moorage: 1}. A kind adds them to its {@code FieldTable},
  * and gets a {@link TaskSpec} from {@link #read}. It then has later fields too, without a change of its own.
  *
  * @since 0.5

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
@@ -23,7 +24,10 @@ import org.opentest4j.TestAbortedException;
 
 /** What {@link SchedulerTest} and {@link Seeds} stand for. */
 final class ClusterExtension
-        implements ParameterResolver, TestExecutionExceptionHandler, TestTemplateInvocationContextProvider {
+        implements ParameterResolver,
+                TestExecutionExceptionHandler,
+                LifecycleMethodExecutionExceptionHandler,
+                TestTemplateInvocationContextProvider {
     private static final ExtensionContext.Namespace OURS = ExtensionContext.Namespace.create(ClusterExtension.class);
     private static final String SEED = "moorage.seed";
 
@@ -65,6 +69,11 @@ final class ClusterExtension
             settings.put(parts[0], parts[1]);
         }
         return settings;
+    }
+
+    @Override
+    public void handleBeforeEachMethodExecutionException(ExtensionContext context, Throwable thrown) throws Throwable {
+        handleTestExecutionException(context, thrown);
     }
 
     @Override
