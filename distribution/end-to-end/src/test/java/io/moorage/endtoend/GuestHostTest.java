@@ -107,6 +107,7 @@ class GuestHostTest {
         try {
             runJobOnTheGuest();
             awaitBothInstances();
+            cluster.master1.await("moor doctor", "Compared with the leader");
         } finally {
             setGuestClock(Instant.now());
         }
