@@ -43,7 +43,9 @@ import picocli.CommandLine.Spec;
         })
 public final class UpVerb extends HostVerb {
     private static final int AGENTS_MAX = 64;
-    private static final Duration START_MAX = Duration.ofSeconds(90);
+    /** A small device or an emulated CPU needs minutes. A start that fails is reported at once. */
+    private static final Duration START_MAX = Duration.ofMinutes(5);
+
     private static final long LOOK_MILLIS = 10;
 
     @Mixin
