@@ -26,7 +26,7 @@ public enum GroupMemberKind {
 
     /**
      * The task label that, with the value {@code true}, makes a {@link #SIDECAR} start first. The other members, including init
-     * tasks, wait until its process has started. Agents before 0.5 ignore it.
+     * tasks, wait until its process has started. It needs an agent of 0.5.
      *
      * @since 0.5
      */

@@ -45,7 +45,7 @@ public final class Jsonp {
             response.putHeader("cache-control", "no-store");
         }
         LargeBody.end(
-                response,
+                request,
                 callback == null
                         ? json
                         : Buffer.buffer(callback)

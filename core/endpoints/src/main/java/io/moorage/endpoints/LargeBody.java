@@ -2,7 +2,9 @@ package io.moorage.endpoints;
 
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import java.util.Objects;
 
 /**
  * A body of any size, sent as fast as its reader takes it, but only so much at a time: a reader on the same host takes all of it at once, and
@@ -32,14 +34,15 @@ public final class LargeBody {
     }
 
     /**
-     * Ends the response with the body, or with status 503 if large bodies that are still being sent take an eighth of the heap. Call
+     * Ends the response with the body, or with status 503 if large bodies that are still being sent take too much of the heap. Call
      * it on the event loop of the request.
      */
-    public static void end(HttpServerResponse response, Buffer body) {
-        end(response, body, OF_PROCESS);
+    public static void end(HttpServerRequest request, Buffer body) {
+        end(request, body, OF_PROCESS);
     }
 
-    static void end(HttpServerResponse response, Buffer body, BodyBudget budget) {
+    static void end(HttpServerRequest request, Buffer body, BodyBudget budget) {
+        var response = request.response();
         if (body.length() <= PART_BYTES) {
             response.end(body);
             return;
@@ -47,7 +50,7 @@ public final class LargeBody {
         if (response.closed()) {
             return;
         }
-        var release = budget.take(body);
+        var release = budget.take(body, Objects.requireNonNullElse(request.getHeader("authorization"), ""));
         if (release.isEmpty()) {
             response.headers().remove("content-encoding").remove("etag");
             response.setStatusCode(503)

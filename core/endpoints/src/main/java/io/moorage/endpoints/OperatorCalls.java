@@ -87,12 +87,10 @@ public final class OperatorCalls {
     /** Ends the response with a body that a worker makes; whoever asked for it hears of a failure. */
     public static Future<Buffer> answer(
             WorkerExecutor workers, RoutingContext context, Encoding encoding, Callable<Buffer> body) {
-        return workers.executeBlocking(body, false)
-                .onSuccess(done -> LargeBody.end(
-                        context.response()
-                                .putHeader("content-type", encoding.mediaType())
-                                .putHeader("cache-control", "no-store"),
-                        done));
+        return workers.executeBlocking(body, false).onSuccess(done -> {
+            context.response().putHeader("content-type", encoding.mediaType()).putHeader("cache-control", "no-store");
+            LargeBody.end(context.request(), done);
+        });
     }
 
     /** Of a stream the first record is the call; what follows belongs to it. */

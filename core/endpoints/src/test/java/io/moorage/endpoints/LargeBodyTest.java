@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.testing.Await;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerRequest;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -17,8 +18,7 @@ class LargeBodyTest {
         try (var served = new ServedRequests(
                 Vertx.vertx(),
                 request -> LargeBody.end(
-                        request.response(),
-                        request.path().equals("/large") ? Buffer.buffer(body) : Buffer.buffer("ok")))) {
+                        request, request.path().equals("/large") ? Buffer.buffer(body) : Buffer.buffer("ok")))) {
             // when
             var large = served.send(served.request("/large"));
             var beside = served.send(served.request("/small")).body().readAllBytes();
@@ -38,7 +38,7 @@ class LargeBodyTest {
         try (var served = new ServedRequests(
                 Vertx.vertx(),
                 request -> LargeBody.end(
-                        request.response().putHeader("etag", "1"),
+                        withTag(request),
                         switch (request.path()) {
                             case "/shared" -> shared;
                             case "/own" -> Buffer.buffer(new byte[1 << 18]);
@@ -68,5 +68,22 @@ class LargeBodyTest {
                     () -> served.send(served.request("/own")).statusCode(),
                     status -> status == 200);
         }
+    }
+
+    @Test
+    void shouldKeepAReserveForCallersWithoutAWaitingResponse() {
+        var budget = new BodyBudget(100);
+        var first = budget.take(Buffer.buffer(new byte[100]), "slow").orElseThrow();
+
+        assertThat(budget.take(Buffer.buffer(new byte[100]), "slow")).isEmpty();
+        assertThat(budget.take(Buffer.buffer(new byte[100]), "operator")).isPresent();
+        assertThat(budget.take(Buffer.buffer(new byte[100]), "third")).isEmpty();
+        first.run();
+        assertThat(budget.take(Buffer.buffer(new byte[100]), "slow")).isPresent();
+    }
+
+    private static HttpServerRequest withTag(HttpServerRequest request) {
+        request.response().putHeader("etag", "1");
+        return request;
     }
 }

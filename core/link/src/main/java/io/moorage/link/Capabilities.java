@@ -44,6 +44,9 @@ public final class Capabilities {
     /** An agent mounts a persistent volume at an absolute path for a task without an image. */
     public static final String VOLUME_PATHS = "volume-paths";
 
+    /** Sidecars that start before the other members of their group. */
+    public static final String FIRST_SIDECARS = "first-sidecars";
+
     /** A master goes on hold when an agent reports that its registry has lost changes. */
     public static final String REGISTRY_POSITION = "registry-position";
 
@@ -148,6 +151,7 @@ public final class Capabilities {
             "task-files",
             "task-groups",
             TaskMailbox.CAPABILITY,
+            FIRST_SIDECARS,
             TaskModel.CAPABILITY,
             TokenScope.CAPABILITY,
             VOLUME_PATHS,

@@ -102,7 +102,8 @@ class ProtectionTest {
                 "ALLOW': '10.1.0.0/33",
                 "ALLOW': '10.1.0.1,",
                 "EXTRA_PORTS': '30001-30000",
-                "EXTRA_PORTS': '70000"
+                "EXTRA_PORTS': '70000",
+                "OPEN_PORTS': '8000 8001"
             })
     void shouldKeepAClusterRunningIfAChangedListIsInvalid(String variable) {
         engine.host.actAs(RED);

@@ -91,6 +91,7 @@ public final class ServiceSchedulerFactory implements SchedulerFactory, Configur
                 old,
                 routesQueue,
                 cluster.atLeast(5),
+                cluster.atLeast(5),
                 Packing.of(start));
         return new ServiceScheduler(start, describe().framework(), defaultNetwork, defaults);
     }

@@ -81,15 +81,16 @@ final class PoolReport {
         var unknown = fleet.unknown(pool);
         return unknown.stream()
                 .findFirst()
-                .map(first ->
-                        "Machines with this pool's tags are left running, because their agents have not connected to this cluster: '%s' (%d in all). "
-                                        .formatted(first.id(), unknown.size())
-                                + "If another cluster uses them, %s. "
-                                        .formatted(
-                                                pool.active()
-                                                        ? "give this pool another ID"
-                                                        : "run 'moor rm %s --force'".formatted(pool.id()))
-                                + "To terminate them, run the pool's file once with 'terminateUnknown: true'.");
+                .map(
+                        first ->
+                                "Machines with this pool's tags are left running, because their agents have not connected to this cluster: '%s' (%d in all). "
+                                                .formatted(first.id(), unknown.size())
+                                        + "If another cluster uses them, %s. "
+                                                .formatted(
+                                                        pool.active()
+                                                                ? "give this pool another ID"
+                                                                : "run 'moor rm %s --force'".formatted(pool.id()))
+                                        + "To terminate them with their volumes, run the pool's file once with 'terminateUnknown: true'.");
     }
 
     private Optional<String> surplus() {

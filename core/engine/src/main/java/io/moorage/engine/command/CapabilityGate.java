@@ -111,6 +111,9 @@ public record CapabilityGate(
         if (GroupMemberKind.of(task) != GroupMemberKind.MAIN) {
             needed.add(GroupMemberKind.CAPABILITY);
         }
+        if ("true".equals(task.labels().get(GroupMemberKind.FIRST_LABEL))) {
+            needed.add(Capabilities.FIRST_SIDECARS);
+        }
         if (ImageBuild.isBuild(task)) {
             needed.add(ImageBuild.CAPABILITY);
         }

@@ -37,14 +37,15 @@ public final class StateRoute implements Feature {
     public void respond(RoutingContext context, Published published, Sight sight) {
         workers(context.vertx())
                 .executeBlocking(() -> rendering.of(published, sight), false)
-                .onSuccess(done -> LargeBody.end(
-                        context.response()
-                                .putHeader("content-type", Answers.JSON)
-                                .putHeader("cache-control", "no-store")
-                                .putHeader(
-                                        Sequence.HEADER,
-                                        Sequence.of(done.published()).toString()),
-                        done.body()))
+                .onSuccess(done -> {
+                    context.response()
+                            .putHeader("content-type", Answers.JSON)
+                            .putHeader("cache-control", "no-store")
+                            .putHeader(
+                                    Sequence.HEADER,
+                                    Sequence.of(done.published()).toString());
+                    LargeBody.end(context.request(), done.body());
+                })
                 .onFailure(context::fail);
     }
 

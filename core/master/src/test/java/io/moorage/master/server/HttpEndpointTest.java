@@ -122,7 +122,7 @@ class HttpEndpointTest {
         new Random(1).nextBytes(bytes);
         var body = SharedRendering.render(Published.NOTHING, (published, out) -> out.write(bytes), 0);
         var router = Router.router(vertx);
-        router.get("/").handler(context -> LargeBody.end(context.response(), body));
+        router.get("/").handler(context -> LargeBody.end(context.request(), body));
         var trust = new MasterTrust(ClusterSecret.create(folder.resolve("secret")), List.of(), InstantSource.system());
         int port = HttpEndpoint.open(vertx, HttpConfig.on("127.0.0.1", 0), router, Optional.of(trust))
                 .port();

@@ -113,7 +113,7 @@ public final class AgentPart {
         }
         var docker = DockerPart.runtime(flags, data, ip, plugins.prepared(), secrets, names.source(), runtime -> {
             runtime.imageAccess().enableIf(this::separatesTeams);
-            runtime.openSandboxesIf(() -> defaults.get().atLeast(5));
+            runtime.useDefaultsOf05If(() -> defaults.get().atLeast(5));
             runtime.imageAccess().findRolesWith(id -> roles.join().apply(id));
             runtime.storedImages().connect(fetcher.imageDownloads(), fetcher.images());
         });

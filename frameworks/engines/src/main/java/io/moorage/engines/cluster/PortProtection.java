@@ -18,6 +18,7 @@ public final class PortProtection {
     private static final String CONFIRMATION = "MOORAGE_PORTS_PROTECTED";
     private static final String ALLOW = "MOORAGE_PROTECT_ALLOW";
     private static final String EXTRA_PORTS = "MOORAGE_PROTECT_EXTRA_PORTS";
+    private static final String OPEN_PORTS = "MOORAGE_PROTECT_OPEN_PORTS";
     private static final int ENTRIES_MAX = 32;
     private static final String OCTET = "(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])";
     private static final Pattern NETWORK = Pattern.compile("%1$s(\\.%1$s){3}(/(3[0-2]|[12]?[0-9]))?".formatted(OCTET));
@@ -47,6 +48,7 @@ public final class PortProtection {
                 rejectOverrides(component.task());
                 checkList(component.task(), ALLOW, NETWORK.asMatchPredicate(), "IPv4 networks such as 10.1.0.0/16");
                 checkList(component.task(), EXTRA_PORTS, PortProtection::isPortRange, "ports such as 23000-23999");
+                checkList(component.task(), OPEN_PORTS, PortProtection::isPortRange, "ports such as 8000");
             }
         }
         return protect;

@@ -30,6 +30,9 @@ public record HistoryTrimmer(ServiceState state) {
     }
 
     void expireUploads(Instant now) {
+        if (!state.defaults().freesUploads()) {
+            return;
+        }
         state.changes()
                 .expireUploads(
                         now,

@@ -518,7 +518,8 @@ final class ServicePlanner implements EventDispatcher.Planner {
                         demand.nextRevival(),
                         state.volumes().adoptions().wakeAt().filter(any -> reconciliation.subscribed()),
                         Optional.of(state.volumes().detached().wakeAt()),
-                        Optional.of(state.changes().expiresAt()),
+                        Optional.of(state.changes().expiresAt())
+                                .filter(any -> state.defaults().freesUploads()),
                         agents.nextChange(turn.now()),
                         Optional.of(reconciliation.wakeAt(turn.now()))));
     }

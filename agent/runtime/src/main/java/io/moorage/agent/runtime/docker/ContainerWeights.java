@@ -4,6 +4,7 @@ import com.github.dockerjava.api.model.HostConfig;
 import io.moorage.agent.runtime.isolation.DockerCpuWeight;
 import io.moorage.api.isolation.Limits;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -12,11 +13,14 @@ final class ContainerWeights {
     private static final Logger LOG = LoggerFactory.getLogger(ContainerWeights.class);
 
     private final DockerEngine engine;
+    private final BooleanSupplier enabled;
     private final CpuWeights weights = new CpuWeights();
     private final DockerCpuWeight cgroups = new DockerCpuWeight();
     private final AtomicBoolean warned = new AtomicBoolean();
 
-    ContainerWeights(DockerEngine engine) {
+    /** While it is not enabled, containers get the shares of their tasks, and the runtime decides their weights. */
+    ContainerWeights(DockerEngine engine, BooleanSupplier enabled) {
+        this.enabled = enabled;
         this.engine = engine;
     }
 
@@ -30,7 +34,8 @@ final class ContainerWeights {
 
     /** Checks a container that has started or grown. */
     void correct(String name, long pid, Limits limits) {
-        if (engine.local()
+        if (enabled.getAsBoolean()
+                && engine.local()
                 && limits.cpuShares().isPresent()
                 && !weights.correct(
                         limits.cpuShares().getAsLong(), () -> cgroups.read(pid), shares -> update(name, shares))

@@ -120,9 +120,9 @@ public final class DockerContainerizer implements Containerizer, ImageUsers {
         return work.access();
     }
 
-    /** Sets when the users that a root container switches to can write its sandbox. */
-    public void openSandboxesIf(BooleanSupplier condition) {
-        work.openSandboxesIf(condition);
+    /** Sets when containers' CPU weights are corrected, and the users that a root container switches to can write its sandbox. */
+    public void useDefaultsOf05If(BooleanSupplier condition) {
+        work.useDefaultsOf05If(condition);
     }
 
     public StoredImages storedImages() {

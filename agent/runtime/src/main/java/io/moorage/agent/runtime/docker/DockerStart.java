@@ -50,7 +50,7 @@ final class DockerStart {
     private final ContainerUser user;
     private final DockerNames names;
     private final ContainerWeights weights;
-    private volatile BooleanSupplier opensSandboxes = () -> false;
+    private volatile BooleanSupplier defaultsOf05 = () -> false;
 
     DockerStart(
             DockerEngine engine,
@@ -62,7 +62,7 @@ final class DockerStart {
             IdlePriority idle,
             ContainerUser user,
             DockerNames names) {
-        this.weights = new ContainerWeights(engine);
+        this.weights = new ContainerWeights(engine, () -> defaultsOf05.getAsBoolean());
         this.user = user;
         this.names = names;
         this.idle = idle;
@@ -79,8 +79,8 @@ final class DockerStart {
         return weights;
     }
 
-    void openSandboxesIf(BooleanSupplier condition) {
-        opensSandboxes = condition;
+    void useDefaultsOf05If(BooleanSupplier condition) {
+        defaultsOf05 = condition;
     }
 
     /** May be called again for the same container after the engine did not answer. */
@@ -196,7 +196,7 @@ final class DockerStart {
             ImageUserFiles.of(container).prepare(uid.orElse(0));
         } else if (uid.isPresent() && uid.get() != 0) {
             SandboxAccess.grant(container, uid.get());
-        } else if (uid.isPresent() && opensSandboxes.getAsBoolean()) {
+        } else if (uid.isPresent() && defaultsOf05.getAsBoolean()) {
             SandboxAccess.openToAllUsers(container);
         }
         RequestedDirectories.createInVolumes(container);

@@ -488,8 +488,8 @@ final class EngineWork implements AutoCloseable {
         });
     }
 
-    void openSandboxesIf(BooleanSupplier condition) {
-        starting.openSandboxesIf(condition);
+    void useDefaultsOf05If(BooleanSupplier condition) {
+        starting.useDefaultsOf05If(condition);
     }
 
     /** Raises the limits of a running container. */

@@ -73,6 +73,9 @@ final class SandboxAccess {
         }
         for (var path : contents(sandbox)) {
             int mode = (int) Files.getAttribute(path, MODE) & 07777;
+            if ((mode & 077) == 0 && !path.equals(sandbox)) {
+                continue; // Programs such as ssh reject a key that others can read.
+            }
             // Files do not become writable for all, because programs such as MySQL ignore such a configuration.
             int added = Files.isDirectory(path) ? 0777 : ((mode >> 6) & 5) * 0b001_001_001;
             Files.setAttribute(path, MODE, mode | added);

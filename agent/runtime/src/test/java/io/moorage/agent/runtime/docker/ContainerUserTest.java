@@ -100,7 +100,7 @@ class ContainerUserTest {
     @CsvSource({"true, written, rwxr-x---", "false, denied, rwxr-xr-x"})
     void shouldOpenTheSandboxOnlyToTheUserThatRootSwitchesTo(boolean newCluster, String result, String parent)
             throws Exception {
-        runtime.openSandboxesIf(() -> newCluster);
+        runtime.useDefaultsOf05If(() -> newCluster);
         Files.setAttribute(Files.createDirectories(directory.resolve("sandboxes")), "unix:mode", 0755);
         var script = "su web -c 'touch /mnt/mesos/sandbox/file && echo written || echo denied'";
 
