@@ -45,6 +45,9 @@ class MarkRulesTest {
             .resideInAnyPackage("io.moorage.api..", "io.moorage.workload..")
             .and()
             .doNotBelongToAnyOf(Stable.class, Experimental.class)
+            // The package of the marks uses these annotations, so marking them would be a cycle.
+            .and()
+            .resideOutsideOfPackage("io.moorage.api.format")
             .and()
             .arePublic()
             .and()

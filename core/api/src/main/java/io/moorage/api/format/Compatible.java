@@ -1,6 +1,5 @@
 package io.moorage.api.format;
 
-import io.moorage.api.Experimental;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -11,7 +10,6 @@ import java.lang.annotation.Target;
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.RECORD_COMPONENT, ElementType.FIELD})
-@Experimental(since = "0.2")
 public @interface Compatible {
     /** Why an older peer still behaves correctly. */
     String value();

@@ -1,6 +1,5 @@
 package io.moorage.api.format;
 
-import io.moorage.api.Experimental;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -11,7 +10,6 @@ import java.lang.annotation.Target;
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
-@Experimental(since = "0.2")
 public @interface TypeName {
     /** The content of the field {@code @}; unique among the implementations of the interface. */
     String value();

@@ -111,7 +111,7 @@ record TeamDirectories(Path data, int uid, boolean engine) {
                     Files.deleteIfExists(point);
                 }
             } catch (DirectoryNotEmptyException teamsOwn) {
-                continue;
+                // The team keeps files of its own under that name.
             }
         }
     }
