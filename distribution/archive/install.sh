@@ -241,6 +241,7 @@ print_next_steps() {
     say "Next, run one of these:"
     say "  moor up --detach    to try Moorage on this machine"
     if is_root; then say "  moor setup          to make this host a server"; else say "  sudo '$program' setup    to make this host a server"; fi
+    say "  moor connect        with the line from your operator, to use an existing cluster"
   fi
 }
 

@@ -268,12 +268,16 @@ public final class DoctorVerb extends AskingVerb {
             bad("agents", "none registered, so no tasks can run. Start one with 'moor agent --master HOST:PORT'.");
             return;
         }
-        long gone = agents.stream()
+        var gone = agents.stream()
                 .filter(agent ->
                         agent.has("connected") && !agent.path("connected").asBoolean())
-                .count();
-        if (gone > 0) {
-            bad("agents", "%d of %d disconnected.".formatted(gone, agents.size()));
+                .map(agent -> agent.path("hostname").asText())
+                .toList();
+        if (!gone.isEmpty()) {
+            bad(
+                    "agents",
+                    "%d of %d disconnected, such as '%s'. Check the host; if it will not return, run 'moor mark-gone'."
+                            .formatted(gone.size(), agents.size(), gone.getFirst()));
         } else {
             good("agents", Words.count(agents.size(), "agent") + " connected.");
         }

@@ -12,8 +12,9 @@ record MastersCheck(Consumer<String> good, Consumer<String> warning, Consumer<St
                 .map(master -> master.path("address").asText())
                 .toList();
         if (!silent.isEmpty()) {
-            bad.accept("%d of %d not responding to the leader: %s. The cluster needs a majority to make changes."
-                    .formatted(silent.size(), masters.size(), String.join(", ", silent)));
+            bad.accept(
+                    "%d of %d not responding to the leader: %s. The cluster needs a majority to make changes. If a host will not return, run 'moor masters remove'."
+                            .formatted(silent.size(), masters.size(), String.join(", ", silent)));
         } else if (masters.size() > 1) {
             good.accept("all %d responding.".formatted(masters.size()));
         }

@@ -56,7 +56,7 @@ final class ProtectionCheck {
         } else if (backups.path("local").asBoolean()) {
             onMasters(
                     "backups",
-                    "the store is a local directory, so nothing survives the loss of the master's host",
+                    "the store is not on a known network file system. On a master's own disk, nothing survives the loss of that host",
                     "--store s3://BUCKET/PREFIX",
                     "a shared store in --backups");
         }
