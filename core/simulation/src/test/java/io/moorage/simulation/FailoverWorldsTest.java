@@ -22,7 +22,8 @@ class FailoverWorldsTest {
 
     @Test
     void shouldHoldSequence5ADeposedLeaderWritesToTheGridAfterTheFailover() {
-        check(Bug.WRITES_UNDER_NEWEST_TERM, "the standbys follow", cluster -> {
+        // Depending on which late write arrives last, a standby has a wrong copy or none.
+        check(Bug.WRITES_UNDER_NEWEST_TERM, "I18: the copy|the standbys follow", cluster -> {
             // given a leader that is paused with an append in flight and all pages to write
             cluster.want("app", 3);
             var old = cluster.master();
@@ -152,7 +153,7 @@ class FailoverWorldsTest {
                                 .lines()
                                 .findFirst()
                                 .orElseThrow())
-                        .contains(violation));
+                        .containsPattern(violation));
     }
 
     private static SimCluster cluster(long seed) {

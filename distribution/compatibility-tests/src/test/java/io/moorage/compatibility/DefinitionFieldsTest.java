@@ -135,6 +135,7 @@ class DefinitionFieldsTest {
             List.of("kind", "id", "role").forEach(json::get);
             PoolReader.read("pool", Role.DEFAULT, json);
             PoolReader.lifetime(json);
+            PoolReader.terminatesUnknown(json);
             json.rejectUnknown();
         });
 

@@ -162,9 +162,10 @@ class TestCommandTest {
         assertThat(moor.root().resolve(".build/system-tests.txt")).hasContent("a/MixedTest.java\na/ServerTest.java");
         assertThat(moor.callsOfMaven())
                 .satisfiesExactly(
-                        call -> assertThat(call).contains("excludedGroups=full,system,docker,", "-pl core/cli -am"),
                         call -> assertThat(call)
-                                .contains("-Dgroups=system,docker,", "excludedGroups=full ")
+                                .contains("excludedGroups=full,system,slow,docker,", "-pl core/cli -am"),
+                        call -> assertThat(call)
+                                .contains("-Dgroups=system,slow,docker,", "excludedGroups=full ")
                                 .contains("-pl core/cli,core/engine -am"));
         assertThat(quick.errors()).contains("left out", "./moor test --system", "./moor check");
         assertThat(List.of(quick.exitCode(), system.exitCode())).containsOnly(0);

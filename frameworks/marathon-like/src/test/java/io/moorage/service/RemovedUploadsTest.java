@@ -54,6 +54,7 @@ final class RemovedUploadsTest extends DeploymentScenario {
     void shouldKeepEveryVersionInAnUpgradedCluster() {
         host.withDefaults(new ClusterDefaults(4, true));
         host.restart();
+        deploy("shop/db", SECOND);
         deploy("shop/web", FIRST);
         remove("shop/web");
         var before = versions("shop");

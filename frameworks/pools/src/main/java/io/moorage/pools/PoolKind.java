@@ -26,9 +26,6 @@ record PoolKind(Fleet fleet, Controller controller, boolean mastersHaveDomain) i
     static final int POOLS_MAX = 32;
     static final int DEFINITION_CHARS_MAX = 64 * 1024;
 
-    /** Acts once and is not stored, or a copy that is restored from a backup would inherit it. */
-    private static final String TERMINATE_UNKNOWN = "terminateUnknown";
-
     @Override
     public Collection<String> ids() {
         return fleet.pools().stream().filter(fleet::visible).map(Pool::id).toList();
@@ -55,7 +52,7 @@ record PoolKind(Fleet fleet, Controller controller, boolean mastersHaveDomain) i
         }
         var spec = PoolReader.read(change.id(), change.role(), definition);
         var lifetime = PoolReader.lifetime(definition);
-        boolean terminateUnknown = definition.bool(TERMINATE_UNKNOWN, false);
+        boolean terminateUnknown = PoolReader.terminatesUnknown(definition);
         if (spec.domain().isPresent() && !mastersHaveDomain) {
             definition.invalidAt(
                     "domain",
@@ -67,7 +64,7 @@ record PoolKind(Fleet fleet, Controller controller, boolean mastersHaveDomain) i
             });
         }
         ObjectNode stored = definition.node().deepCopy();
-        stored.remove(List.of("kind", TERMINATE_UNKNOWN));
+        stored.remove(List.of("kind", PoolReader.TERMINATE_UNKNOWN));
         return () -> {
             if (terminateUnknown) {
                 fleet.pool(spec.id())

@@ -17,6 +17,9 @@ import java.util.regex.Pattern;
 
 /** Reads the definition of a pool. The result is valid only if the cursor has no problems afterwards. */
 public final class PoolReader {
+    /** Acts once and is not stored, or a copy that is restored from a backup would inherit it. */
+    public static final String TERMINATE_UNKNOWN = "terminateUnknown";
+
     public static final int TYPES_MAX = 50;
     public static final int MACHINES_MAX = 1000;
     private static final int ENTRIES_MAX = 64;
@@ -75,6 +78,10 @@ public final class PoolReader {
         return pool.has("removeAfterSeconds")
                 ? Optional.of(Duration.ofSeconds(pool.integer("removeAfterSeconds", SECONDS_MAX, 1, SECONDS_MAX)))
                 : Optional.empty();
+    }
+
+    public static boolean terminatesUnknown(Cursor pool) {
+        return pool.bool(TERMINATE_UNKNOWN, false);
     }
 
     private static ProviderAccount account(String id, Role role, Cursor pool) {
