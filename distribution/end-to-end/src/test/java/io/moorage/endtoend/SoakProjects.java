@@ -11,7 +11,7 @@ final class SoakProjects implements SoakActivity {
     /** Agents keep images and environments, so an endless supply of new ones would look like a leak. */
     private static final int VERSIONS = 4;
 
-    private static final String INDEX = MultiHostCluster.GATEWAY + ":8099";
+    private static final String INDEX = MultiHostCluster.GATEWAY + ":8098";
 
     private final MultiHostCluster cluster;
     private final TestHost team;
