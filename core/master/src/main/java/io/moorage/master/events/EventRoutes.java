@@ -16,7 +16,7 @@ public record EventRoutes(MasterContext master, EventRing events, MasterGrid gri
             var resume = Sequence.parse(context.request().getHeader("last-event-id"));
             var seen = new SeenChanges(
                     () -> master.loop().readable().state(), master.visible().sight(context));
-            EventStream.open(master.vertx(), events, archive, context.response(), seen, resume);
+            EventStream.open(master.vertx(), events, archive, context.request(), seen, resume);
         });
     }
 }

@@ -1,9 +1,11 @@
 package io.moorage.master.events;
 
 import io.moorage.engine.change.Change;
+import io.moorage.master.server.Connections;
 import io.moorage.master.server.Sequence;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import java.util.ArrayDeque;
 import java.util.Optional;
@@ -25,6 +27,7 @@ final class EventStream {
     private final Vertx vertx;
     private final EventRing ring;
     private final EventArchive archive;
+    private final HttpServerRequest request;
     private final HttpServerResponse response;
     private final Predicate<Change> seen;
     private final Context context;
@@ -45,14 +48,15 @@ final class EventStream {
             Vertx vertx,
             EventRing ring,
             EventArchive archive,
-            HttpServerResponse response,
+            HttpServerRequest request,
             Predicate<Change> seen,
             Sequence position) {
         this.vertx = vertx;
         this.ring = ring;
         this.disconnects = ring.disconnects();
         this.archive = archive;
-        this.response = response;
+        this.request = request;
+        this.response = request.response();
         this.seen = seen;
         this.position = position;
         this.context = vertx.getOrCreateContext();
@@ -67,13 +71,16 @@ final class EventStream {
             Vertx vertx,
             EventRing ring,
             EventArchive archive,
-            HttpServerResponse response,
+            HttpServerRequest request,
             Predicate<Change> seen,
             Optional<Sequence> resume) {
-        response.setChunked(true).putHeader("content-type", "text/event-stream").putHeader("cache-control", "no-store");
+        request.response()
+                .setChunked(true)
+                .putHeader("content-type", "text/event-stream")
+                .putHeader("cache-control", "no-store");
         var newest = ring.newest();
         var from = resume.filter(position -> position.term() == newest.term() && position.turn() <= newest.turn());
-        new EventStream(vertx, ring, archive, response, seen, from.orElse(newest)).start(from.isEmpty());
+        new EventStream(vertx, ring, archive, request, seen, from.orElse(newest)).start(from.isEmpty());
     }
 
     private void start(boolean reset) {
@@ -177,7 +184,7 @@ final class EventStream {
     private void cutOff() {
         LOG.info("Disconnecting an event stream client that fell behind at {}.", position);
         end();
-        response.reset();
+        Connections.abort(request);
     }
 
     private void reset(Sequence newest) {

@@ -15,7 +15,7 @@ import io.moorage.wire.scheduler.MasterFacts;
 import io.moorage.wire.scheduler.Subscriptions;
 import io.moorage.wire.scheduler.Subscriptions.Said;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.http.HttpServerRequest;
 import java.net.InetAddress;
 import java.util.Map;
 import java.util.Optional;
@@ -55,8 +55,8 @@ public final class FrameworkStreams {
     }
 
     /** On the event loop of the request. */
-    RecordStream open(Vertx vertx, HttpServerResponse response, Incarnation incarnation, Encoding encoding) {
-        return RecordStream.open(vertx, response, encoding, READER, () -> ended(incarnation));
+    RecordStream open(Vertx vertx, HttpServerRequest request, Incarnation incarnation, Encoding encoding) {
+        return RecordStream.open(vertx, request, encoding, READER, () -> ended(incarnation));
     }
 
     static void say(RecordStream stream, Supplier<Said> said) {

@@ -1,13 +1,16 @@
 package io.moorage.master.mesos;
 
+import io.moorage.master.server.Connections;
 import io.moorage.wire.Encoding;
 import io.moorage.wire.Message;
 import io.moorage.wire.RecordIo;
 import io.moorage.wire.WireCodec;
 import io.moorage.wire.WireLimits;
 import io.vertx.core.Context;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -33,6 +36,7 @@ public final class RecordStream {
 
     private final Vertx vertx;
     private final Context context;
+    private final HttpServerRequest request;
     private final HttpServerResponse response;
     private final Encoding encoding;
     private final Reader reader;
@@ -77,10 +81,11 @@ public final class RecordStream {
         }
     }
 
-    private RecordStream(Vertx vertx, HttpServerResponse response, Encoding encoding, Reader reader, Runnable onEnd) {
+    private RecordStream(Vertx vertx, HttpServerRequest request, Encoding encoding, Reader reader, Runnable onEnd) {
         this.vertx = vertx;
         this.context = vertx.getOrCreateContext();
-        this.response = response;
+        this.request = request;
+        this.response = request.response();
         this.encoding = encoding;
         this.reader = reader;
         this.onEnd = onEnd;
@@ -88,9 +93,9 @@ public final class RecordStream {
 
     /** On the event loop of the request. {@code onEnd} is called once, whoever closed it. */
     public static RecordStream open(
-            Vertx vertx, HttpServerResponse response, Encoding encoding, Reader reader, Runnable onEnd) {
-        response.setChunked(true).putHeader("content-type", encoding.mediaType());
-        var stream = new RecordStream(vertx, response, encoding, reader, onEnd);
+            Vertx vertx, HttpServerRequest request, Encoding encoding, Reader reader, Runnable onEnd) {
+        var response = request.response().setChunked(true).putHeader("content-type", encoding.mediaType());
+        var stream = new RecordStream(vertx, request, encoding, reader, onEnd);
         response.exceptionHandler(error -> stream.ended());
         response.closeHandler(nothing -> stream.ended());
         return stream;
@@ -162,13 +167,19 @@ public final class RecordStream {
         if (ended) {
             return;
         }
-        if (!spoken.records().isEmpty()) {
+        Future<Void> written = Future.succeededFuture();
+        long bytes = 0;
+        for (var record : spoken.records()) {
             beat();
-            spoken.records().forEach(response::write);
+            written = response.write(record);
+            bytes += record.length();
         }
         if (spoken.last()) {
             response.end();
             ended();
+        } else if (bytes >= WRITE_BYTES) {
+            // The connection's queue counts writes, whatever their size.
+            written.onSuccess(done -> writeMore()).onFailure(error -> cutOff());
         } else if (response.writeQueueFull()) {
             response.drainHandler(drained -> {
                 response.drainHandler(null);
@@ -197,9 +208,14 @@ public final class RecordStream {
 
     private void cutOff() {
         if (!ended) {
-            response.reset();
+            Connections.abort(request);
             ended();
         }
+    }
+
+    /** Disconnects the reader, and discards what it has not read. Thread-safe. */
+    public void abort() {
+        context.runOnContext(nothing -> cutOff());
     }
 
     /** On any thread: nothing follows. */

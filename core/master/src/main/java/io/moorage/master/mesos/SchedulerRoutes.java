@@ -198,7 +198,7 @@ public final class SchedulerRoutes implements Feature {
 
     private RecordStream open(RoutingContext context, Incarnation incarnation, String streamId, Encoding encoding) {
         context.response().putHeader(STREAM_ID, streamId);
-        return streams.open(vertx, context.response(), incarnation, encoding);
+        return streams.open(vertx, context.request(), incarnation, encoding);
     }
 
     private void judge(RoutingContext context, Epoch epoch, Message call, Permissions permissions) {

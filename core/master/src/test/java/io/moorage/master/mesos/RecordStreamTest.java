@@ -34,6 +34,8 @@ class RecordStreamTest {
     private final CompletableFuture<RecordStream> opened = new CompletableFuture<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
+    private final CompletableFuture<Void> disconnected = new CompletableFuture<>();
+
     @AfterEach
     void stop() {
         await(vertx.close());
@@ -42,8 +44,9 @@ class RecordStreamTest {
     /** A client that has asked for the stream. */
     private Socket client() throws IOException {
         var server = await(vertx.createHttpServer()
-                .requestHandler(request -> opened.complete(RecordStream.open(
-                        vertx, request.response(), Encoding.JSON, READER, () -> ended.complete(null))))
+                .connectionHandler(connection -> connection.closeHandler(nothing -> disconnected.complete(null)))
+                .requestHandler(request -> opened.complete(
+                        RecordStream.open(vertx, request, Encoding.JSON, READER, () -> ended.complete(null))))
                 .listen(0, "127.0.0.1"));
         var client = new Socket(InetAddress.getLoopbackAddress(), server.actualPort());
         client.getOutputStream().write("GET / HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
@@ -70,7 +73,9 @@ class RecordStreamTest {
             }
 
             // then
-            assertThat(ended).isCompleted();
+            assertThat(disconnected)
+                    .as("its buffers are freed although it never reads")
+                    .succeedsWithin(20, TimeUnit.SECONDS);
         }
     }
 

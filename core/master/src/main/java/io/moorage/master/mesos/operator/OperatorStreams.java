@@ -12,10 +12,12 @@ import io.moorage.master.server.SharedRendering;
 import io.moorage.wire.Encoding;
 import io.moorage.wire.Message;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.http.HttpServerRequest;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The open event streams of operators. Each begins with the whole state and goes on with what has happened since, without a gap. States and
@@ -31,7 +33,11 @@ public final class OperatorStreams {
 
     private static final RecordStream.Reader READER = new RecordStream.Reader("An operator", 100_000, HEARTBEAT);
 
+    private static final Logger LOG = LoggerFactory.getLogger(OperatorStreams.class);
+
     private final MasterLoop loop;
+    private final UnreadStates<Subscriber> unread = new UnreadStates<>(
+            Long.getLong("moorage.streams.unreadMaxBytes", Runtime.getRuntime().maxMemory() / 8));
     private final Set<Subscriber> subscribers = new HashSet<>();
 
     /** One stream; what it says comes in order, so the turn that its state shows is known before the first event is made. */
@@ -40,9 +46,9 @@ public final class OperatorStreams {
         private final Sight sight;
         private volatile long shown;
 
-        private Subscriber(Vertx vertx, HttpServerResponse response, Encoding encoding, Sight sight) {
+        private Subscriber(Vertx vertx, HttpServerRequest request, Encoding encoding, Sight sight) {
             this.sight = sight;
-            stream = RecordStream.open(vertx, response, encoding, READER, () -> ended(this));
+            stream = RecordStream.open(vertx, request, encoding, READER, () -> ended(this));
         }
 
         private Spoken state(SharedRendering rendering) {
@@ -53,7 +59,18 @@ public final class OperatorStreams {
             }
             var state = rendering.of(now, sight);
             shown = state.published().sequence();
+            for (var slow : unread.add(this, state.body().length())) {
+                LOG.info(
+                        "Disconnecting an operator stream that has not read its first event, to make room for a new stream.");
+                slow.stream.abort();
+            }
             return Spoken.of(state.body());
+        }
+
+        /** The stream asks for this only when the connection has taken a large state. */
+        private Spoken afterState(Encoding encoding) {
+            unread.remove(this);
+            return Spoken.of(RecordStream.frame(encoding, HEARTBEAT));
         }
 
         private void tell(long turn, SharedEvent event) {
@@ -73,20 +90,21 @@ public final class OperatorStreams {
      * @return whether there was room for it
      */
     synchronized boolean open(
-            Vertx vertx, HttpServerResponse response, Encoding encoding, Sight sight, SharedRendering state) {
+            Vertx vertx, HttpServerRequest request, Encoding encoding, Sight sight, SharedRendering state) {
         if (subscribers.size() >= STREAMS_MAX) {
             return false;
         }
-        var subscriber = new Subscriber(vertx, response, encoding, sight);
+        var subscriber = new Subscriber(vertx, request, encoding, sight);
         // A turn that is told before this is done is part of the state that is made after it began.
         subscriber.stream.say(any -> subscriber.state(state));
-        subscriber.stream.say(any -> Spoken.of(RecordStream.frame(any, HEARTBEAT)));
+        subscriber.stream.say(subscriber::afterState);
         subscribers.add(subscriber);
         return true;
     }
 
     private synchronized void ended(Subscriber subscriber) {
         subscribers.remove(subscriber);
+        unread.remove(subscriber);
     }
 
     /** On the loop, once the turn is published. */

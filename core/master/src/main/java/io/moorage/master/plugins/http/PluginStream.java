@@ -3,10 +3,10 @@ package io.moorage.master.plugins.http;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoEvent.CloseCause;
 import io.moorage.master.plugins.runtime.ResponseStream;
+import io.moorage.master.server.Connections;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.net.impl.ConnectionBase;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -149,13 +149,10 @@ final class PluginStream implements ResponseStream {
         }
     }
 
-    /** Closes the channel directly, because Vert.x would first wait for the client to read the buffer. */
     private void disconnect(CloseCause cause) {
         if (!closed) {
             close(cause);
-            var unused = ((ConnectionBase) request.connection())
-                    .channelHandlerContext()
-                    .close();
+            Connections.abort(request);
         }
     }
 }
