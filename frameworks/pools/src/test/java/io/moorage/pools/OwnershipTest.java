@@ -3,7 +3,10 @@ package io.moorage.pools;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.machine.Machine;
+import io.moorage.api.machine.ProviderCall;
+import io.moorage.api.machine.ProviderException;
 import io.moorage.api.machine.RentedAgent;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class OwnershipTest {
@@ -56,6 +59,25 @@ final class OwnershipTest {
 
         assertThat(pools.deletes).isEmpty();
         assertThat(pools.field("message")).contains(id);
+    }
+
+    @Test
+    void shouldNotTerminateAMachineThatItOnlyFoundAndThatTheFirstListsLacked() {
+        pools.failCalls(ProviderCall.ListMachines.class, ProviderException.Kind.UNKNOWN);
+        pools.start("'max': 1, 'joinTimeoutSeconds': 60");
+        pools.agent(OTHERS, RentedAgent.State.DISCONNECTED, false);
+        pools.run(10);
+        pools.agents.clear();
+        pools.run(100);
+        assertThat(pools.host.committed()).containsKey("machine/" + OTHERS);
+
+        pools.fault = call -> Optional.empty();
+        pools.run(600);
+        pools.cloud.put(OTHERS, Machine.State.RUNNING);
+        pools.run(600);
+
+        assertThat(pools.deletes).isEmpty();
+        assertThat(pools.field("message")).contains(OTHERS);
     }
 
     @Test

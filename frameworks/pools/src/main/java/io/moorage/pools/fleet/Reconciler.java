@@ -141,6 +141,8 @@ record Reconciler(Fleet fleet, ProviderCalls calls, Turn turn, Pool pool) {
                         .ifPresent(stored -> fleet.put(stored.withBoot(Duration.between(rental.requestedAt(), now))));
             }
             enter(rental, Rental.Phase.JOINED);
+        } else if (rental.phase() == Rental.Phase.FOUND) {
+            fleet.forget(rental); // Nothing shows that it is ours. If a later list has it, it becomes an unknown one.
         } else if (!pool.active()) {
             enter(rental, Rental.Phase.TERMINATING);
         } else if (listing().shows(rental.id(), Machine.State.INTERRUPTED)) {
