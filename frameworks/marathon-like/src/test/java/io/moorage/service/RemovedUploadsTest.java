@@ -84,6 +84,18 @@ final class RemovedUploadsTest extends DeploymentScenario {
     }
 
     @Test
+    void shouldKeepTheVersionsOfAGroupWhoseRemovedServiceOnlyMentionedADigest() {
+        host.request("PUT", "/v2/apps/shop/web", "{'cmd':'run','instances':0,'env':{'SUM':'%s'}}".formatted(FIRST));
+        deploy("shop/db", SECOND);
+        remove("shop/web");
+        var before = versions("shop");
+
+        host.advance(Duration.ofDays(8));
+
+        assertThat(versions("shop")).isEqualTo(before).hasSize(3);
+    }
+
+    @Test
     void shouldKeepTheUploadsOfAServiceThatARollbackBroughtBack() {
         deploy("shop/db", SECOND);
         deploy("shop/web", FIRST);

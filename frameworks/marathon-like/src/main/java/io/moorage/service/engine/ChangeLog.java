@@ -38,8 +38,8 @@ final class ChangeLog {
     /** How long a group can return to a version that needs the uploads of a removed app. */
     static final Duration UPLOADS_KEPT = Duration.ofDays(7);
 
-    /** The master keeps a bundle while any record has its ID. An image's digest in a registry follows an at sign. */
-    private static final Pattern UPLOAD = Pattern.compile("(?<!@)sha256:[0-9a-f]{64}");
+    /** A directory, an image or a Python environment. The master keeps a bundle while any record has its ID. */
+    private static final Pattern UPLOAD = Pattern.compile("(bundle:|stored:|\"(source|lock)\":\")sha256:[0-9a-f]{64}");
 
     private final NavigableMap<Instant, List<Entry>> byVersion = new TreeMap<>();
     private final StateWriter writer;
