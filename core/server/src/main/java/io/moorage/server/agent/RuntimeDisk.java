@@ -10,6 +10,7 @@ import io.moorage.agent.runtime.docker.DockerDiscovery;
 import io.moorage.agent.runtime.fetch.EngineInstallations;
 import io.moorage.agent.runtime.fetch.FetchCache;
 import io.moorage.agent.runtime.model.ModelCache;
+import io.moorage.agent.runtime.process.OldTemporaryFiles;
 import io.moorage.agent.runtime.python.EnvironmentCache;
 import io.moorage.api.ContainerId;
 import io.moorage.api.containerizer.ContainerConfig;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,13 +44,14 @@ final class RuntimeDisk implements HostDisk {
         this.discovery = discovery;
         this.models = models;
         var engines = new EngineInstallations(users, Path.of("/etc/passwd"), Path.of("/var/tmp"));
+        var temporary = new OldTemporaryFiles(teamFiles, InstantSource.system());
         caches = List.of(
                 new DiskCache(downloads::usedBytes, downloads::freeSpaceOn),
                 new DiskCache(python::usedBytes, python::removeOne),
                 new DiskCache(layers::usedBytes, layers::removeOne),
                 new DiskCache(engines::measure, disk -> managed && engines.removeOne(disk)),
                 new DiskCache(models::usedBytes, models::removeOne),
-                new DiskCache(() -> bytes(teamFiles), disk -> false));
+                new DiskCache(() -> bytes(teamFiles), disk -> managed && temporary.removeFrom(disk)));
     }
 
     @Override
