@@ -6,6 +6,7 @@
 # server   up, agent, master and proxy. The heap may grow to half of the host's or container's memory; compressed pointers
 #          cap it near 30 GiB. Compact object headers shrink a master's heap, which holds mostly small objects. The class
 #          archive keeps its own address, because relocating it would copy all of it into private memory.
+#          Without a name server in resolv.conf, Netty would ask a public one; glibc asks the host itself.
 # up and agent
 #          They use only the C1 compiler: C2 takes 25 MB, and needs tens of thousands of tasks to earn back its CPU time.
 #          They compile a method after 16 calls; with the default, the first 256 launches would run in the interpreter.
@@ -21,6 +22,7 @@ all      21   -Djava.util.concurrent.ForkJoinPool.common.parallelism=4
 all      23   --sun-misc-unsafe-memory-access=allow
 server   21   -XX:MaxRAMPercentage=50 -XX:+UseCompressedOops -XX:+ExitOnOutOfMemoryError
 server   25   -XX:TrimNativeHeapInterval=5000 -XX:+UseCompactObjectHeaders
+server   21   -Dio.netty.resolver.dns.defaultNameServerFallback=127.0.0.1
 server   21   -Dio.netty.jfr.enabled=false -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0
 up       21   -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms32m -XX:ReservedCodeCacheSize=128m
 up       21   -XX:Tier0InvokeNotifyFreqLog=3 -XX:Tier3InvocationThreshold=16 -XX:Tier3MinInvocationThreshold=16
