@@ -8,6 +8,7 @@ import io.moorage.api.CommandInfo;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.Disk;
 import io.moorage.api.Filters;
+import io.moorage.api.GroupMemberKind;
 import io.moorage.api.MachineId;
 import io.moorage.api.MaintenanceSchedule;
 import io.moorage.api.MaintenanceWindow;
@@ -180,6 +181,16 @@ class CapabilityGateTest {
 
         assertThat(launchProblem("data", Set.of(), inImage).orElseThrow()).contains("[mesos-images]");
         assertThat(launchProblem("data", Capabilities.AGENT, inImage)).isEmpty();
+    }
+
+    @Test
+    void shouldKeepASidecarThatStartsFirstFromAnOlderAgent() {
+        UnaryOperator<TaskInfo> first = task -> task.toBuilder()
+                .labels(new TreeMap<>(Map.of(GroupMemberKind.FIRST_LABEL, "true")))
+                .build();
+
+        assertThat(launchProblem("data", Set.of(), first).orElseThrow()).contains("[first-sidecars]");
+        assertThat(launchProblem("data", Capabilities.AGENT, first)).isEmpty();
     }
 
     private static Optional<String> launchProblem(String path, Set<String> capabilities) {
