@@ -108,7 +108,9 @@ public final class ExecVerb extends AskingVerb {
         var target = running.stream()
                 .min(Comparator.comparing(Sandbox::taskId))
                 .orElseThrow(() -> FailedException.refused(
-                        failure, "It has no running task.", "List running tasks with 'moor ps --tasks'."));
+                        failure,
+                        "It has no running task.",
+                        "Run 'moor describe %s' to see what it waits for.".formatted(workload.id())));
         if (running.size() > 1) {
             verb.warn(
                     "'%s' has %d running tasks; using '%s'.".formatted(workload.id(), running.size(), target.taskId()));

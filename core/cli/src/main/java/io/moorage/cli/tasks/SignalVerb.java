@@ -36,7 +36,7 @@ public final class SignalVerb extends AskingVerb {
             throw FailedException.refused(
                     "Cannot signal '%s'.".formatted(id),
                     "It has no running task.",
-                    "List running tasks with 'moor ps --tasks'.");
+                    "Run 'moor describe %s' to see what it waits for.".formatted(id));
         }
         var json = Json.object().put("signal", name);
         var sent = json.putArray("sent");

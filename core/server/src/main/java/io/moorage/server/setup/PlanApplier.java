@@ -23,6 +23,7 @@ import java.util.Optional;
 record PlanApplier(HostPlan plan, HostLayout layout, Verb console) {
     private static final Duration START_TIMEOUT = Duration.ofMinutes(10);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final int POLLS_PER_REPORT = 30;
 
     void apply() throws IOException, InterruptedException {
         if (layout.isSystem()) {
@@ -102,7 +103,10 @@ record PlanApplier(HostPlan plan, HostLayout layout, Verb console) {
         console.say("Waiting for %s.".formatted(setup.service.unit()));
         unit.activate(version(setup));
         long start = System.nanoTime();
-        while (!setup.isReady()) {
+        for (int polls = 1; !setup.isReady(); polls++) {
+            if (polls % POLLS_PER_REPORT == 0) {
+                console.say("Still waiting. Follow its log with 'journalctl -fu %s'.".formatted(setup.service.unit()));
+            }
             if (!unit.isRunning()) {
                 throw exited(setup, unit, wasRunning);
             }

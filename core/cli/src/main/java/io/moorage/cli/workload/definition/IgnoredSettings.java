@@ -71,6 +71,7 @@ final class IgnoredSettings {
         });
         reportNotify(definition, warnings);
         reportSharedFields(definition, warnings);
+        reportEngineNetworks(definition, warnings);
         if (definition.kind() != Definition.Kind.CRON) {
             return;
         }
@@ -95,6 +96,20 @@ final class IgnoredSettings {
             warnings.accept(
                     source.line(container, "network"),
                     "Network USER is ignored without a 'networkName'. The job uses Docker's bridge, or the host's network with type MESOS.");
+        }
+    }
+
+    private static void reportEngineNetworks(Definition definition, BiConsumer<Integer, String> warnings) {
+        var json = definition.json();
+        if (definition.kindName().equals("engine")) {
+            Stream.concat(Stream.of(json), json.path("components").valueStream())
+                    .filter(part -> part.path("networks")
+                            .valueStream()
+                            .anyMatch(network -> !network.path("mode").asText().equals("host")))
+                    .forEach(
+                            part -> warnings.accept(
+                                    definition.source().line(part, "networks"),
+                                    "'networks' is ignored, because an engine uses the host's network. To close its ports, set 'protected: true'."));
         }
     }
 

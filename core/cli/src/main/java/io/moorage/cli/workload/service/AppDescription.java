@@ -62,7 +62,10 @@ record AppDescription(Verb verb, Services services, App app) {
     }
 
     private void definition() {
-        field("command", command().strip().replace("\n", "\n" + " ".repeat(14)));
+        boolean onlyImage = app.json().path("args").isEmpty()
+                && app.json().path("cmd").asText("").isEmpty()
+                && app.json().at("/container/docker").has("image");
+        field(onlyImage ? "image" : "command", command().strip().replace("\n", "\n" + " ".repeat(14)));
         field(
                 "resources",
                 "%s per instance".formatted(TaskResources.of(app.json()).summary()));

@@ -63,6 +63,20 @@ class DefinitionFileTest {
     }
 
     @Test
+    void shouldSayThatAnEngineStaysOnTheHostsNetwork() {
+        parse("""
+                kind: engine
+                id: a
+                networks: [{mode: host}]
+                components:
+                  worker:
+                    networks: [{mode: container/bridge}]
+                """);
+
+        assertThat(warnings).singleElement().asString().contains("line 6: 'networks' is ignored", "protected: true");
+    }
+
+    @Test
     void shouldExplainThatAServiceCannotBeRevocable() {
         var definitions = parse("id: a\nrevocable: true\n---\nid: b\narray: 1\nrevocable: yes");
 
