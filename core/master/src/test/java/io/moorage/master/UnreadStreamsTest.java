@@ -57,9 +57,10 @@ class UnreadStreamsTest {
                 assertThat(stalled.getInputStream().readNBytes(12)).asString().endsWith("200");
 
                 // when
-                try (var later = MesosOperator.subscribe(master, Encoding.JSON)) {
-                    assertThat(MesosOperator.type(later.next())).isEqualTo("SUBSCRIBED");
-                }
+                assertThat(statusOfNewStream(master))
+                        .as("while the stalled one has time to read")
+                        .isEqualTo(503);
+                Await.until("a new stream replaces it", () -> statusOfNewStream(master), status -> status == 200);
 
                 // then
                 assertThat(stalled.getInputStream().readNBytes(FRAMEWORKS * LABEL_BYTES).length)
@@ -69,6 +70,12 @@ class UnreadStreamsTest {
             } finally {
                 frameworks.forEach(MesosFramework::close);
             }
+        }
+    }
+
+    private static int statusOfNewStream(RunningMaster master) {
+        try (var stream = MesosOperator.subscribe(master, Encoding.JSON)) {
+            return stream.status();
         }
     }
 }

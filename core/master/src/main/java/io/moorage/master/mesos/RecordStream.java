@@ -218,6 +218,17 @@ public final class RecordStream {
         context.runOnContext(nothing -> cutOff());
     }
 
+    /** Sends another response instead of the stream, which must not have sent a record. Thread-safe. */
+    public void reject(Runnable respond) {
+        context.runOnContext(nothing -> {
+            if (!ended) {
+                ended();
+                response.setChunked(false);
+                respond.run();
+            }
+        });
+    }
+
     /** On any thread: nothing follows. */
     public void close() {
         say(any -> Spoken.END);

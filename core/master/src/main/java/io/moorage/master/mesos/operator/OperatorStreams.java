@@ -12,7 +12,7 @@ import io.moorage.master.server.SharedRendering;
 import io.moorage.wire.Encoding;
 import io.moorage.wire.Message;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.RoutingContext;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -37,18 +37,21 @@ public final class OperatorStreams {
 
     private final MasterLoop loop;
     private final UnreadStates<Subscriber> unread = new UnreadStates<>(
-            Long.getLong("moorage.streams.unreadMaxBytes", Runtime.getRuntime().maxMemory() / 8));
+            Long.getLong("moorage.streams.unreadMaxBytes", Runtime.getRuntime().maxMemory() / 8),
+            Subscriber::disconnect);
     private final Set<Subscriber> subscribers = new HashSet<>();
 
     /** One stream; what it says comes in order, so the turn that its state shows is known before the first event is made. */
     private final class Subscriber {
+        private final RoutingContext context;
         private final RecordStream stream;
         private final Sight sight;
         private volatile long shown;
 
-        private Subscriber(Vertx vertx, HttpServerRequest request, Encoding encoding, Sight sight) {
+        private Subscriber(Vertx vertx, RoutingContext context, Encoding encoding, Sight sight) {
+            this.context = context;
             this.sight = sight;
-            stream = RecordStream.open(vertx, request, encoding, READER, () -> ended(this));
+            stream = RecordStream.open(vertx, context.request(), encoding, READER, () -> ended(this));
         }
 
         private Spoken state(SharedRendering rendering) {
@@ -59,18 +62,24 @@ public final class OperatorStreams {
             }
             var state = rendering.of(now, sight);
             shown = state.published().sequence();
-            for (var slow : unread.add(this, state.body().length())) {
-                LOG.info(
-                        "Disconnecting an operator stream that has not read its first event, to make room for a new stream.");
-                slow.stream.abort();
+            if (!makeRoom(this, state.body().length())) {
+                stream.reject(
+                        () -> MesosAnswers.later(context, "Too many operator streams have yet to read the state."));
+                return Spoken.NOTHING;
             }
             return Spoken.of(state.body());
         }
 
         /** The stream asks for this only when the connection has taken a large state. */
         private Spoken afterState(Encoding encoding) {
-            unread.remove(this);
+            stateRead(this);
             return Spoken.of(RecordStream.frame(encoding, HEARTBEAT));
+        }
+
+        private void disconnect() {
+            LOG.info(
+                    "Disconnecting an operator stream that has not read its first event, to make room for a new stream.");
+            stream.abort();
         }
 
         private void tell(long turn, SharedEvent event) {
@@ -90,16 +99,24 @@ public final class OperatorStreams {
      * @return whether there was room for it
      */
     synchronized boolean open(
-            Vertx vertx, HttpServerRequest request, Encoding encoding, Sight sight, SharedRendering state) {
+            Vertx vertx, RoutingContext context, Encoding encoding, Sight sight, SharedRendering state) {
         if (subscribers.size() >= STREAMS_MAX) {
             return false;
         }
-        var subscriber = new Subscriber(vertx, request, encoding, sight);
+        var subscriber = new Subscriber(vertx, context, encoding, sight);
         // A turn that is told before this is done is part of the state that is made after it began.
         subscriber.stream.say(any -> subscriber.state(state));
         subscriber.stream.say(subscriber::afterState);
         subscribers.add(subscriber);
         return true;
+    }
+
+    private synchronized boolean makeRoom(Subscriber subscriber, long bytes) {
+        return subscribers.contains(subscriber) && unread.add(subscriber, bytes, System.nanoTime());
+    }
+
+    private synchronized void stateRead(Subscriber subscriber) {
+        unread.remove(subscriber);
     }
 
     private synchronized void ended(Subscriber subscriber) {

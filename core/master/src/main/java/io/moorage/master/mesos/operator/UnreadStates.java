@@ -1,34 +1,44 @@
 package io.moorage.master.mesos.operator;
 
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.List;
+import java.util.function.Consumer;
 
-/** Limits the memory of the first events that subscribers have yet to read. Each connection buffers its own copy. Thread-safe. */
+/** Limits the memory of the first events that subscribers have yet to read. Each connection buffers its own copy. Not thread-safe. */
 final class UnreadStates<S> {
+    static final Duration TIME_TO_READ = Duration.ofSeconds(10);
+
     private final long bytesMax;
-    private final LinkedHashMap<S, Long> sizes = new LinkedHashMap<>();
+    private final Consumer<S> disconnect;
+    private final LinkedHashMap<S, Unread> unread = new LinkedHashMap<>();
     private long bytes;
 
-    UnreadStates(long bytesMax) {
+    private record Unread(long size, long sinceNanos) {}
+
+    UnreadStates(long bytesMax, Consumer<S> disconnect) {
         this.bytesMax = bytesMax;
+        this.disconnect = disconnect;
     }
 
-    /** Adds an event, and returns the subscribers to disconnect for it: those that have waited longest. Its own size does not count. */
-    synchronized List<S> add(S subscriber, long size) {
-        var slowest = new ArrayList<S>();
+    /** Returns whether there is room, after disconnecting subscribers that have had time to read. The event that crosses the limit fits. */
+    boolean add(S subscriber, long size, long nowNanos) {
         while (bytes > bytesMax) {
-            var oldest = sizes.firstEntry().getKey();
-            remove(oldest);
-            slowest.add(oldest);
+            var oldest = unread.firstEntry();
+            if (nowNanos - oldest.getValue().sinceNanos() < TIME_TO_READ.toNanos()) {
+                return false;
+            }
+            remove(oldest.getKey());
+            disconnect.accept(oldest.getKey());
         }
-        sizes.put(subscriber, size);
+        unread.put(subscriber, new Unread(size, nowNanos));
         bytes += size;
-        return slowest;
+        return true;
     }
 
-    synchronized void remove(S subscriber) {
-        bytes -= sizes.getOrDefault(subscriber, 0L);
-        sizes.remove(subscriber);
+    void remove(S subscriber) {
+        var removed = unread.remove(subscriber);
+        if (removed != null) {
+            bytes -= removed.size();
+        }
     }
 }
