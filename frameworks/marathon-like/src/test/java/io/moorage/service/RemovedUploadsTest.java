@@ -6,8 +6,10 @@ import io.moorage.api.scheduler.ClusterDefaults;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-final class RemovedUploadsTest extends DeploymentScenario {
+final class RemovedUploadsTest extends FormatScenario {
     private static final String FIRST = "sha256:" + "a".repeat(64);
     private static final String SECOND = "sha256:" + "b".repeat(64);
 
@@ -93,6 +95,24 @@ final class RemovedUploadsTest extends DeploymentScenario {
         host.advance(Duration.ofDays(8));
 
         assertThat(versions("shop")).isEqualTo(before).hasSize(3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'workdir':'%s'",
+                "'image':'stored:%s'",
+                "'image':'a','volumes':{'/a':{'upload':'%s'}}",
+                "'python':{'version':'3.12','lock':'%s'}"
+            })
+    void shouldFreeEachKindOfUpload(String field) {
+        run("'command':'x','instances':0," + field.formatted(FIRST), 201);
+        remove("web");
+        assertThat(isKept(FIRST)).isTrue();
+
+        host.advance(Duration.ofDays(8));
+
+        assertThat(isKept(FIRST)).isFalse();
     }
 
     @Test

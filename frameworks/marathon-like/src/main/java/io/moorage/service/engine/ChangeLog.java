@@ -39,7 +39,8 @@ final class ChangeLog {
     static final Duration UPLOADS_KEPT = Duration.ofDays(7);
 
     /** A directory, an image or a Python environment. The master keeps a bundle while any record has its ID. */
-    private static final Pattern UPLOAD = Pattern.compile("(bundle:|stored:|\"(source|lock)\":\")sha256:[0-9a-f]{64}");
+    private static final Pattern UPLOAD =
+            Pattern.compile("(bundle:|stored:|\"(workdir|upload|source|lock)\":\")sha256:[0-9a-f]{64}");
 
     private final NavigableMap<Instant, List<Entry>> byVersion = new TreeMap<>();
     private final StateWriter writer;
