@@ -6,7 +6,9 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -28,8 +30,8 @@ record TeamDirectories(Path data, int uid, boolean engine) {
 
     private static final String SECRETS = "moorage-secrets-*";
 
-    /** Tasks that start together would create the same mount points. */
-    private static final Object LOCK = new Object();
+    /** Tasks that start together would create the same mount points, and {@link OldTemporaryFiles} could remove their directory. */
+    static final Object LOCK = new Object();
 
     /** Mounts both directories. The host's entries that have needed paths stay visible. */
     void mount(MountTree tree, List<Path> needed) throws IOException {
@@ -37,7 +39,7 @@ record TeamDirectories(Path data, int uid, boolean engine) {
             if (Files.isDirectory(VAR_TMP)) {
                 var all = new ArrayList<>(needed);
                 all.addAll(engineDirectories());
-                cover(tree, VAR_TMP, ownDirectory(data), all);
+                cover(tree, VAR_TMP, Files.setLastModifiedTime(ownDirectory(data), FileTime.from(Instant.now())), all);
             }
             if (Files.isDirectory(SHM)) {
                 var own = ownDirectory(SHM.resolve(SHM_TEAMS));

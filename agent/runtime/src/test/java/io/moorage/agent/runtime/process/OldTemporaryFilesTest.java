@@ -17,37 +17,52 @@ class OldTemporaryFilesTest {
     @TempDir
     Path directory;
 
-    private Path teamsFile(String name) throws IOException {
+    private Path file(String name) throws IOException {
         var file = directory.resolve(name);
         Files.createDirectories(file.getParent());
-        Files.writeString(file, "x");
-        return Files.getAttribute(file, "unix:uid").equals(0) ? Files.setAttribute(file, "unix:uid", 54_321) : file;
+        return Files.writeString(file, "x");
     }
 
-    private boolean removeAfter(int days, Path disk) {
-        return new OldTemporaryFiles(directory.resolve("var-tmp"), () -> now.plus(Duration.ofDays(days)))
-                .removeFrom(disk);
+    private FileTime day(int day) {
+        return FileTime.from(now.plus(Duration.ofDays(day)));
+    }
+
+    private boolean removeOnDay(int day, Path disk) {
+        return new OldTemporaryFiles(directory.resolve("var-tmp"), day(day)::toInstant).removeOne(disk);
     }
 
     @Test
-    void shouldRemoveOnlyFilesOfThatDiskThatWereUnusedForAWeek() throws IOException {
-        var unused = teamsFile("var-tmp/1/cache/unused");
-        var extracted = Files.setLastModifiedTime(teamsFile("var-tmp/1/extracted"), FileTime.fromMillis(0));
-        Files.setAttribute(extracted, "lastAccessTime", FileTime.fromMillis(0));
-        var read = Files.setAttribute(
-                teamsFile("var-tmp/2/read"), "lastAccessTime", FileTime.from(now.plus(Duration.ofDays(5))));
-        var outside = teamsFile("outside/file");
-        Files.createSymbolicLink(directory.resolve("var-tmp/1/link"), outside.getParent());
+    void shouldRemoveADirectoryOfThatDiskAfterAWeekWithoutFollowingLinks() throws IOException {
+        var extracted = Files.setLastModifiedTime(file("var-tmp/54321/cache/file"), day(-100));
+        Files.setAttribute(extracted, "lastAccessTime", day(-100));
+        var outside = file("outside/file");
+        Files.createSymbolicLink(directory.resolve("var-tmp/54321/link"), outside.getParent());
+        Files.setLastModifiedTime(directory.resolve("var-tmp/54321"), day(-100));
 
-        assertThat(removeAfter(6, directory)).isFalse();
-        assertThat(removeAfter(8, Path.of("/proc"))).isFalse();
-        assertThat(extracted).exists();
+        assertThat(removeOnDay(6, directory)).isFalse();
+        assertThat(removeOnDay(8, Path.of("/proc"))).isFalse();
+        assertThat(removeOnDay(8, directory)).isTrue();
 
-        assertThat(removeAfter(8, directory)).isTrue();
-        assertThat(removeAfter(8, directory)).isFalse();
-        assertThat(unused).doesNotExist();
-        assertThat(extracted).doesNotExist();
-        assertThat(read).exists();
+        assertThat(directory.resolve("var-tmp")).isEmptyDirectory();
         assertThat(outside).exists();
+    }
+
+    @Test
+    void shouldKeepAllFilesOfATeamThatRunsOrRecentlyStartedATaskOrReadAFile() throws IOException {
+        file("var-tmp/%s/running".formatted(Files.getAttribute(directory, "unix:uid")));
+        Files.setLastModifiedTime(file("var-tmp/54321/started").getParent(), day(5));
+        Files.setAttribute(file("var-tmp/54322/read"), "lastAccessTime", day(5));
+        var unread = file("var-tmp/54322/unread");
+
+        assertThat(removeOnDay(8, directory)).isFalse();
+        assertThat(unread).exists();
+    }
+
+    @Test
+    void shouldFinishAnInterruptedRemoval() throws IOException {
+        var left = file("var-tmp/removed-1/file");
+
+        assertThat(removeOnDay(0, directory)).isTrue();
+        assertThat(left.getParent()).doesNotExist();
     }
 }
