@@ -110,7 +110,7 @@ public final class ExecVerb extends AskingVerb {
                 .orElseThrow(() -> FailedException.refused(
                         failure,
                         "It has no running task.",
-                        "Run 'moor describe %s' to see what it waits for.".formatted(workload.id())));
+                        "Run 'moor describe %s' to see why.".formatted(workload.id())));
         if (running.size() > 1) {
             verb.warn(
                     "'%s' has %d running tasks; using '%s'.".formatted(workload.id(), running.size(), target.taskId()));

@@ -36,7 +36,7 @@ public final class SignalVerb extends AskingVerb {
             throw FailedException.refused(
                     "Cannot signal '%s'.".formatted(id),
                     "It has no running task.",
-                    "Run 'moor describe %s' to see what it waits for.".formatted(id));
+                    "Run 'moor describe %s' to see why.".formatted(id));
         }
         var json = Json.object().put("signal", name);
         var sent = json.putArray("sent");
