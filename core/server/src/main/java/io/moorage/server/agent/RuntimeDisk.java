@@ -51,7 +51,12 @@ final class RuntimeDisk implements HostDisk {
                 new DiskCache(layers::usedBytes, layers::removeOne),
                 new DiskCache(engines::measure, disk -> managed && engines.removeOne(disk)),
                 new DiskCache(models::usedBytes, models::removeOne),
-                new DiskCache(() -> bytes(teamFiles), disk -> managed && temporary.removeOne(disk)));
+                new DiskCache(
+                        () -> {
+                            temporary.recordUse();
+                            return bytes(teamFiles);
+                        },
+                        disk -> managed && temporary.removeOne(disk)));
     }
 
     @Override

@@ -4,42 +4,63 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Removes the {@code /var/tmp} of a team that has no process, and has not used it for a week. It goes as a whole, because a program
- * may not notice that some of its files are missing.
- *
- * @param data the directory with each user's {@code /var/tmp}
+ * may not notice that some of its files are missing. Thread-safe.
  */
-public record OldTemporaryFiles(Path data, InstantSource clock) {
+public final class OldTemporaryFiles {
     private static final Logger LOG = LoggerFactory.getLogger(OldTemporaryFiles.class);
     private static final Duration UNUSED_MIN = Duration.ofDays(7);
     private static final String TIMEOUT_SECONDS = "30";
     private static final String REMOVED = "removed-";
 
-    /** Removes one directory from the disk of the path, and returns whether it did. Blocks. */
+    private final Path data;
+    private final InstantSource clock;
+
+    /** Each is tried once between two calls of {@link #recordUse}, because an attempt delays other ways to free space. */
+    private final Set<Path> tried = ConcurrentHashMap.newKeySet();
+
+    /** Manages the directory that has each user's {@code /var/tmp}. */
+    public OldTemporaryFiles(Path data, InstantSource clock) {
+        this.data = data;
+        this.clock = clock;
+    }
+
+    /** Marks the directories of teams with a process as used, so that a restart cannot lose them. Call this regularly. */
+    public void recordUse() {
+        try {
+            for (var directory : directories()) {
+                touchIfRunning(directory);
+            }
+        } catch (IOException e) {
+            LOG.warn("Cannot record the use of '{}': {}", data, e.toString());
+        }
+        tried.clear();
+    }
+
+    /** Deletes from one directory on the disk of the path, and returns whether it did. Blocks. */
     public boolean removeOne(Path disk) {
         try {
-            if (Files.isDirectory(data)
-                    && Files.getAttribute(data, "unix:dev").equals(Files.getAttribute(disk, "unix:dev"))) {
-                for (var directory : directories()) {
+            for (var directory : directories()) {
+                if (Files.getAttribute(data, "unix:dev").equals(Files.getAttribute(disk, "unix:dev"))
+                        && tried.add(directory)) {
                     var detached = detachIfUnused(directory);
-                    if (detached.isPresent()
-                            && isSilent(
-                                    "rm",
-                                    "-rf",
-                                    "--one-file-system",
-                                    detached.get().toString())) {
-                        LOG.info("Removed the unused temporary directory '{}' to free disk space.", directory);
+                    if (detached.isPresent()) {
+                        delete(detached.get());
                         return true;
                     }
                 }
@@ -52,29 +73,57 @@ public record OldTemporaryFiles(Path data, InstantSource clock) {
         return false;
     }
 
-    private List<Path> directories() throws IOException {
-        try (var entries = Files.list(data)) {
-            return entries.toList();
+    private void delete(Path detached) throws IOException, InterruptedException {
+        tried.add(detached);
+        if (!isSilent("rm", "-rf", "--one-file-system", detached.toString())) {
+            LOG.warn("Cannot finish deleting '{}'; the agent will try again if it needs the space.", detached);
         }
     }
 
+    /** Unfinished removals come first, then the least recently used. */
+    private List<Path> directories() throws IOException {
+        if (!Files.isDirectory(data)) {
+            return List.of();
+        }
+        try (var entries = Files.list(data)) {
+            return entries.map(entry -> Map.entry(
+                            entry, isDetached(entry) ? 0 : entry.toFile().lastModified()))
+                    .sorted(Map.Entry.comparingByValue())
+                    .map(Map.Entry::getKey)
+                    .toList();
+        }
+    }
+
+    private static boolean isDetached(Path directory) {
+        return directory.getFileName().toString().startsWith(REMOVED);
+    }
+
+    private boolean touchIfRunning(Path directory) throws IOException {
+        boolean running = hasProcess(directory.getFileName().toString());
+        if (running) {
+            Files.setLastModifiedTime(directory, FileTime.from(clock.instant()));
+        }
+        return running;
+    }
+
     private Optional<Path> detachIfUnused(Path directory) throws IOException, InterruptedException {
-        var name = directory.getFileName().toString();
-        if (name.startsWith(REMOVED)) {
+        if (isDetached(directory)) {
             return Optional.of(directory);
         }
         var limit = clock.instant().minus(UNUSED_MIN);
-        if (!name.matches("[0-9]+")
+        if (!directory.getFileName().toString().matches("[0-9]+")
                 || changedAfter(directory, limit)
-                || hasProcess(name)
+                || touchIfRunning(directory)
                 || !filesUnusedSince(directory, limit)) {
             return Optional.empty();
         }
         // A task that has started meanwhile has touched the directory.
         synchronized (TeamDirectories.LOCK) {
-            return changedAfter(directory, limit)
-                    ? Optional.empty()
-                    : Optional.of(Files.move(directory, data.resolve(REMOVED + UUID.randomUUID())));
+            if (changedAfter(directory, limit)) {
+                return Optional.empty();
+            }
+            LOG.info("Removing the unused temporary directory '{}' to free disk space.", directory);
+            return Optional.of(Files.move(directory, data.resolve(REMOVED + UUID.randomUUID())));
         }
     }
 

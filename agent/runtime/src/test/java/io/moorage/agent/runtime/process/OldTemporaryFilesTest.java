@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,10 +60,44 @@ class OldTemporaryFilesTest {
     }
 
     @Test
-    void shouldFinishAnInterruptedRemoval() throws IOException {
-        var left = file("var-tmp/removed-1/file");
+    void shouldCountTheWeekFromWhenTheTeamLastHadAProcess() throws IOException {
+        var running = file("var-tmp/%s/index".formatted(Files.getAttribute(directory, "unix:uid")));
+        file("var-tmp/54321/idle");
 
-        assertThat(removeOnDay(0, directory)).isTrue();
-        assertThat(left.getParent()).doesNotExist();
+        new OldTemporaryFiles(directory.resolve("var-tmp"), day(10)::toInstant).recordUse();
+        // No process has this user.
+        var stopped = Files.move(running.getParent(), directory.resolve("var-tmp/54322"));
+
+        assertThat(removeOnDay(16, directory)).isTrue();
+        assertThat(removeOnDay(16, directory)).isFalse();
+        assertThat(stopped.resolve("index")).exists();
+        assertThat(removeOnDay(18, directory)).isTrue();
+    }
+
+    @Test
+    void shouldFinishAnInterruptedRemovalAndThenTakeTheLeastRecentlyUsed() throws IOException {
+        var inOrder = List.of(
+                Files.setLastModifiedTime(file("var-tmp/removed-1/file").getParent(), day(20)),
+                Files.setLastModifiedTime(file("var-tmp/54323/file").getParent(), day(1)),
+                Files.setLastModifiedTime(file("var-tmp/54321/file").getParent(), day(2)),
+                Files.setLastModifiedTime(file("var-tmp/54322/file").getParent(), day(3)));
+
+        for (var next : inOrder) {
+            assertThat(next).exists();
+            assertThat(removeOnDay(20, directory)).isTrue();
+            assertThat(next).doesNotExist();
+        }
+    }
+
+    @Test
+    void shouldSearchADirectoryOnlyOnceBetweenMeasurements() throws IOException {
+        var read = Files.setAttribute(file("var-tmp/54321/read"), "lastAccessTime", day(5));
+        var files = new OldTemporaryFiles(directory.resolve("var-tmp"), day(8)::toInstant);
+        assertThat(files.removeOne(directory)).isFalse();
+        Files.setAttribute(read, "lastAccessTime", day(0));
+
+        assertThat(files.removeOne(directory)).isFalse();
+        files.recordUse();
+        assertThat(files.removeOne(directory)).isTrue();
     }
 }
