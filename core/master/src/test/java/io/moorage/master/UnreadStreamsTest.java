@@ -10,6 +10,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -26,7 +27,7 @@ class UnreadStreamsTest {
 
     private static final String FRAMEWORK = """
             {"type": "SUBSCRIBE", "subscribe": {"framework_info": {"user": "root", "name": "large",
-                "labels": {"labels": [{"key": "a", "value": "%s"}]}}}}""";
+                "labels": {"labels": [{"key": "a", "value": "%s"}]}}}}""".formatted("x".repeat(LABEL_BYTES));
 
     @AfterEach
     void clearLimit() {
@@ -40,8 +41,7 @@ class UnreadStreamsTest {
         try (var master = RunningMaster.start(data, Map.of());
                 var stalled = new Socket()) {
             var frameworks = IntStream.range(0, FRAMEWORKS)
-                    .mapToObj(i -> MesosFramework.subscribe(
-                            master.port(), Encoding.JSON, FRAMEWORK.formatted("x".repeat(LABEL_BYTES))))
+                    .mapToObj(i -> MesosFramework.subscribe(master.port(), Encoding.JSON, FRAMEWORK))
                     .toList();
             frameworks.forEach(MesosFramework::awaitId);
             try (var reading = MesosOperator.subscribe(master, Encoding.JSON)) {
@@ -57,12 +57,15 @@ class UnreadStreamsTest {
                 assertThat(stalled.getInputStream().readNBytes(12)).asString().endsWith("200");
 
                 // when
-                assertThat(statusOfNewStream(master))
-                        .as("while the stalled one has time to read")
-                        .isEqualTo(503);
-                Await.until("a new stream replaces it", () -> statusOfNewStream(master), status -> status == 200);
+                var waiting = IntStream.range(0, 3)
+                        .mapToObj(i -> CompletableFuture.supplyAsync(
+                                () -> firstEventOfNewStream(master), Thread::startVirtualThread))
+                        .toList();
 
                 // then
+                assertThat(waiting)
+                        .allSatisfy(first ->
+                                assertThat(first).succeedsWithin(Await.TIMEOUT).isEqualTo("SUBSCRIBED"));
                 assertThat(stalled.getInputStream().readNBytes(FRAMEWORKS * LABEL_BYTES).length)
                         .isLessThan(FRAMEWORKS * LABEL_BYTES);
                 frameworks.getFirst().close();
@@ -73,9 +76,9 @@ class UnreadStreamsTest {
         }
     }
 
-    private static int statusOfNewStream(RunningMaster master) {
+    private static String firstEventOfNewStream(RunningMaster master) {
         try (var stream = MesosOperator.subscribe(master, Encoding.JSON)) {
-            return stream.status();
+            return MesosOperator.type(stream.next());
         }
     }
 }

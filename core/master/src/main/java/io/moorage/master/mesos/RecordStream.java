@@ -32,6 +32,7 @@ public final class RecordStream {
     /** Written at once; the connection says when it has room for more. */
     private static final int WRITE_BYTES = 256 << 10;
 
+    private static final long NOT_READY_PAUSE_MILLIS = 250;
     private static final long HEARTBEAT_MILLIS = TimeUnit.SECONDS.toMillis(15);
 
     private final Vertx vertx;
@@ -67,13 +68,19 @@ public final class RecordStream {
      * Framed records, each of which is an HTTP chunk of its own as with Mesos: there are clients that read no other stream.
      *
      * @param last whether the stream ends after them
+     * @param ready if false, the stream pauses and then asks the same words again
      */
-    public record Spoken(List<Buffer> records, boolean last) {
+    public record Spoken(List<Buffer> records, boolean last, boolean ready) {
+        public static final Spoken NOT_READY = new Spoken(List.of(), false, false);
         public static final Spoken NOTHING = new Spoken(List.of(), false);
         static final Spoken END = new Spoken(List.of(), true);
 
         public Spoken {
             records = List.copyOf(records);
+        }
+
+        public Spoken(List<Buffer> records, boolean last) {
+            this(records, last, true);
         }
 
         public static Spoken of(Buffer record) {
@@ -150,6 +157,12 @@ public final class RecordStream {
         boolean last = false;
         for (var next = poll(); next != null; next = last || bytes >= WRITE_BYTES ? null : poll()) {
             var spoken = next.in(encoding);
+            if (!spoken.ready()) {
+                synchronized (unwritten) {
+                    unwritten.addFirst(next);
+                }
+                return Optional.of(new Spoken(records, false, false));
+            }
             records.addAll(spoken.records());
             bytes += spoken.records().stream().mapToInt(Buffer::length).sum();
             last = spoken.last();
@@ -177,6 +190,8 @@ public final class RecordStream {
         if (spoken.last()) {
             response.end();
             ended();
+        } else if (!spoken.ready()) {
+            vertx.setTimer(NOT_READY_PAUSE_MILLIS, timer -> writeMore());
         } else if (bytes >= WRITE_BYTES) {
             // The connection's queue counts writes, whatever their size.
             written.onSuccess(done -> writeMore()).onFailure(error -> cutOff());
@@ -216,17 +231,6 @@ public final class RecordStream {
     /** Disconnects the reader, and discards what it has not read. Thread-safe. */
     public void abort() {
         context.runOnContext(nothing -> cutOff());
-    }
-
-    /** Sends another response instead of the stream, which must not have sent a record. Thread-safe. */
-    public void reject(Runnable respond) {
-        context.runOnContext(nothing -> {
-            if (!ended) {
-                ended();
-                response.setChunked(false);
-                respond.run();
-            }
-        });
     }
 
     /** On any thread: nothing follows. */

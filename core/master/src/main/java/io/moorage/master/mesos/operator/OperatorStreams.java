@@ -43,13 +43,11 @@ public final class OperatorStreams {
 
     /** One stream; what it says comes in order, so the turn that its state shows is known before the first event is made. */
     private final class Subscriber {
-        private final RoutingContext context;
         private final RecordStream stream;
         private final Sight sight;
         private volatile long shown;
 
         private Subscriber(Vertx vertx, RoutingContext context, Encoding encoding, Sight sight) {
-            this.context = context;
             this.sight = sight;
             stream = RecordStream.open(vertx, context.request(), encoding, READER, () -> ended(this));
         }
@@ -60,14 +58,12 @@ public final class OperatorStreams {
                 stream.close();
                 return Spoken.NOTHING;
             }
+            if (!makeRoom()) {
+                return Spoken.NOT_READY;
+            }
             var state = rendering.of(now, sight);
             shown = state.published().sequence();
-            if (!makeRoom(this, state.body().length())) {
-                stream.reject(
-                        () -> MesosAnswers.later(context, "Too many operator streams have yet to read the state."));
-                return Spoken.NOTHING;
-            }
-            return Spoken.of(state.body());
+            return reserve(this, state.body().length()) ? Spoken.of(state.body()) : Spoken.NOT_READY;
         }
 
         /** The stream asks for this only when the connection has taken a large state. */
@@ -111,7 +107,11 @@ public final class OperatorStreams {
         return true;
     }
 
-    private synchronized boolean makeRoom(Subscriber subscriber, long bytes) {
+    private synchronized boolean makeRoom() {
+        return unread.makeRoom(System.nanoTime());
+    }
+
+    private synchronized boolean reserve(Subscriber subscriber, long bytes) {
         return subscribers.contains(subscriber) && unread.add(subscriber, bytes, System.nanoTime());
     }
 

@@ -21,7 +21,7 @@ final class UnreadStates<S> {
     }
 
     /** Returns whether there is room, after disconnecting subscribers that have had time to read. The event that crosses the limit fits. */
-    boolean add(S subscriber, long size, long nowNanos) {
+    boolean makeRoom(long nowNanos) {
         while (bytes > bytesMax) {
             var oldest = unread.firstEntry();
             if (nowNanos - oldest.getValue().sinceNanos() < TIME_TO_READ.toNanos()) {
@@ -29,6 +29,14 @@ final class UnreadStates<S> {
             }
             remove(oldest.getKey());
             disconnect.accept(oldest.getKey());
+        }
+        return true;
+    }
+
+    /** Counts the event if there is room for it, and returns whether there was. */
+    boolean add(S subscriber, long size, long nowNanos) {
+        if (!makeRoom(nowNanos)) {
+            return false;
         }
         unread.put(subscriber, new Unread(size, nowNanos));
         bytes += size;
