@@ -8,6 +8,7 @@ needs_table() {
 docker     | docker_answers   | docker.io          | start_docker  | a Docker engine (for tests that run containers)
 docker     | busybox_is_there | busybox-static     | -             | a static busybox (for test images)
 buildah    | buildah_there    | buildah slirp4netns runc | -       | Buildah with slirp4netns (for builds of images)
+buildah    | tun_is_open      | slirp4netns        | open_tun      | a /dev/net/tun that every user can open (for the network of builds)
 registry   | registry_there   | docker-registry    | -             | docker-registry (for tests of private images)
 browser    | browser_is_there | chromium           | -             | Chromium (for tests of the user interface)
 shellcheck | shellcheck_there | shellcheck         | -             | shellcheck (to lint the scripts)
@@ -87,6 +88,14 @@ wirefilter_there() { hash wirefilter vde_plug dpipe ip ping 2>/dev/null; }
 wireguard_there() { hash wg wireguard-go nft iptables tcpdump iperf3 curl 2>/dev/null; }
 
 buildah_there() { hash buildah slirp4netns runc 2>/dev/null; }
+
+tun_is_open() { [ -n "$(find /dev/net/tun -perm -666 2>/dev/null)" ]; }
+
+# udev sets this mode at boot, but containers and small virtual machines have no udev.
+open_tun() {
+  say "moor: setting /dev/net/tun to Debian's default mode, 666, until the next boot."
+  chmod 666 /dev/net/tun
+}
 
 go_there() { command -v go >/dev/null; }
 
