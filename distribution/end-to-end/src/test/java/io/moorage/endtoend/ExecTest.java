@@ -47,7 +47,7 @@ class ExecTest {
     static void start() throws Exception {
         var launcher = Files.writeString(
                 home.resolve("moor"),
-                "#!/bin/sh\nexec '%s/bin/java' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp '%s' io.moorage.cli.Moor \"$@\"\n"
+                "#!/bin/sh\nexec '%s/bin/java' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED -cp '%s' io.moorage.cli.Moor \"$@\"\n"
                         .formatted(System.getProperty("java.home"), System.getProperty("java.class.path")));
         assertThat(launcher.toFile().setExecutable(true)).isTrue();
         environment.put("HOME", home.toString());
