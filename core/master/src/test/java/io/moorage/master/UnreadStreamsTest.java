@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.testing.Await;
 import io.moorage.wire.Encoding;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -49,7 +50,7 @@ class UnreadStreamsTest {
                 Await.until("the heartbeat after the state arrives", () -> !reading.heard.isEmpty());
                 stalled.setReceiveBufferSize(4096);
                 stalled.setSoTimeout(20_000);
-                stalled.connect(new InetSocketAddress("127.0.0.1", master.port()));
+                stalled.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), master.port()));
                 stalled.getOutputStream()
                         .write(("POST /api/v1 HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n"
                                         + "Content-Length: 20\r\n\r\n{\"type\":\"SUBSCRIBE\"}")
