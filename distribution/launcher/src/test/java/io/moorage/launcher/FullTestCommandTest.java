@@ -40,7 +40,7 @@ class FullTestCommandTest {
     void createRepository() throws Exception {
         moor = MoorFolder.checkout(folder).maven(MAVEN).tool("uname", "echo x86_64");
         moor.jdk("98.0.1");
-        for (var tool : List.of("mmdebstrap", "mke2fs", "pgrep", "node", "npm")) {
+        for (var tool : List.of("mmdebstrap", "mke2fs", "pgrep", "socat", "node", "npm")) {
             moor.tool(tool, "");
         }
         var script = "distribution/launcher/scripts/test.sh";
