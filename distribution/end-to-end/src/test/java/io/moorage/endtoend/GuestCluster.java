@@ -113,11 +113,14 @@ final class GuestCluster {
                 .required("join");
         master1.output("cp .moor/authorities/* ../authority.pem");
         team = team.with("CURL_CA_BUNDLE", directory.resolve("authority.pem").toString());
-        team.await("curl -sS -i https://%s/moorage/v1/ready".formatted(MultiHostCluster.endpoint(master1)), " 200 ");
+        awaitReady(master1);
         master1.output("moor token create admin --save");
         services.setUp(master2, lines.required("master").asText());
         services.setUp(node1, lines.required("agent").asText() + AGENT_FLAGS + " --set agent.hostname=node1");
         services.setUp(edge, lines.required("ingress").asText());
+        // The cluster has no leader for a few seconds while the second master joins.
+        awaitReady(master2);
+        awaitReady(master1);
         team.output(Json.read(master1.output("moor team add shop --host shop.test -o json"))
                 .required("command")
                 .asText());
@@ -126,6 +129,10 @@ final class GuestCluster {
                 master1.output("moor token create tests --role shop 2>/dev/null")
                         .strip());
         joinNewGuest();
+    }
+
+    private void awaitReady(TestHost master) {
+        team.await("curl -sS -i https://%s/moorage/v1/ready".formatted(MultiHostCluster.endpoint(master)), " 200 ");
     }
 
     /** Returns the flags of the first master. */
