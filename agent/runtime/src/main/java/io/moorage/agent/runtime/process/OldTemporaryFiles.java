@@ -8,12 +8,14 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +29,7 @@ public final class OldTemporaryFiles {
     private static final Duration UNUSED_MIN = Duration.ofDays(7);
     private static final String TIMEOUT_SECONDS = "30";
     private static final String REMOVED = "removed-";
+    private static final Pattern UID = Pattern.compile("\nUid:\t([0-9]+)\t");
 
     private final Path data;
     private final InstantSource clock;
@@ -43,8 +46,10 @@ public final class OldTemporaryFiles {
     /** Marks the directories of teams with a process as used, so that a restart cannot lose them. Call this regularly. */
     public void recordUse() {
         try {
-            for (var directory : directories()) {
-                touchIfRunning(directory);
+            var directories = directories();
+            var users = directories.isEmpty() ? Set.<String>of() : usersWithProcesses();
+            for (var directory : directories) {
+                touchIfRunning(directory, users);
             }
         } catch (IOException e) {
             LOG.warn("Cannot record the use of '{}': {}", data, e.toString());
@@ -98,8 +103,8 @@ public final class OldTemporaryFiles {
         return directory.getFileName().toString().startsWith(REMOVED);
     }
 
-    private boolean touchIfRunning(Path directory) throws IOException {
-        boolean running = hasProcess(directory.getFileName().toString());
+    private boolean touchIfRunning(Path directory, Set<String> users) throws IOException {
+        boolean running = users.contains(directory.getFileName().toString());
         if (running) {
             Files.setLastModifiedTime(directory, FileTime.from(clock.instant()));
         }
@@ -113,7 +118,7 @@ public final class OldTemporaryFiles {
         var limit = clock.instant().minus(UNUSED_MIN);
         if (!directory.getFileName().toString().matches("[0-9]+")
                 || changedAfter(directory, limit)
-                || touchIfRunning(directory)
+                || touchIfRunning(directory, usersWithProcesses())
                 || !filesUnusedSince(directory, limit)) {
             return Optional.empty();
         }
@@ -151,19 +156,20 @@ public final class OldTemporaryFiles {
                 "-quit");
     }
 
-    private static boolean hasProcess(String uid) throws IOException {
+    private static Set<String> usersWithProcesses() throws IOException {
+        var users = new HashSet<String>();
         try (var processes = Files.newDirectoryStream(Path.of("/proc"), "[0-9]*")) {
             for (var process : processes) {
                 try {
-                    if (Files.readString(process.resolve("status"), StandardCharsets.ISO_8859_1)
-                            .contains("\nUid:\t" + uid + "\t")) {
-                        return true;
+                    var uid = UID.matcher(Files.readString(process.resolve("status"), StandardCharsets.ISO_8859_1));
+                    if (uid.find()) {
+                        users.add(uid.group(1));
                     }
                 } catch (IOException exited) {
                     LOG.trace("Process '{}' has exited.", process);
                 }
             }
-            return false;
+            return users;
         }
     }
 

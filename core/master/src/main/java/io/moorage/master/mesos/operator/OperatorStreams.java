@@ -12,7 +12,7 @@ import io.moorage.master.server.SharedRendering;
 import io.moorage.wire.Encoding;
 import io.moorage.wire.Message;
 import io.vertx.core.Vertx;
-import io.vertx.ext.web.RoutingContext;
+import io.vertx.core.http.HttpServerRequest;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -47,9 +47,9 @@ public final class OperatorStreams {
         private final Sight sight;
         private volatile long shown;
 
-        private Subscriber(Vertx vertx, RoutingContext context, Encoding encoding, Sight sight) {
+        private Subscriber(Vertx vertx, HttpServerRequest request, Encoding encoding, Sight sight) {
             this.sight = sight;
-            stream = RecordStream.open(vertx, context.request(), encoding, READER, () -> ended(this));
+            stream = RecordStream.open(vertx, request, encoding, READER, () -> ended(this));
         }
 
         private Spoken state(SharedRendering rendering) {
@@ -95,11 +95,11 @@ public final class OperatorStreams {
      * @return whether there was room for it
      */
     synchronized boolean open(
-            Vertx vertx, RoutingContext context, Encoding encoding, Sight sight, SharedRendering state) {
+            Vertx vertx, HttpServerRequest request, Encoding encoding, Sight sight, SharedRendering state) {
         if (subscribers.size() >= STREAMS_MAX) {
             return false;
         }
-        var subscriber = new Subscriber(vertx, context, encoding, sight);
+        var subscriber = new Subscriber(vertx, request, encoding, sight);
         // A turn that is told before this is done is part of the state that is made after it began.
         subscriber.stream.say(any -> subscriber.state(state));
         subscriber.stream.say(subscriber::afterState);
