@@ -38,6 +38,8 @@ public final class MasterClient {
     /** Three heartbeats. A master that hangs, or whose host has vanished, does not close the connection. */
     private static final int EVENT_SILENCE_MILLIS_MAX = 45_000;
 
+    private static final Duration READY_TIMEOUT = Duration.ofSeconds(2);
+
     private final String from;
     private final Optional<String> token;
 
@@ -45,12 +47,15 @@ public final class MasterClient {
     private final Optional<TokenFile> tokenFile;
 
     private final Optional<Authorities> authorities;
-    /** The masters to use in turn; the next one is used after a connection fails. */
+    /** The masters to use in turn; another one is used after a connection fails, or if this one knows no leader. */
     private final List<MasterAddress> addresses;
     /** Whether the user gave the address without {@code http://} or {@code https://}. */
     private final boolean bare;
 
     private final AtomicInteger failures = new AtomicInteger();
+    /** Keeps each request of a command from waiting for the same dead hosts while the cluster has no leader. */
+    private volatile boolean foundNoReadyMaster;
+
     private Optional<HttpClient> webSockets = Optional.empty();
 
     /** @param from what named the address, for the message when nothing answers there */
@@ -370,6 +375,38 @@ public final class MasterClient {
     }
 
     private Answer ask(String method, String path, Optional<JsonNode> body, int readMillisMax) {
+        var answer = askCurrentMaster(method, path, body, readMillisMax);
+        if (answer.ok()) {
+            foundNoReadyMaster = false;
+        } else if (answer.json().path("tryAnotherMaster").asBoolean() && !foundNoReadyMaster) {
+            if (moveToReadyMaster()) {
+                return askCurrentMaster(method, path, body, readMillisMax);
+            }
+            foundNoReadyMaster = true;
+        }
+        return answer;
+    }
+
+    private boolean moveToReadyMaster() {
+        int current = failures.get();
+        for (int next = current + 1; next < current + addresses.size(); next++) {
+            if (failingOverTo(List.of(addresses.get(Math.floorMod(next, addresses.size())))).isReady()) {
+                failures.set(next);
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean isReady() {
+        try {
+            return send("GET", "/moorage/v1/ready", READY_TIMEOUT).ok();
+        } catch (FailedException unreachable) {
+            return false;
+        }
+    }
+
+    private Answer askCurrentMaster(String method, String path, Optional<JsonNode> body, int readMillisMax) {
         HttpURLConnection connection = open(method, path, readMillisMax);
         connection.setRequestProperty("Accept", "application/json, */*;q=0.5");
         try {

@@ -222,18 +222,12 @@ public final class Gate {
                 return Optional.of(known.caller());
             }
             case Proofs.Found.Nobody nobody -> refuse(context, realm);
-            case Proofs.Found.UnsettledPassword unsettled -> {
-                context.response().putHeader("retry-after", "1");
-                json(context, 503, "This master is not the leader and cannot validate your password yet.");
-            }
+            case Proofs.Found.UnsettledPassword unsettled -> cannotValidate(context, "password");
             case Proofs.Found.Unchecked unchecked -> {
                 context.response().putHeader("retry-after", "1");
                 json(context, 503, "Too many passwords are waiting to be checked. Retry, or use a token.");
             }
-            case Proofs.Found.Unsettled unsettled -> {
-                context.response().putHeader("retry-after", "1");
-                json(context, 503, "This master is not the leader and cannot validate your token yet.");
-            }
+            case Proofs.Found.Unsettled unsettled -> cannotValidate(context, "token");
         }
         return Optional.empty();
     }
@@ -303,10 +297,21 @@ public final class Gate {
         }
     }
 
+    /** The request has had no effect, so a client can send it to another master. */
+    private static void cannotValidate(RoutingContext context, String credential) {
+        var sentence = "This master is not the leader and cannot validate your %s yet.".formatted(credential);
+        context.response().putHeader("retry-after", "1");
+        json(context, 503, new JsonObject().put("message", sentence).put("tryAnotherMaster", true));
+    }
+
     private static void json(RoutingContext context, int status, String sentence) {
+        json(context, status, new JsonObject().put("message", sentence));
+    }
+
+    private static void json(RoutingContext context, int status, JsonObject body) {
         context.response()
                 .setStatusCode(status)
                 .putHeader(HttpHeaders.CONTENT_TYPE, "application/json")
-                .end(new JsonObject().put("message", sentence).encode() + "\n");
+                .end(body.encode() + "\n");
     }
 }
