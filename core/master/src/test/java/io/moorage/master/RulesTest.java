@@ -277,6 +277,25 @@ class RulesTest {
         }
     }
 
+    @Test
+    @Tag("full")
+    @Tag("faults")
+    void shouldSendACallerToAnotherMasterIfItCannotValidateTheCredentials() throws IOException {
+        var file = Files.writeString(data.resolve("credentials"), "ops opssecret");
+        try (var masters = new SeveralMasters(data, place -> Map.of(), config -> config.asking(identity(file)))) {
+            var ops = Asker.basic(masters.at(masters.leader()), "ops");
+
+            masters.standbys().forEach(masters::end);
+
+            var response = Await.until(
+                    "the master is cut off",
+                    () -> ops.ask("GET", STATE, ""),
+                    last -> last.body().contains("cannot validate"));
+            assertThat(response.statusCode()).isEqualTo(503);
+            assertThat(response.body()).contains("\"tryAnotherMaster\":true");
+        }
+    }
+
     private static void awaitOnly(RunningMaster master, String admitted, String removed) {
         Await.eventually(
                 "only '%s' is admitted".formatted(admitted),

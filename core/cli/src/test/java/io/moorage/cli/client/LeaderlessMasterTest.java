@@ -50,7 +50,7 @@ class LeaderlessMasterTest {
 
     @Test
     void shouldKeepTheReasonAndSearchAgainOnlyAfterASuccess() {
-        third.answer(READY, 503, "{}").answer(READY, 200, "{}");
+        third.answerNow(READY, 503, "{}").answer(READY, 200, "{}");
         first.answer("GET /apps", 200, "{}");
 
         assertThat(post().reason()).isEqualTo("No leader.");

@@ -42,6 +42,9 @@ final class AppPlanner {
     /** The stopping instances that finish their requests without a time limit. No deployment waits for them. */
     private final int scaledDown;
 
+    /** Whether an instance that had to move is stopping. Its replacement keeps waiting, or it would lose the room made for it. */
+    private final boolean movedIsStopping;
+
     private final int hidden;
     private final List<Instance> stop = new ArrayList<>();
     private boolean failedRecently;
@@ -78,6 +81,7 @@ final class AppPlanner {
                 .size();
         scaledDown = select(instances, instance -> instance.serving().scaledDown() && !instance.unreachable())
                 .size();
+        movedIsStopping = instances.stream().filter(Instance::stopping).anyMatch(moving);
     }
 
     /** Makes this planner pass its plan through a function. */
@@ -122,7 +126,7 @@ final class AppPlanner {
                                 .size()
                         >= goal;
         int most = ceiling(wanted);
-        if (updated && counted.stream().noneMatch(moving)) {
+        if (updated && !movedIsStopping && counted.stream().noneMatch(moving)) {
             most = replacing() ? Math.min(most, wanted + budget(wanted).step()) : wanted;
         }
         return plan(Math.min(missing, room(most)), Optional.empty(), goal, complete);
