@@ -390,7 +390,8 @@ public final class MasterClient {
     private boolean moveToReadyMaster() {
         int current = failures.get();
         for (int next = current + 1; next < current + addresses.size(); next++) {
-            if (failingOverTo(List.of(addresses.get(Math.floorMod(next, addresses.size())))).isReady()) {
+            if (failingOverTo(List.of(addresses.get(Math.floorMod(next, addresses.size()))))
+                    .isReady()) {
                 failures.set(next);
                 return true;
             }
