@@ -64,6 +64,24 @@ class DrainWorldsTest {
     }
 
     @Test
+    void shouldPlaceAReplacementWhileItsPredecessorStops() {
+        var port = "'requirePorts':true,'portDefinitions':[{'port':31000}]";
+        var agent = start(port + ",'upgradeStrategy':{'shutdownDelaySeconds':60}", 5);
+        var blocker = "{'id':'blocker','cmd':'run',%s}".formatted(port).replace('\'', '"');
+        assertThat(Http.send(cluster, SERVICE, "POST", "/v2/apps", blocker).status())
+                .isEqualTo(201);
+        cluster.run(Duration.ofSeconds(5));
+        drain(agent, 300);
+        cluster.run(Duration.ofSeconds(20));
+        assertThat(cluster.running("web")).isEqualTo(1);
+
+        Http.send(cluster, SERVICE, "DELETE", "/v2/apps/blocker", "");
+
+        cluster.runUntil("the replacement runs", Duration.ofSeconds(20), () -> cluster.running("web") == 2);
+        awaitDrained(agent, 60, 1, 2);
+    }
+
+    @Test
     void shouldStopAnInstanceOnEveryAgentLast() {
         var agent = start("'upgradeStrategy':{'minHealthySeconds':20}", 30);
         var logs = "{'id':'logs','cmd':'run','cpus':0.1,'everyAgent':true}".replace('\'', '"');

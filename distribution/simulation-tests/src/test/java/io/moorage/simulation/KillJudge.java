@@ -101,7 +101,7 @@ record KillJudge(Observed seen) {
         boolean needed = lost.stream().anyMatch(victim -> overfull(victim, lost, at, Stream.empty()));
         seen.require(
                 needed
-                        || (!successors.isEmpty() && seen.guarantee > 0)
+                        || (!successors.isEmpty() && (seen.guarantee > 0 || grewIntoEarlierRoom(lost.getFirst(), at)))
                         || started.stream().anyMatch(run -> foundOtherRoom(run, at)),
                 "I30: %s was killed, but no other role needed its room.",
                 lost);
@@ -140,6 +140,23 @@ record KillJudge(Observed seen) {
                 .reduce(victim.host.type.size(), Size::minus);
         left = substitutes.map(run -> run.load.size).reduce(left, Size::plus);
         return left.cpus() < 0 || left.mem() < 0 || left.gpus() < 0;
+    }
+
+    /**
+     * Returns whether an engine gained workers on a host where an earlier victim was still stopping. That room was the engine's, so
+     * the result is the same as if the workers had started first, and one had then been handed over.
+     */
+    private boolean grewIntoEarlierRoom(Run worker, double at) {
+        var onHost = seen.runs.stream().filter(run -> run.host.equals(worker.host)).toList();
+        long gained = onHost.stream()
+                .filter(run -> run.load.equals(worker.load) && run.start > at && run.start < at + GRACE)
+                .count();
+        long lost = onHost.stream()
+                .filter(run -> run.load.equals(worker.load) && run.killed() && Math.abs(run.stoppedAt() - at) < 1)
+                .count();
+        return worker.load.kind == Kind.ENGINE
+                && gained > lost
+                && onHost.stream().anyMatch(run -> run.killed() && run.stoppedAt() < at - 1 && run.end > at);
     }
 
     private Stream<Run> singles(Run member, double at) {

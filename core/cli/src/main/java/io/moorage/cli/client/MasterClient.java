@@ -39,6 +39,7 @@ public final class MasterClient {
     private static final int EVENT_SILENCE_MILLIS_MAX = 45_000;
 
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration SEARCH_PAUSE = Duration.ofSeconds(2);
 
     private final String from;
     private final Optional<String> token;
@@ -54,7 +55,7 @@ public final class MasterClient {
 
     private final AtomicInteger failures = new AtomicInteger();
     /** Keeps each request of a command from waiting for the same dead hosts while the cluster has no leader. */
-    private volatile boolean foundNoReadyMaster;
+    private volatile long nextSearchNanos = System.nanoTime();
 
     private Optional<HttpClient> webSockets = Optional.empty();
 
@@ -376,13 +377,13 @@ public final class MasterClient {
 
     private Answer ask(String method, String path, Optional<JsonNode> body, int readMillisMax) {
         var answer = askCurrentMaster(method, path, body, readMillisMax);
-        if (answer.ok()) {
-            foundNoReadyMaster = false;
-        } else if (answer.json().path("tryAnotherMaster").asBoolean() && !foundNoReadyMaster) {
+        if (answer.unavailable()
+                && answer.json().path("tryAnotherMaster").asBoolean()
+                && System.nanoTime() - nextSearchNanos >= 0) {
             if (moveToReadyMaster()) {
                 return askCurrentMaster(method, path, body, readMillisMax);
             }
-            foundNoReadyMaster = true;
+            nextSearchNanos = System.nanoTime() + SEARCH_PAUSE.toNanos();
         }
         return answer;
     }

@@ -61,14 +61,16 @@ public final class MastersVerb extends AskingVerb {
                     "Example: moor masters add 10.0.0.2:5050 10.0.0.3:5050");
         }
         var client = master();
-        // A removed master exits, so the one that receives the requests goes last.
-        var targets = addresses.stream()
+        var named = addresses.stream()
                 .map(text -> MasterAddress.parse(text, "the arguments").authority())
                 .distinct()
-                .sorted(Comparator.comparing(client.address().authority()::equals))
                 .toList();
         var masters =
                 client.send(LIST).orFail("Cannot list the masters.", "Run 'moor doctor' to diagnose the problem.");
+        // A removed master exits, so the one that receives the requests goes last.
+        var targets = named.stream()
+                .sorted(Comparator.comparing(client.address().authority()::equals))
+                .toList();
         var members = LIST.read(masters).masters().stream()
                 .map(MembershipApi.Master::address)
                 .toList();

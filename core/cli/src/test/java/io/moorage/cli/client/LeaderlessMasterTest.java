@@ -3,6 +3,7 @@ package io.moorage.cli.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.cli.FakeMaster;
+import io.moorage.testing.Await;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -49,16 +50,13 @@ class LeaderlessMasterTest {
     }
 
     @Test
-    void shouldKeepTheReasonAndSearchAgainOnlyAfterASuccess() {
+    void shouldKeepTheReasonAndSearchAgainAfterAnElection() {
         third.answerNow(READY, 503, "{}").answer(READY, 200, "{}");
-        first.answer("GET /apps", 200, "{}");
 
-        assertThat(post().reason()).isEqualTo("No leader.");
         assertThat(post().reason()).isEqualTo("No leader.");
         assertThat(third.requests()).containsExactly(READY);
 
-        assertThat(client.get("/apps").ok()).isTrue();
-        assertThat(post().status()).isEqualTo(201);
+        Await.eventually("the client has moved", () -> post().status() == 201);
     }
 
     @Test

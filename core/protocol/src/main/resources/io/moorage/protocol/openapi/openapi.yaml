@@ -37,6 +37,8 @@ components:
               path: {type: string}
               errors: {type: array, items: {type: string}}
           description: The invalid fields of a definition.
+        repeatAfterMillis: {type: integer, description: The write had no effect. Repeat it after this time.}
+        tryAnotherMaster: {type: boolean, description: The request had no effect. Another master may accept it.}
     Amounts:
       description: Resource amounts by name. Memory and disk are in MiB.
       type: object

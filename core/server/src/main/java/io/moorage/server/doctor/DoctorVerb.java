@@ -91,7 +91,11 @@ public final class DoctorVerb extends AskingVerb {
         } else {
             bad("ready", missing(ready));
         }
+        var asked = master.address();
         var members = Json.elements(master.get("/moorage/v1/masters").json().path("masters"));
+        if (!master.address().equals(asked)) {
+            good("master", "the remaining findings are from %s.".formatted(master.address().url()));
+        }
         masterDisks(master, members);
         if (RestoreVerb.isHeld(master)) {
             bad("restore", RestoreHold.MESSAGE);

@@ -139,7 +139,7 @@ final class AppPlanner {
                 .orElse(0);
         stop.addAll(Victims.onHold(app, select(counted, leaving.negate()), wanted));
         int missing = maintain(counted, count);
-        return plan(Math.min(missing, room(replacing() ? ceiling(count) : count)), earlier, wanted, false);
+        return plan(Math.min(missing, room(replacing() || movedIsStopping ? ceiling(count) : count)), earlier, wanted, false);
     }
 
     /** Replaces nothing, and makes up for lost capacity with the earlier version. */
@@ -300,7 +300,7 @@ final class AppPlanner {
     }
 
     private int canaryCeiling() {
-        return (replacing() ? ceiling(wanted) : wanted) + canaries();
+        return (replacing() || movedIsStopping ? ceiling(wanted) : wanted) + canaries();
     }
 
     /**
