@@ -68,6 +68,11 @@ class NodePoolPagesTest extends DetailPageTest {
 
         visit("/pools/burst");
         submit("Remove", "Remove node pool");
+        up.await(
+                "the machine drains",
+                () -> up.api().get("/moorage/v1/pools/machines").toString().contains("DRAINING"));
+        // The job could otherwise use the drain's five minutes.
+        up.api().delete("/moorage/v1/batch/big");
         up.await("the pool is removed", () -> up.api().get(POOL).isEmpty());
         assertThat(up.api().get("/moorage/v1/pools/machines").path("machines")).isEmpty();
     }
