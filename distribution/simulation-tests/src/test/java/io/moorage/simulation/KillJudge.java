@@ -147,7 +147,8 @@ record KillJudge(Observed seen) {
      * the result is the same as if the workers had started first, and one had then been handed over.
      */
     private boolean grewIntoEarlierRoom(Run worker, double at) {
-        var onHost = seen.runs.stream().filter(run -> run.host.equals(worker.host)).toList();
+        var onHost =
+                seen.runs.stream().filter(run -> run.host.equals(worker.host)).toList();
         long gained = onHost.stream()
                 .filter(run -> run.load.equals(worker.load) && run.start > at && run.start < at + GRACE)
                 .count();

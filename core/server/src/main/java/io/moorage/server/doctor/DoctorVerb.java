@@ -94,7 +94,10 @@ public final class DoctorVerb extends AskingVerb {
         var asked = master.address();
         var members = Json.elements(master.get("/moorage/v1/masters").json().path("masters"));
         if (!master.address().equals(asked)) {
-            good("master", "the remaining findings are from %s.".formatted(master.address().url()));
+            good(
+                    "master",
+                    "the remaining findings are from %s."
+                            .formatted(master.address().url()));
         }
         masterDisks(master, members);
         if (RestoreVerb.isHeld(master)) {

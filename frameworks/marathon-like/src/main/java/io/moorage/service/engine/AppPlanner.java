@@ -139,7 +139,11 @@ final class AppPlanner {
                 .orElse(0);
         stop.addAll(Victims.onHold(app, select(counted, leaving.negate()), wanted));
         int missing = maintain(counted, count);
-        return plan(Math.min(missing, room(replacing() || movedIsStopping ? ceiling(count) : count)), earlier, wanted, false);
+        return plan(
+                Math.min(missing, room(replacing() || movedIsStopping ? ceiling(count) : count)),
+                earlier,
+                wanted,
+                false);
     }
 
     /** Replaces nothing, and makes up for lost capacity with the earlier version. */
