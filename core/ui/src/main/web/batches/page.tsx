@@ -101,6 +101,6 @@ function tabs(status: BatchStatus): Tab[] {
       ? [{ id: 'dependencies', title: 'Dependencies', render: () => <Dependencies {...status} /> }]
       : []),
     { id: 'usage', title: 'Usage', render: () => <UsagePlots kind="batch" workload={id} /> },
-    { id: 'definition', title: 'Definition', render: () => <DefinitionView key={job.createdAt} kind="batch" id={id} facts={batchFacts} /> },
+    { id: 'definition', title: 'Definition', render: () => <DefinitionView key={job.createdAt} kind="batch" id={id} step={!!job.workflow} facts={batchFacts} /> },
   ];
 }

@@ -65,9 +65,17 @@ function pythonFact(definition: unknown): Fact {
   return ['Python', texts.length > 0 && [...new Set(texts)].map((text) => <p>{text}</p>)];
 }
 
+interface ViewProps<D> {
+  kind: keyof typeof KINDS;
+  id: string;
+  facts: (definition: D) => Fact[];
+  /** A workflow's step has no definition of its own in the format. */
+  step?: boolean;
+}
+
 /** Reads the definition once. Give it a key that changes with the definition. */
-export function DefinitionView<D>({ kind, id, facts }: { kind: keyof typeof KINDS; id: string; facts: (definition: D) => Fact[] }) {
-  const result = useStored(KINDS[kind], id, { intervalMillis: Infinity });
+export function DefinitionView<D>({ kind, id, facts, step }: ViewProps<D>) {
+  const result = useStored(step ? { ...KINDS[kind], route: undefined } : KINDS[kind], id, { intervalMillis: Infinity });
   const clone = (
     <MayChange kind={KINDS[kind].format}>
       <a class="button small" href={href(['create'], { kind, from: id })}>

@@ -45,6 +45,7 @@ class ConsoleTourTest extends PageTest {
             "rules-reserved-ids",
             "rules-acls",
             "rules-principals",
+            "rules-tokens",
             "rules-single-sign-on-groups",
             "shares",
             "service-recent-exits",
@@ -132,7 +133,7 @@ class ConsoleTourTest extends PageTest {
         pages.put("job", "/jobs/transform");
         pages.put("batch", "/batches/thumbnails");
         pages.put("workflow", "/batches/release");
-        pages.put("stored", "/stored/report");
+        pages.put("stored", "/stored/daily");
         pages.put("step", "/batches/release--test");
         pages.put("engine", "/workloads/engine/training");
         pages.put("pool", "/pools/burst");

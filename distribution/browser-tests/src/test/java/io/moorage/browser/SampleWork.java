@@ -97,9 +97,9 @@ record SampleWork(LocalCluster up) {
     }
 
     private void batches() throws IOException {
-        up.api().put("/moorage/v1/batch/_stored/report", json("""
-                {'id':'report','role':'shop','parameters':[{'name':'DAY'}],'array':1,'command':'echo $DAY'}"""));
-        up.api().post("/moorage/v1/batch/_stored/report/runs", json("{'parameters':{'DAY':'2026-03-01'}}"));
+        up.api().put("/moorage/v1/batch/_stored/daily", json("""
+                {'id':'daily','role':'shop','parameters':[{'name':'DAY'}],'array':1,'command':'echo $DAY'}"""));
+        up.api().post("/moorage/v1/batch/_stored/daily/runs", json("{'parameters':{'DAY':'2026-03-01'}}"));
         up.api().post("/moorage/v1/batch", json("""
                 {'id':'thumbnails','role':'ml','array':400,'concurrency':2,'cpus':0.1,'mem':32,
                  'command':'sleep 3; test $MOORAGE_INDEX -ne 3'}"""));
