@@ -65,6 +65,16 @@ class NamedVolumeRoutesTest {
     }
 
     @Test
+    void shouldKeepTheBodyOfARequestThatWaitsForCurrentState() {
+        change(red, "waiting/create", "{'sizeMib':8}", 200);
+
+        var resize = red.request("POST", ROOT + "/named-volumes/waiting/resize", "{\"sizeMib\":9}");
+        expect(200, master.send(resize.header("x-moor-after", "999-0")));
+
+        assertThat(volume(red, "waiting").getInteger("sizeMib")).isEqualTo(9);
+    }
+
+    @Test
     void shouldNeverGuessTheRoleOrCompleteAName() {
         change(red, "shared/create", "{'sizeMib':8}", 200);
         change(blue, "shared/create", "{'sizeMib':9}", 200);

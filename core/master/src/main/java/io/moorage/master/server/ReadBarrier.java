@@ -7,6 +7,8 @@ import io.moorage.master.identity.Visible;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.loop.Published;
 import io.moorage.protocol.Consistency;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.time.Instant;
@@ -56,12 +58,12 @@ public final class ReadBarrier {
             return;
         }
         var after = Sequence.parse(context.request().getHeader("x-moor-after"));
-        Waits.until(
-                        context.vertx(),
-                        WAIT_MAX,
-                        () -> !loop.published().leads()
-                                || (loop.holdsLease()
-                                        && after.map(this::reached).orElse(true)))
+        var current = Waits.until(
+                context.vertx(),
+                WAIT_MAX,
+                () -> !loop.published().leads()
+                        || (loop.holdsLease() && after.map(this::reached).orElse(true)));
+        keepingBody(context.request(), current)
                 .map(inTime -> {
                     var published = loop.published();
                     if (!published.leads()) {
@@ -74,6 +76,15 @@ public final class ReadBarrier {
                     return inTime;
                 })
                 .onFailure(context::fail);
+    }
+
+    /** Vert.x discards a body that arrives before a handler reads it, so the request is paused during the wait. */
+    private static <T> Future<T> keepingBody(HttpServerRequest request, Future<T> wait) {
+        if (wait.isComplete() || request.isEnded()) {
+            return wait;
+        }
+        request.pause();
+        return wait.andThen(done -> request.resume());
     }
 
     private boolean reached(Sequence after) {
