@@ -10,8 +10,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -22,6 +25,7 @@ final class Soak {
     private static final Duration ROUND = Duration.ofMinutes(1);
     private static final Duration SAMPLES_APART_MIN = Duration.ofSeconds(6);
     private static final int SAMPLES = 36;
+    private static final int SLOWEST_SHOWN = 2;
     /** Before this age of the cluster, histories are still filling, so only fast growth is a leak. */
     private static final Duration WARM_UP = Duration.ofMinutes(20);
 
@@ -30,8 +34,8 @@ final class Soak {
     private final Random random;
     private final Path directory;
     private final SoakCluster cluster;
-    /** Steps may block, so each activity needs a thread. */
-    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(32);
+    /** Steps and checks may block, so each activity needs two threads. */
+    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(64);
 
     private final List<Future<?>> churn = new ArrayList<>();
     private final Instant created = Instant.now();
@@ -125,18 +129,41 @@ final class Soak {
         Thread.sleep(Math.max(0, ROUND.minusNanos(System.nanoTime() - start).toMillis()));
     }
 
-    /** Checks every activity's promises and the logs. */
+    /** Checks every activity's promises and the logs. The checks mostly wait for progress, so they run at the same time. */
     void verify(SoakFault.Damage damage) throws Exception {
-        for (var activity : activities) {
-            for (var steps : churn) {
-                if (steps.isDone()) {
-                    // Throws the failure that ended them.
-                    steps.get();
+        long start = System.nanoTime();
+        // The first activity waits for healthy services. After that, the damage excuses nothing.
+        activities.getFirst().verify(damage);
+        var unchecked = new HashSet<>(activities.subList(1, activities.size()));
+        var checks = new ExecutorCompletionService<SoakActivity>(threads);
+        for (var activity : unchecked) {
+            checks.submit(() -> {
+                activity.verify(damage);
+                return activity;
+            });
+        }
+        while (!unchecked.isEmpty()) {
+            var check = checks.poll(1, TimeUnit.SECONDS);
+            rethrowFailedStep();
+            if (check != null) {
+                unchecked.remove(check.get());
+                if (unchecked.size() < SLOWEST_SHOWN) {
+                    System.out.printf(
+                            "  %s took %d s%n",
+                            check.get().getClass().getSimpleName(),
+                            Duration.ofNanos(System.nanoTime() - start).toSeconds());
                 }
             }
-            activity.verify(damage);
         }
         cluster.assertCleanLogs();
+    }
+
+    private void rethrowFailedStep() throws ExecutionException, InterruptedException {
+        for (var steps : churn) {
+            if (steps.isDone()) {
+                steps.get();
+            }
+        }
     }
 
     /** Prints how much was checked, and stops everything. */
