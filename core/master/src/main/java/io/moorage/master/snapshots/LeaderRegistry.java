@@ -9,12 +9,18 @@ import io.moorage.engine.state.Decided;
 import io.moorage.link.volume.NamedVolume;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.server.HttpException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 
 /** The volumes of a master's loop during one epoch. */
 record LeaderRegistry(MasterLoop loop, Epoch epoch) implements VolumeRegistry {
     private static final Ticket UNANSWERED = new Ticket(0);
+    /** A busy leader's lease lapses for moments, which must not fail a long run of maintenance. */
+    private static final Duration LEASE_WAIT_MAX = Duration.ofSeconds(2);
+
+    private static final Duration LEASE_POLL = Duration.ofMillis(10);
 
     static HttpException notLeader() {
         return new HttpException(503, "This master is not the leader.");
@@ -37,9 +43,20 @@ record LeaderRegistry(MasterLoop loop, Epoch epoch) implements VolumeRegistry {
 
     @Override
     public void requireLease() {
-        if (!loop.holdsLease() || !loop.published().epoch().equals(Optional.of(epoch))) {
+        long start = System.nanoTime();
+        while (!loop.holdsLease()) {
+            if (!inEpoch() || System.nanoTime() - start > LEASE_WAIT_MAX.toNanos()) {
+                throw notLeader();
+            }
+            LockSupport.parkNanos(LEASE_POLL.toNanos());
+        }
+        if (!inEpoch()) {
             throw notLeader();
         }
+    }
+
+    private boolean inEpoch() {
+        return loop.published().epoch().equals(Optional.of(epoch));
     }
 
     @Override

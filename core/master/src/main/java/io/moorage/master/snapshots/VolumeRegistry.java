@@ -20,7 +20,7 @@ interface VolumeRegistry {
     /** Returns whether the cluster is on hold after a restore. */
     boolean held();
 
-    /** Throws an {@link HttpException} if another master may have been elected. */
+    /** Throws an {@link HttpException} if another master may have been elected. Blocks briefly while that is uncertain. */
     void requireLease();
 
     /** Submits a change, which may be lost or rejected. */
