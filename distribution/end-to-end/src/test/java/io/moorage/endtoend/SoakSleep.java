@@ -82,6 +82,7 @@ final class SoakSleep implements SoakActivity {
         wakes.awaitMore("a request wakes the service");
         synchronized (this) {
             if (damage.requests()) {
+                cluster.team().await(request, "m1m1");
                 failures.clear();
             }
             assertThat(failures).as("failed requests to the sleeping service").isEmpty();
