@@ -62,6 +62,18 @@ class AppListEntryTest {
     }
 
     @Test
+    void shouldCountKillsWithoutAKnownCause() {
+        submit("{'id':'web','cmd':'serve'}");
+
+        for (int exits = 0; exits < 3; exits++) {
+            host.update(host.live().getFirst().info().taskId(), TaskState.TASK_KILLED);
+            host.settle(6);
+        }
+
+        row("crashing");
+    }
+
+    @Test
     void shouldReportADeploymentThatMissesItsDeadline() {
         submit("{'id':'web','cmd':'serve','cpus':9,'upgradeStrategy':{'progressDeadlineSeconds':10}}");
         host.settle(10);

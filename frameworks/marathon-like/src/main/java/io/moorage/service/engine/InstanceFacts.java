@@ -181,7 +181,8 @@ final class InstanceFacts implements InstanceListener<Instance> {
                                 ? Exit.healthCheckMessage(
                                         Diagnosis.healthFailure(instance).orElse(""))
                                 : status.message(),
-                        status.timestamp()));
+                        status.timestamp(),
+                        end.disrupted()));
         // A deployment that is on hold launches the previous version, which must back off too.
         if (delays(end)
                 && !blameless

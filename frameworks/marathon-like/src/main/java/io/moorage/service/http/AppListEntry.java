@@ -111,8 +111,7 @@ record AppListEntry(ServiceEngine engine, App app, Instant now) {
     private Optional<Exit> crash(int ready) {
         var exits = engine.state().history(app.id()).exits().stream()
                 .filter(exit -> !exit.version().isBefore(app.configVersion()) && !AGENT_LOSSES.contains(exit.state()))
-                // Drains, preemptions and moves of volumes are no crashes.
-                .filter(exit -> exit.state() != TaskState.TASK_KILLED || exit.failedHealthCheck())
+                .filter(exit -> !exit.disrupted())
                 .filter(exit ->
                         exit.state() != TaskState.TASK_FINISHED || !FinishedInstances.staysFinished(app.definition()))
                 .toList();

@@ -25,7 +25,8 @@ class ExitTest {
                 TaskState.TASK_FAILED,
                 Optional.of(new ExitStatus.Exited(1)),
                 message,
-                Instant.EPOCH);
+                Instant.EPOCH,
+                false);
 
         assertThat(exit.sentence()).endsWith(ending);
     }

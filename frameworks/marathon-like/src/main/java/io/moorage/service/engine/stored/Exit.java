@@ -9,7 +9,11 @@ import io.moorage.workload.offer.AgentLabel;
 import java.time.Instant;
 import java.util.Optional;
 
-/** How an instance ended that nobody had asked to end. */
+/**
+ * How an instance ended that nobody had asked to end.
+ *
+ * @param disrupted whether a drain, a preemption or the move of a volume ended it
+ */
 public record Exit(
         TaskId taskId,
         Instant version,
@@ -18,7 +22,8 @@ public record Exit(
         TaskState state,
         Optional<ExitStatus> exit,
         String message,
-        Instant at) {
+        Instant at,
+        boolean disrupted) {
     /** Longer messages of agents are cut, so that a history stays small. */
     public static final int MESSAGE_LENGTH_MAX = 1024;
 
@@ -48,7 +53,8 @@ public record Exit(
                 TaskState.TASK_KILLED,
                 Optional.empty(),
                 healthCheckMessage(cause),
-                at);
+                at,
+                false);
     }
 
     /** Returns whether the program is the likely cause. */

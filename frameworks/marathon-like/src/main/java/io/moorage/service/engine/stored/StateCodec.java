@@ -243,6 +243,9 @@ public final class StateCodec {
         json.put("state", exit.state().name());
         json.put("message", exit.message());
         time(json, "at", exit.at());
+        if (exit.disrupted()) {
+            json.put("disrupted", true);
+        }
         exit.exit().ifPresent(status -> ExitStatusJson.NESTED.write(json.putObject("exit"), status));
     }
 
@@ -282,6 +285,7 @@ public final class StateCodec {
                 json.optional("exit")
                         .map(exit -> ExitStatusJson.NESTED.read(exit).orElseGet(ExitStatus.Unknown::new)),
                 text(json, "message"),
-                time(json, "at"));
+                time(json, "at"),
+                json.path("disrupted").booleanValue());
     }
 }
