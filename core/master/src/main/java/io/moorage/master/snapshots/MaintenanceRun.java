@@ -197,8 +197,8 @@ record MaintenanceRun(SnapshotStore store, VolumeRegistry registry, Repository r
 
         void apply(Repository.Change change) throws IOException {
             run.repository.change(() -> {
-                check();
                 run.registry.requireLease();
+                check();
                 change.run();
             });
         }
