@@ -25,7 +25,6 @@ final class Soak {
     private static final Duration ROUND = Duration.ofMinutes(1);
     private static final Duration SAMPLES_APART_MIN = Duration.ofSeconds(6);
     private static final int SAMPLES = 36;
-    private static final int SLOWEST_SHOWN = 2;
     /** Before this age of the cluster, histories are still filling, so only fast growth is a leak. */
     private static final Duration WARM_UP = Duration.ofMinutes(20);
 
@@ -131,10 +130,17 @@ final class Soak {
 
     /** Checks every activity's promises and the logs. The checks mostly wait for progress, so they run at the same time. */
     void verify(SoakFault.Damage damage) throws Exception {
-        long start = System.nanoTime();
         // The first activity waits for healthy services. After that, the damage excuses nothing.
-        activities.getFirst().verify(damage);
-        var unchecked = new HashSet<>(activities.subList(1, activities.size()));
+        verifyTogether(List.of(activities.getFirst()), damage);
+        verifyTogether(activities.subList(1, activities.size() - 1), damage);
+        // The last one checks the alerts that the others may have caused.
+        verifyTogether(List.of(activities.getLast()), damage);
+        cluster.assertCleanLogs();
+    }
+
+    private void verifyTogether(List<SoakActivity> group, SoakFault.Damage damage) throws Exception {
+        long start = System.nanoTime();
+        var unchecked = new HashSet<>(group);
         var checks = new ExecutorCompletionService<SoakActivity>(threads);
         for (var activity : unchecked) {
             checks.submit(() -> {
@@ -147,7 +153,7 @@ final class Soak {
             rethrowFailedStep();
             if (check != null) {
                 unchecked.remove(check.get());
-                if (unchecked.size() < SLOWEST_SHOWN) {
+                if (unchecked.isEmpty()) {
                     System.out.printf(
                             "  %s took %d s%n",
                             check.get().getClass().getSimpleName(),
@@ -155,7 +161,6 @@ final class Soak {
                 }
             }
         }
-        cluster.assertCleanLogs();
     }
 
     private void rethrowFailedStep() throws ExecutionException, InterruptedException {
