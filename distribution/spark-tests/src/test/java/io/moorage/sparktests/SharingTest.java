@@ -141,6 +141,40 @@ class SharingTest {
     }
 
     @Test
+    void shouldEvictARevocableTaskForARevocableExecutorThatReportsDemand() throws Exception {
+        try (var cluster = Cluster.withFrameworks(directory, "--fair-share-after=3")) {
+            cluster.addAgent("process", RESOURCES);
+            cluster.client(
+                            "batch",
+                            "run",
+                            "--detach",
+                            "--role=batch",
+                            "--cpus=1",
+                            "--array=2",
+                            "--revocable",
+                            "--",
+                            "sleep",
+                            "3000")
+                    .expectExit(0);
+            try (var app = new Application(
+                    Spark.V4,
+                    cluster,
+                    directory,
+                    "spark.moorage.role=spark",
+                    "spark.cores.max=1",
+                    "spark.moorage.executor.revocable=true",
+                    "spark.moorage.executor.revocableDemand=true")) {
+                assertThat(app.run("shuffle")).isEqualTo(Application.SUMS);
+                assertThat(cluster.tasks())
+                        .filteredOn(task -> role(task).equals("batch"))
+                        .extracting(task -> task.path("state").asText())
+                        .containsExactlyInAnyOrder("TASK_RUNNING", "TASK_KILLED");
+                app.stop();
+            }
+        }
+    }
+
+    @Test
     void shouldKeepTheCpuOfACrashedServiceFromSpark3() throws Exception {
         try (var cluster = Cluster.withFrameworks(directory)) {
             cluster.addAgent("process", RESOURCES);

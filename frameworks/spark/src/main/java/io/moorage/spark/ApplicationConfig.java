@@ -37,6 +37,7 @@ final class ApplicationConfig {
             "ui.passwordFile",
             "executor.home",
             "executor.revocable",
+            "executor.revocableDemand",
             "executor.interruptible",
             "executor.remoteRegions",
             "executor.stopTimeout",
@@ -84,7 +85,8 @@ final class ApplicationConfig {
         if (revocable()) {
             framework.addCapabilities(Capability.newBuilder().setType(Capability.Type.REVOCABLE_RESOURCES));
             label(framework, "moorage.offers.revocable", "idle-only");
-        } else {
+        }
+        if (flag("executor.revocableDemand", false) || !revocable()) {
             label(framework, "moorage.demand", "true");
         }
         if (stopTimeout().isPresent()) {

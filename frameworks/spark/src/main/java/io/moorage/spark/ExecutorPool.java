@@ -85,16 +85,24 @@ final class ExecutorPool {
         return members.containsKey(id);
     }
 
-    /** Returns whether an executor is missing that takes revocable, or else regular, resources. */
+    boolean revocable() {
+        return revocable;
+    }
+
     boolean wants(boolean revocableResources) {
+        return wanted(revocableResources) > 0;
+    }
+
+    /** Returns how many executors are missing that take revocable, or else regular, resources. It can be negative. */
+    long wanted(boolean revocableResources) {
         if (!revocable) {
-            return !revocableResources && missing() > 0;
+            return revocableResources ? 0 : missing();
         }
         var now = clock.instant();
         long taking = replacements.stream()
                 .filter(replacement -> replacement.takes(revocableResources, now))
                 .count();
-        return revocableResources ? missing() > replacements.size() - taking : taking > 0;
+        return revocableResources ? missing() - (replacements.size() - taking) : taking;
     }
 
     /** Adds an executor of a class that the pool {@link #wants}. */

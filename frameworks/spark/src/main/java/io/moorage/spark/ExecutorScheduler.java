@@ -22,6 +22,7 @@ import org.apache.mesos.Protos.MasterInfo;
 import org.apache.mesos.Protos.Offer;
 import org.apache.mesos.Protos.OfferID;
 import org.apache.mesos.Protos.Request;
+import org.apache.mesos.Protos.Resource.RevocableInfo;
 import org.apache.mesos.Protos.SlaveID;
 import org.apache.mesos.Protos.TaskID;
 import org.apache.mesos.Protos.TaskInfo;
@@ -313,13 +314,17 @@ final class ExecutorScheduler implements InverseOfferScheduler {
         if (frameworkId.isEmpty()) {
             return;
         }
-        int waiting = Math.max(0, Math.min(pool.missing(), REQUESTS_MAX));
+        int waiting = (int) Math.max(0, Math.min(pool.wanted(pool.revocable()), REQUESTS_MAX));
         if (waiting != requested) {
             requested = waiting;
             var request = Request.newBuilder().addAllResources(OfferedResources.unreserved(executorResources));
+            if (pool.revocable()) {
+                request.getResourcesBuilderList()
+                        .forEach(resource -> resource.setRevocable(RevocableInfo.getDefaultInstance()));
+            }
             driver.requestResources(Collections.nCopies(waiting, request.build()));
         }
-        boolean satisfied = waiting == 0;
+        boolean satisfied = pool.missing() <= 0;
         if (satisfied == suppressed) {
             return;
         }
