@@ -50,6 +50,27 @@ class RevocableSharesScenarioTest {
         }
     }
 
+    @Test
+    void shouldStartAGangBehindAStreamOfSmallTasks() throws Exception {
+        try (var cluster = new LocalCluster()) {
+            cluster.start("--runtime", "process", "--resources", "cpus:2;mem:1024");
+            cluster.api().post("/moorage/v1/batch", """
+                    {"id": "job-a", "role": "a", "array": 1000, "revocable": true, "cpus": 0.5, "mem": 32,
+                     "command": "sleep $((MOORAGE_INDEX < 4 ? 3 + 3 * MOORAGE_INDEX : 12))"}""");
+            cluster.await("the first role has all CPUs", () -> share(cluster, "a") == 1);
+
+            cluster.api().post("/moorage/v1/batch", """
+                    {"id": "job-b", "role": "b", "array": 2, "gang": true, "revocable": true, "cpus": 1, "mem": 32, "command": "sleep 600"}
+                    """);
+            cluster.await(
+                    "resources are held",
+                    () -> shares(cluster, "b").at("/waiting/0/remedy").asText().equals("holding"));
+
+            cluster.await("the gang runs", () -> share(cluster, "b") == 1);
+            assertThat(evictions(cluster, "a")).isZero();
+        }
+    }
+
     private static void submit(LocalCluster cluster, String role) throws IOException {
         cluster.api().post("/moorage/v1/batch", """
                 {"id": "job-%s", "role": "%s", "array": 8, "revocable": true, "cpus": 0.45, "mem": 32, "command": "sleep 600"}

@@ -243,13 +243,13 @@ public sealed interface LiveChange extends Change {
         }
     }
 
-    /** The revocable resources of these agents, and of no others, are now kept for work that evictions make room for. */
+    /** The revocable resources of these agents, and of no others, are now kept for waiting work. */
     @TypeName("RevocableKept")
     record RevocableKept(List<KeptAgent> agents) implements LiveChange {
         /**
          * An agent that is kept for a claimant.
          *
-         * @param open whether the evicted tasks have gone; until then, not even the claimant gets an offer
+         * @param open whether the tasks in the way have gone; until then, not even the claimant gets an offer
          */
         public record KeptAgent(AgentId agentId, Claimant claimant, boolean open) {}
 

@@ -124,9 +124,11 @@ final class DemandTable {
 
     /** Restarts every delay after a step of the clock, as a failover would. */
     void restart(Duration step, Instant now) {
-        var before = published;
-        for (var frameworkId : List.copyOf(reporters.keySet())) {
-            var moved = before.getOrDefault(frameworkId, HashTreePMap.empty()).values().stream()
+        for (var reporter : new LinkedHashMap<>(reporters).entrySet()) {
+            var frameworkId = reporter.getKey();
+            var moved = reporter.getValue().byId.values().stream()
+                    .sorted(Comparator.comparingLong(entry -> entry.number))
+                    .map(entry -> entry.demand)
                     .map(demand -> demand.withSince(
                             Times.earlier(Times.later(demand.since(), Instant.EPOCH), now.plus(Duration.ofDays(365)))
                                     .plus(step)))

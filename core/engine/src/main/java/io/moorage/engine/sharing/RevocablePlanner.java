@@ -10,8 +10,10 @@ import io.moorage.engine.change.Preemption;
 import io.moorage.engine.command.View;
 import io.moorage.engine.effect.Effect;
 import io.moorage.engine.sharing.RevocableState.Claim;
+import io.moorage.engine.sharing.RevocableState.Hold;
 import io.moorage.engine.sharing.status.DemandKey;
 import io.moorage.engine.sharing.status.Remedy;
+import io.moorage.engine.state.LastRelease;
 import io.moorage.engine.state.LiveTask;
 import io.moorage.link.ToAgent;
 import java.time.Duration;
@@ -28,12 +30,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
  * The part of a pass that evicts revocable tasks for a role that has waited below its fair share of revocable resources. The agents
- * are then kept for that role until it launches; otherwise the victims would restart in their own room. It writes only to the plan.
+ * are then kept for that role until it launches; otherwise the victims would restart in their own room. It also runs
+ * {@link RevocableHolds}, and writes only to the plan.
  */
 final class RevocablePlanner {
     /** Estimates change all the time and cause no pass, so the shares are polled while revocable work waits. */
@@ -46,7 +50,6 @@ final class RevocablePlanner {
     private static final Duration GRACE_PERIOD_MAX = Duration.ofSeconds(3);
 
     private static final Duration STOPPING_MAX = Duration.ofMinutes(1);
-    private static final int FAILED_SEARCHES_MAX = 16;
 
     private final View view;
     private final PlannerState state;
@@ -55,6 +58,7 @@ final class RevocablePlanner {
     private final Instant now;
     private final Map<Claimant, Instant> distrustedUntil;
     private final List<Claim> claims = new ArrayList<>();
+    private final Map<Claimant, Hold> holds = new LinkedHashMap<>();
     private int evicted;
 
     RevocablePlanner(View view, PlannerState state, Plan plan, Predicate<AgentId> nominated, Instant now) {
@@ -70,6 +74,12 @@ final class RevocablePlanner {
     void run() {
         var before = state.revocable;
         before.claims().forEach(claim -> advance(claim).ifPresent(claims::add));
+        before.holds().stream()
+                .filter(hold -> state.demands
+                        .find(hold.demand())
+                        .filter(one -> one.demand.revocable())
+                        .isPresent())
+                .forEach(hold -> holds.put(hold.claimant(), hold));
         var belowSince = before.belowSince();
         var nextCheck = before.nextCheck();
         if (plan.reached(nextCheck)) {
@@ -85,15 +95,23 @@ final class RevocablePlanner {
                 plan.wakeAt(nextCheck);
             }
         }
-        plan.revocable = new RevocableState(nextCheck, belowSince, distrustedUntil, claims);
+        plan.revocable =
+                new RevocableState(nextCheck, belowSince, distrustedUntil, claims, List.copyOf(holds.values()));
         if (!plan.revocable.keptAgents().equals(before.keptAgents())) {
             plan.draft.change(new LiveChange.RevocableKept(plan.revocable.keptAgents()));
         }
         for (var claim : claims) {
             plan.wakeAt(claim.deadline());
-            var remedy = new Remedy(Remedy.Kind.PREEMPTING, Optional.empty(), claim.agents());
-            claim.demands().forEach(key -> plan.remedies.putIfAbsent(key, remedy));
+            var kind = claim.victims().isEmpty() ? Remedy.Kind.HOLDING : Remedy.Kind.PREEMPTING;
+            claim.demands().forEach(key -> note(key, kind, claim.agents()));
         }
+        holds.values().stream()
+                .filter(hold -> !hold.agents().isEmpty())
+                .forEach(hold -> note(hold.demand(), Remedy.Kind.HOLDING, hold.agents()));
+    }
+
+    private void note(DemandKey key, Remedy.Kind kind, List<AgentId> agents) {
+        plan.remedies.putIfAbsent(key, new Remedy(kind, Optional.empty(), agents));
     }
 
     /** Returns the claim as it is now, or empty if it has ended. */
@@ -103,7 +121,9 @@ final class RevocablePlanner {
             return Optional.empty();
         }
         if (!claim.deadline().isAfter(now)) {
-            distrustedUntil.put(claim.claimant(), now.plus(Times.DISTRUSTED));
+            if (!claim.victims().isEmpty()) {
+                distrustedUntil.put(claim.claimant(), now.plus(Times.DISTRUSTED));
+            }
             return Optional.empty();
         }
         boolean opens = !claim.open()
@@ -114,39 +134,87 @@ final class RevocablePlanner {
     }
 
     private Set<TaskKey> tasksOn(Collection<AgentId> agents, Claimant claimant) {
-        return agents.stream()
-                .flatMap(id -> view.agent(id).stream())
-                .flatMap(agent -> agent.tasks().values().stream())
-                .filter(task -> task.info().resources().anyRevocable()
-                        && RevocableSearch.owner(task).equals(claimant))
+        return RevocableSearch.tasksOn(view, agents)
+                .filter(task -> RevocableSearch.owner(task).equals(claimant))
                 .map(LiveTask::key)
                 .collect(Collectors.toUnmodifiableSet());
     }
 
     /** Makes room for the claimants whose delay has passed, and returns since when each has waited below its share. */
     private Map<Claimant, Instant> check(List<Waiting> waiting) {
-        var shares = FairShares.ofRevocable(view.state(), view.config().allocation(), state.demands.published(), now);
         var lines = waiting.stream()
                 .filter(this::isReady)
                 .collect(Collectors.groupingBy(Waiting::claimant, LinkedHashMap::new, Collectors.toList()));
+        var overdue = lines.entrySet().stream()
+                .filter(line -> mayHoldFor(line.getKey(), line.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+        holds.keySet().retainAll(overdue);
+        if (overdue.isEmpty() && view.config().fairShareAfter().isEmpty()) {
+            return Map.of();
+        }
+        var shares = FairShares.ofRevocable(view.state(), view.config().allocation(), state.demands.published(), now);
         var belowSince = new LinkedHashMap<Claimant, Instant>();
         lines.keySet().stream()
                 .filter(claimant -> shares.below(claimant) && takesIdle(claimant))
                 .forEach(claimant ->
                         belowSince.put(claimant, state.revocable.belowSince().getOrDefault(claimant, now)));
-        var delay = view.config().fairShareAfter().orElseThrow();
+        var byShare = Comparator.<Claimant>comparingDouble(claimant -> shares.ratio(claimant.role()));
         var due = belowSince.entrySet().stream()
-                .filter(entry -> !entry.getValue().plus(delay).isAfter(now) && mayEvictFor(entry.getKey()))
+                .filter(entry -> isDue(entry.getValue()) && mayEvictFor(entry.getKey()))
                 .map(Map.Entry::getKey)
-                .sorted(Comparator.comparingDouble(claimant -> shares.ratio(claimant.role())))
+                .sorted(byShare)
                 .toList();
-        if (!due.isEmpty()) {
-            var cluster = new ClusterSnapshot(view, state, state.asked, agent -> Resources.NONE, now);
-            var search = new RevocableSearch(cluster, shares, nominated);
-            claims.forEach(claim -> search.close(claim.agents()));
-            due.forEach(claimant -> makeRoom(cluster, search, claimant, lines.getOrDefault(claimant, List.of())));
+        if (!due.isEmpty() || !overdue.isEmpty()) {
+            serve(shares, lines, due, overdue.stream().sorted(byShare).toList());
         }
         return belowSince;
+    }
+
+    /** Evicts for the claimants in {@code due}, and then holds agents for those in {@code overdue}. */
+    private void serve(
+            FairShares shares, Map<Claimant, List<Waiting>> lines, List<Claimant> due, List<Claimant> overdue) {
+        Function<Claimant, List<Waiting>> line = claimant -> lines.getOrDefault(claimant, List.of());
+        var cluster = new ClusterSnapshot(view, state, state.asked, agent -> Resources.NONE, now);
+        var search = new RevocableSearch(cluster, shares, nominated);
+        var holding = new RevocableHolds(cluster, shares, search, this::offer);
+        claims.forEach(claim -> search.close(claim.agents()));
+        var belowShare = due.stream().map(line).map(List::getFirst).toList();
+        holds.replaceAll((claimant, hold) -> holding.yieldTo(belowShare, hold, line.apply(claimant)));
+        holds.values().forEach(search::respect);
+        due.forEach(claimant -> makeRoom(cluster, search, claimant, line.apply(claimant)));
+        for (var claimant : overdue) {
+            if (!hasClaim(claimant)) {
+                var next = holding.next(line.apply(claimant), Optional.ofNullable(holds.get(claimant)));
+                next.ifPresentOrElse(hold -> holds.put(claimant, hold), () -> holds.remove(claimant));
+                next.ifPresent(search::respect);
+            }
+        }
+    }
+
+    private boolean isDue(Instant belowSince) {
+        return view.config()
+                .fairShareAfter()
+                .filter(delay -> !belowSince.plus(delay).isAfter(now))
+                .isPresent();
+    }
+
+    private boolean mayHoldFor(Claimant claimant, List<Waiting> line) {
+        return line.stream().anyMatch(waiting -> RevocableHolds.isOverdue(waiting, now))
+                && takesIdle(claimant)
+                && !plan.getsNoOrdinaryOffers(claimant.role())
+                && LastRelease.of(view.decided()).atLeast(5);
+    }
+
+    private void offer(Hold hold) {
+        claims.add(new Claim(
+                hold.claimant(),
+                List.of(hold.demand()),
+                hold.agents(),
+                List.of(),
+                tasksOn(hold.agents(), hold.claimant()),
+                true,
+                now.plus(Times.READY_MAX)));
     }
 
     /** A gang with a regular member is left out, because evictions may not be enough for it. */
@@ -169,7 +237,11 @@ final class RevocablePlanner {
         return !distrustedUntil.containsKey(claimant)
                 && !plan.getsNoOrdinaryOffers(claimant.role())
                 && !state.demands.staleUntil(claimant.frameworkId()).isAfter(now)
-                && claims.stream().noneMatch(claim -> claim.claimant().equals(claimant));
+                && !hasClaim(claimant);
+    }
+
+    private boolean hasClaim(Claimant claimant) {
+        return claims.stream().anyMatch(claim -> claim.claimant().equals(claimant));
     }
 
     private void makeRoom(ClusterSnapshot cluster, RevocableSearch search, Claimant claimant, List<Waiting> line) {
@@ -179,10 +251,10 @@ final class RevocablePlanner {
         var failed = new HashSet<List<?>>();
         for (var waiting : line) {
             var work = new Work(cluster, waiting, 0);
-            var kind = List.of(work.gang(), work.inOneRegion(), waiting.demand.shapes());
+            var kind = work.kind();
             while (work.units > 0
                     && evicted < RoomPlanner.VICTIMS_MAX
-                    && failed.size() < FAILED_SEARCHES_MAX
+                    && failed.size() < RevocableSearch.FAILURES_MAX
                     && !failed.contains(kind)) {
                 // Work that fits and still waits is about to start, or needs something that it has not reported.
                 var found = victims.isEmpty() && search.fits(work)
@@ -201,6 +273,7 @@ final class RevocablePlanner {
         if (!victims.isEmpty()) {
             victims.forEach(victim -> evict(victim, claimant));
             search.close(agents);
+            holds.remove(claimant);
             claims.add(new Claim(
                     claimant,
                     List.copyOf(demands),

@@ -3,6 +3,7 @@ package io.moorage.engine.sharing;
 import io.moorage.api.AgentId;
 import io.moorage.api.TaskKey;
 import io.moorage.engine.change.Claimant;
+import io.moorage.engine.command.View;
 import io.moorage.engine.state.LiveTask;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Finds the revocable tasks to evict for revocable work, and counts the room and the shares as if they had gone. A victim's role is
@@ -26,6 +28,9 @@ import java.util.function.Predicate;
  * made only if one eviction suffices for a task.
  */
 final class RevocableSearch {
+    /** For how many kinds of a claimant's work one check may search in vain. */
+    static final int FAILURES_MAX = 16;
+
     /** How many agents with possible victims are compared for one task. */
     private static final int AGENTS_COMPARED_MAX = 16;
 
@@ -47,6 +52,7 @@ final class RevocableSearch {
 
     private final Set<TaskKey> gone = new HashSet<>();
     private final Set<AgentId> closed = new HashSet<>();
+    private final Map<AgentId, Claimant> heldFor = new HashMap<>();
 
     /** A task, or all members of a gang or task group, with the sum of their run times. */
     private record Victim(Claimant owner, List<LiveTask> tasks, long runMillis) {}
@@ -82,6 +88,14 @@ final class RevocableSearch {
 
     static Claimant owner(LiveTask task) {
         return new Claimant(task.key().frameworkId(), task.role());
+    }
+
+    /** Returns the revocable tasks on the agents, including terminal ones. */
+    static Stream<LiveTask> tasksOn(View view, Collection<AgentId> agents) {
+        return agents.stream()
+                .flatMap(id -> view.agent(id).stream())
+                .flatMap(agent -> agent.tasks().values().stream())
+                .filter(task -> task.info().resources().anyRevocable());
     }
 
     /** Returns what may be evicted, and counts the tasks that are already stopping as gone. */
@@ -120,10 +134,15 @@ final class RevocableSearch {
         closed.addAll(agents);
     }
 
+    /** Places no other claimant's work on the agents of the hold. */
+    void respect(RevocableState.Hold hold) {
+        hold.agents().forEach(agent -> heldFor.put(agent, hold.claimant()));
+    }
+
     /** Returns whether one unit of the work fits without a further eviction. */
     boolean fits(Work work) {
         return shares.withinLimits(work.claimant, work.unit)
-                && Placement.of(work, 1, open(), List.of(this::room), space -> space.devices(this::isGone))
+                && Placement.of(work, 1, open(work), List.of(this::room), space -> space.devices(this::isGone))
                                 .units()
                         > 0;
     }
@@ -134,12 +153,14 @@ final class RevocableSearch {
             return Optional.empty();
         }
         var forLimit = shares.withinLimits(work.claimant, work.unit) ? List.<Victim>of() : victimForLimit(work);
-        for (var scope : work.scopes(open())) {
+        for (var scope : work.scopes(open(work))) {
             var placement = new Placement(work, space -> space.devices(this::isGone));
             var victims = new ArrayList<>(forLimit);
             victims.forEach(victim -> remove(victim, 1));
             if (shares.withinLimits(work.claimant, work.unit)
-                    && work.pieces.stream().allMatch(piece -> place(work, piece, scope, placement, victims))) {
+                    && work.pieces.stream()
+                            .allMatch(piece ->
+                                    place(work, piece, scope, placement, victims, one -> mayEvict(one, work)))) {
                 placement.parts().forEach((space, part) -> addRoom(space.agent.id(), part.plain(), -1));
                 shares.move(work.claimant, work.unit, 1);
                 work.served(placement);
@@ -150,6 +171,35 @@ final class RevocableSearch {
             victims.forEach(victim -> remove(victim, -1));
         }
         return Optional.empty();
+    }
+
+    /** Finds room for one unit on these agents, and returns as victims the tasks that must finish first. Changes nothing. */
+    Optional<Found> afterFiniteTasks(Work work, Predicate<AgentId> agents) {
+        if (!work.known() || !shares.withinLimits(work.claimant, work.unit)) {
+            return Optional.empty();
+        }
+        var spaces = open(work).stream()
+                .filter(space -> agents.test(space.agent.id()))
+                .toList();
+        for (var scope : work.scopes(spaces)) {
+            var placement = new Placement(work, space -> space.devices(this::isGone));
+            var awaited = new ArrayList<Victim>();
+            boolean placed = work.pieces.stream()
+                    .allMatch(piece -> place(work, piece, scope, placement, awaited, this::willFinish));
+            awaited.forEach(one -> remove(one, -1));
+            if (placed) {
+                return Optional.of(new Found(
+                        placement,
+                        awaited.stream().flatMap(one -> one.tasks().stream()).toList()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean willFinish(Victim victim) {
+        var framework = cluster.view.live().frameworks().get(victim.owner().frameworkId());
+        return framework != null
+                && victim.tasks().stream().allMatch(task -> !isGone(task) && Running.isFinite(task, framework.info()));
     }
 
     /**
@@ -172,19 +222,26 @@ final class RevocableSearch {
                 .toList();
     }
 
-    private List<AgentSpace> open() {
+    private List<AgentSpace> open(Work work) {
         return candidates.keySet().stream()
                 .filter(space -> !closed.contains(space.agent.id()))
+                .filter(space ->
+                        heldFor.getOrDefault(space.agent.id(), work.claimant).equals(work.claimant))
                 .toList();
     }
 
     private boolean place(
-            Work work, Work.Piece piece, List<AgentSpace> scope, Placement placement, List<Victim> victims) {
+            Work work,
+            Work.Piece piece,
+            List<AgentSpace> scope,
+            Placement placement,
+            List<Victim> victims,
+            Predicate<Victim> allowed) {
         long left = piece.count() - placement.fill(piece, scope, this::room, piece.count());
         while (left > 0) {
             var cheapest = scope.stream()
                     .filter(space -> work.mayUse(piece, space))
-                    .flatMap(space -> victimsOn(space, work, piece, placement).stream())
+                    .flatMap(space -> victimsOn(space, piece, placement, allowed).stream())
                     .limit(AGENTS_COMPARED_MAX)
                     .min(CHEAPEST);
             if (cheapest.isEmpty()) {
@@ -198,11 +255,12 @@ final class RevocableSearch {
     }
 
     /** Returns the victims that make room for one more task on the agent. None of them can be spared. */
-    private Optional<List<Victim>> victimsOn(AgentSpace space, Work work, Work.Piece piece, Placement placement) {
+    private Optional<List<Victim>> victimsOn(
+            AgentSpace space, Work.Piece piece, Placement placement, Predicate<Victim> allowed) {
         var chosen = new ArrayList<Victim>();
         boolean fits = false;
         for (var victim : candidates.getOrDefault(space, List.of())) {
-            if (!fits && helps(victim, space, piece, placement) && mayEvict(victim, work)) {
+            if (!fits && helps(victim, space, piece, placement) && allowed.test(victim)) {
                 remove(victim, 1);
                 chosen.add(victim);
                 fits = placement.capacity(piece, space, room(space)) > 0;

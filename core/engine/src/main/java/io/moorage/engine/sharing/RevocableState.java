@@ -5,11 +5,13 @@ import io.moorage.api.TaskKey;
 import io.moorage.engine.change.Claimant;
 import io.moorage.engine.change.LiveChange.RevocableKept.KeptAgent;
 import io.moorage.engine.sharing.status.DemandKey;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What the {@link RevocablePlanner} keeps between passes.
@@ -22,11 +24,12 @@ record RevocableState(
         Instant nextCheck,
         Map<Claimant, Instant> belowSince,
         Map<Claimant, Instant> distrustedUntil,
-        List<Claim> claims) {
-    static final RevocableState NONE = new RevocableState(Instant.MIN, Map.of(), Map.of(), List.of());
+        List<Claim> claims,
+        List<Hold> holds) {
+    static final RevocableState NONE = new RevocableState(Instant.MIN, Map.of(), Map.of(), List.of(), List.of());
 
     /**
-     * The room that evictions make for one claimant. An agent is in at most one claim.
+     * The room that evictions make, or a hold has collected, for one claimant. An agent is in at most one claim or hold.
      *
      * @param earlierTasks the claimant's tasks that were on the agents already
      * @param open whether the victims have gone
@@ -45,16 +48,36 @@ record RevocableState(
         }
     }
 
+    /**
+     * The agents that lend nothing until one demand fits. Without agents, it is the pause before that demand's next hold.
+     *
+     * @param waitingSince the start of the wait that it belongs to; a launch or a step of the clock starts another
+     */
+    record Hold(
+            Claimant claimant,
+            DemandKey demand,
+            Instant waitingSince,
+            List<AgentId> agents,
+            Instant from,
+            Instant until) {
+        Hold paused(Instant now, Duration length) {
+            return new Hold(claimant, demand, waitingSince, List.of(), now, now.plus(length));
+        }
+    }
+
     RevocableState {
+        holds = List.copyOf(holds);
         belowSince = Map.copyOf(belowSince);
         distrustedUntil = Map.copyOf(distrustedUntil);
         claims = List.copyOf(claims);
     }
 
     List<KeptAgent> keptAgents() {
-        return claims.stream()
-                .flatMap(claim -> claim.agents().stream().map(id -> new KeptAgent(id, claim.claimant(), claim.open())))
-                .toList();
+        var claimed = claims.stream()
+                .flatMap(claim -> claim.agents().stream().map(id -> new KeptAgent(id, claim.claimant(), claim.open())));
+        var held = holds.stream()
+                .flatMap(hold -> hold.agents().stream().map(id -> new KeptAgent(id, hold.claimant(), false)));
+        return Stream.concat(claimed, held).toList();
     }
 
     /** Returns the state after a step of the clock, with all delays restarted. */
@@ -66,6 +89,7 @@ record RevocableState(
                         .collect(Collectors.toMap(claimant -> claimant, claimant -> now.plus(Times.DISTRUSTED))),
                 claims.stream()
                         .map(claim -> claim.with(claim.open(), now.plus(Times.READY_MAX)))
-                        .toList());
+                        .toList(),
+                holds);
     }
 }

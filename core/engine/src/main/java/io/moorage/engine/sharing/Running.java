@@ -30,7 +30,11 @@ final class Running extends Occupant {
         super(task.role(), space, frees, end(task, now));
         this.task = task;
         owner = new Claimant(task.key().frameworkId(), task.role());
-        finite = limit(task).isPresent() || SharingLabels.finite(framework, task.info());
+        finite = isFinite(task, framework);
+    }
+
+    static boolean isFinite(LiveTask task, FrameworkInfo framework) {
+        return limit(task).isPresent() || SharingLabels.finite(framework, task.info());
     }
 
     private static Optional<Duration> limit(LiveTask task) {

@@ -63,7 +63,6 @@ public final class Sharing implements Handler<Command.Share> {
     private final PlannerState state = new PlannerState();
     private final Function<ClusterState, QuotaGate> gates;
     private final Predicate<AgentId> nominated;
-    private final boolean rebalances;
     private Instant nextPass = Instant.MAX;
     private Instant earliestPass = Instant.MIN;
     private final Set<AgentId> joined = new LinkedHashSet<>();
@@ -75,12 +74,8 @@ public final class Sharing implements Handler<Command.Share> {
     private boolean offersOwed;
     private @Nullable SharingStatus status;
 
-    /**
-     * @param nominated whether an agent is kept for a role whose frameworks report no demand
-     * @param rebalances whether tasks are evicted for the fair shares of revocable resources
-     */
-    public Sharing(Function<ClusterState, QuotaGate> gates, Predicate<AgentId> nominated, boolean rebalances) {
-        this.rebalances = rebalances;
+    /** @param nominated whether an agent is kept for a role whose frameworks report no demand */
+    public Sharing(Function<ClusterState, QuotaGate> gates, Predicate<AgentId> nominated) {
         this.gates = gates;
         this.nominated = nominated;
     }
@@ -111,7 +106,7 @@ public final class Sharing implements Handler<Command.Share> {
                             now,
                             Times.earlier(waiting.seenAt, Times.plus(now, Duration.ofDays(1)))
                                     .plus(Times.SETTLE))));
-            if (rebalances && demand.revocable()) {
+            if (demand.revocable()) {
                 schedule(Times.later(now, state.revocable.nextCheck()));
             }
         }
@@ -344,10 +339,8 @@ public final class Sharing implements Handler<Command.Share> {
             planner(view, plan, lines, cluster).run();
             items += cluster.spaces.size() + cluster.running.size();
         }
-        if (rebalances) {
-            new RevocablePlanner(view, state, plan, nominated, now).run();
-            engaged |= !plan.revocable.claims().isEmpty();
-        }
+        new RevocablePlanner(view, state, plan, nominated, now).run();
+        engaged |= !plan.revocable.claims().isEmpty();
         state.apply(view, plan, now);
         state.releases.nextExpiry().ifPresent(plan::wakeAt);
         promisedStart =

@@ -104,6 +104,11 @@ final class Work {
         return waiting.demand.together();
     }
 
+    /** Returns a value that is equal for work that fits in the same places. */
+    List<?> kind() {
+        return List.of(gang(), inOneRegion(), waiting.demand.shapes());
+    }
+
     boolean inOneRegion() {
         return gang() && !waiting.demand.spanRegions();
     }

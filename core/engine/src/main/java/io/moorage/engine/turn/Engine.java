@@ -85,10 +85,7 @@ final class Engine {
         var recent = new RecentDecisions(config.decisionsKept());
         notes = new DecisionNotes(recent);
         starved = new StarvedRoles(config.preemptAfter());
-        sharing = new Sharing(
-                current -> new QuotaGate(allocation, current),
-                starved::isNominated,
-                config.fairShareAfter().isPresent());
+        sharing = new Sharing(current -> new QuotaGate(allocation, current), starved::isNominated);
         addresses = new AddressFeed(decided);
         volumes = new VolumeController(sharing);
         handlers = new Handlers(

@@ -15,9 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Explains revocable work that waits for the revocable tasks of other roles. One instance serves one request. */
 final class RevocableRemedies {
-    /** Idle resources come and go with the regular tasks' use, so a hold could waste them without ever collecting enough. */
     static final String OVERTAKEN =
-            "Idle resources are not held, so smaller revocable tasks can overtake this work, whatever its priority.";
+            "No idle resources are held now, so smaller revocable tasks can overtake this work.";
 
     static final String USE_REGULAR = "To keep its place, submit it without 'revocable'.";
 
@@ -43,9 +42,10 @@ final class RevocableRemedies {
         return shares;
     }
 
-    /** @param planned the planner's remedy. Any but an eviction is from a time when the demand was regular. */
+    /** @param planned the planner's remedy. Any but an eviction or a hold is from a time when the demand was regular. */
     Optional<Remedy> remedy(Demand demand, Optional<Remedy> planned, Instant now) {
-        if (planned.filter(remedy -> remedy.kind() == Remedy.Kind.PREEMPTING).isPresent()) {
+        if (planned.filter(remedy -> remedy.kind() == Remedy.Kind.PREEMPTING || remedy.kind() == Remedy.Kind.HOLDING)
+                .isPresent()) {
             return planned;
         }
         var tasks = obstacles.revocableTasks(demand);
@@ -66,6 +66,12 @@ final class RevocableRemedies {
             return new Cause(
                     Cause.Type.SHARING,
                     "Revocable tasks of a role above its fair share are being evicted to make room.",
+                    "");
+        }
+        if (kind == Remedy.Kind.HOLDING) {
+            return new Cause(
+                    Cause.Type.SHARING,
+                    "The master is holding idle resources for this work until enough revocable tasks have finished.",
                     "");
         }
         var tasks = obstacles.revocableTasks(demand);

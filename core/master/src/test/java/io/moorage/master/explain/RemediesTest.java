@@ -299,6 +299,21 @@ class RemediesTest {
         assertThat(text("large", Sight.ALL)).contains("can overtake this work", "without 'revocable'");
     }
 
+    @Test
+    void shouldReportAHoldForRevocableWork() {
+        pool = new Pool(0, config);
+        pool.addLending(Resources.of(4, 1024, 0));
+        var batch = pool.revocableTeam("batch");
+        batch.submit("first", 1, 1).revocable();
+        pool.run(1);
+        batch.submit("large", 4, 1).revocable();
+        pool.run(1);
+        batch.submit("later", 1, 1).revocable();
+        pool.run(62);
+
+        assertThat(text("large", Sight.ALL)).contains("holding idle resources").doesNotContain("can overtake");
+    }
+
     private void blockBehindAnotherRole() {
         pool.team("spark").submit("old", 1, 4);
         pool.run(1);
