@@ -144,18 +144,10 @@ class SharingTest {
     void shouldEvictARevocableTaskForARevocableExecutorThatReportsDemand() throws Exception {
         try (var cluster = Cluster.withFrameworks(directory, "--fair-share-after=3")) {
             cluster.addAgent("process", RESOURCES);
-            cluster.client(
-                            "batch",
-                            "run",
-                            "--detach",
-                            "--role=batch",
-                            "--cpus=1",
-                            "--array=2",
-                            "--revocable",
-                            "--",
-                            "sleep",
-                            "3000")
-                    .expectExit(0);
+            var job = Files.writeString(directory.resolve("job.json"), """
+                    {"id": "fill", "role": "batch", "array": 2, "revocable": true, "cpus": 1, "mem": 32, "command": "sleep 3000"}
+                    """);
+            cluster.client("run", "--detach", job.toString()).expectExit(0);
             try (var app = new Application(
                     Spark.V4,
                     cluster,
