@@ -5,7 +5,9 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
@@ -18,24 +20,31 @@ import org.jspecify.annotations.Nullable;
  */
 final class InboundRequests implements InvocationHandler {
     private final RaftServer server;
+    private final RaftGroupId group;
+    private final MissedEntries missed;
 
-    private InboundRequests(RaftServer server) {
+    private InboundRequests(RaftServer server, RaftGroupId group, MissedEntries missed) {
+        this.group = group;
+        this.missed = missed;
         this.server = server;
     }
 
-    static RaftServer around(RaftServer server) {
+    static RaftServer around(RaftServer server, RaftGroupId group, MissedEntries missed) {
         return (RaftServer) Proxy.newProxyInstance(
-                RaftServer.class.getClassLoader(), new Class<?>[] {RaftServer.class}, new InboundRequests(server));
+                RaftServer.class.getClassLoader(),
+                new Class<?>[] {RaftServer.class},
+                new InboundRequests(server, group, missed));
     }
 
     @Override
     public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments) throws Throwable {
         try {
-            if (arguments != null
-                    && arguments[0] instanceof AppendEntriesRequestProto request
-                    && request.getEntriesCount() > 0) {
-                synchronized (this) {
-                    return method.invoke(server, arguments);
+            if (arguments != null && arguments[0] instanceof AppendEntriesRequestProto request) {
+                recordCommit(request);
+                if (request.getEntriesCount() > 0) {
+                    synchronized (this) {
+                        return method.invoke(server, arguments);
+                    }
                 }
             }
             if (arguments != null && arguments[0] instanceof InstallSnapshotRequestProto chunk) {
@@ -44,6 +53,15 @@ final class InboundRequests implements InvocationHandler {
             return method.invoke(server, arguments);
         } catch (InvocationTargetException thrown) {
             throw thrown.getTargetException();
+        }
+    }
+
+    /** After a restore, the former cluster's leader can still send requests. A follower that awaits a snapshot gets no leader commit. */
+    private void recordCommit(AppendEntriesRequestProto request) {
+        if (request.getServerRequest().getRaftGroupId().getId().equals(group.toByteString())) {
+            missed.received(request.getCommitInfosList().stream()
+                    .mapToLong(CommitInfoProto::getCommitIndex)
+                    .reduce(request.getLeaderCommit(), Math::max));
         }
     }
 }

@@ -3,6 +3,7 @@ package io.moorage.registry;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.grpc.server.GrpcServices;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
@@ -15,6 +16,8 @@ import org.apache.ratis.server.leader.LogAppender;
  */
 public final class LeasedGrpc implements RpcType {
     static final String LEASE = "moorage.registry.lease";
+    static final String GROUP = "moorage.registry.group";
+    static final String MISSED = "moorage.registry.missed";
 
     @Override
     public String name() {
@@ -28,15 +31,19 @@ public final class LeasedGrpc implements RpcType {
 
     private static final class Factory extends GrpcFactory {
         private final Lease lease;
+        private final RaftGroupId group;
+        private final MissedEntries missed;
 
         Factory(Parameters parameters) {
             super(parameters);
             this.lease = parameters.getNonNull(LEASE, Lease.class);
+            this.group = parameters.getNonNull(GROUP, RaftGroupId.class);
+            this.missed = parameters.getNonNull(MISSED, MissedEntries.class);
         }
 
         @Override
         public GrpcServices newRaftServerRpc(RaftServer server) {
-            return super.newRaftServerRpc(InboundRequests.around(server));
+            return super.newRaftServerRpc(InboundRequests.around(server, group, missed));
         }
 
         @Override

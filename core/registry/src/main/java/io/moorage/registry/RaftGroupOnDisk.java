@@ -58,10 +58,13 @@ final class RaftGroupOnDisk {
                 .build();
     }
 
-    RaftServer newServer(StateMachine stateMachine, RaftProperties properties, Lease lease) throws IOException {
+    RaftServer newServer(StateMachine stateMachine, RaftProperties properties, Lease lease, MissedEntries missed)
+            throws IOException {
         ProcessGuard.set();
         var parameters = new Parameters();
         parameters.put(LeasedGrpc.LEASE, lease, Lease.class);
+        parameters.put(LeasedGrpc.GROUP, id, RaftGroupId.class);
+        parameters.put(LeasedGrpc.MISSED, missed, MissedEntries.class);
         config.tls().ifPresent(tls -> GrpcConfigKeys.TLS.setConf(parameters, secured(tls)));
         var peers = config.joining()
                 ? List.<RaftPeer>of()

@@ -55,6 +55,8 @@ public final class RaftRegistry implements Registry {
     /** The first commit index seen from a leader, or -1. It stays fixed so that a busy leader cannot outrun it. */
     private final AtomicLong catchUpIndex = new AtomicLong(-1);
 
+    private final MissedEntries missed = new MissedEntries(System::nanoTime);
+
     private final List<Runnable> observers = new CopyOnWriteArrayList<>();
     private volatile Optional<GroupAdmin> admin = Optional.empty();
     private volatile boolean restarting;
@@ -192,7 +194,7 @@ public final class RaftRegistry implements Registry {
     private Void run(RaftGroupOnDisk group, CommittedImage image, RegistryListener listener) throws IOException {
         var events = new Events();
         var stateMachine = new ImageStateMachine(group.clusterId(), image, config.snapshotBytes(), events);
-        var server = group.newServer(stateMachine, RaftSettings.of(group.config()), lease);
+        var server = group.newServer(stateMachine, RaftSettings.of(group.config()), lease, missed);
         try {
             var division = server.getDivision(group.id());
             RatisTimeouts.install(division, timeouts);
@@ -228,6 +230,12 @@ public final class RaftRegistry implements Registry {
                 && now.voice().announced()
                 && now.leadsIn(now.voice().leadingTerm())
                 && lease.holds(now.division());
+    }
+
+    @Override
+    public boolean rejoining() {
+        var now = running;
+        return now != null && now.division().getInfo().getLastAppliedIndex() < missed.lastIndex();
     }
 
     @Override

@@ -13,10 +13,15 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.junit.jupiter.api.Test;
 
 class InboundRequestsTest {
+    private static final RaftGroupId GROUP = RaftGroupId.randomId();
+
+    private long nowMillis;
+    private final MissedEntries missed = new MissedEntries(() -> nowMillis * 1_000_000);
 
     @Test
     void shouldHoldEntriesButNotHeartbeatsWhileOtherEntriesAreQueued() throws Exception {
@@ -52,9 +57,41 @@ class InboundRequestsTest {
         assertThatThrownBy(server::start).isSameAs(failure);
     }
 
-    private static RaftServer serial(InvocationHandler server) {
-        return InboundRequests.around((RaftServer)
-                Proxy.newProxyInstance(RaftServer.class.getClassLoader(), new Class<?>[] {RaftServer.class}, server));
+    @Test
+    void shouldRecordOnlyTheEntriesThatWereCommittedDuringASilence() throws IOException {
+        heartbeatAfter(100, GROUP, 10);
+        heartbeatAfter(2_000, GROUP, 20);
+        assertThat(missed.lastIndex()).isEqualTo(-1);
+
+        heartbeatAfter(15_000, GROUP, 20);
+        heartbeatAfter(1, GROUP, 90);
+        heartbeatAfter(500, GROUP, 95);
+        assertThat(missed.lastIndex()).isEqualTo(90);
+
+        heartbeatAfter(15_000, GROUP, 200);
+        assertThat(missed.lastIndex()).isEqualTo(200);
+    }
+
+    @Test
+    void shouldIgnoreTheCommitsOfAnotherCluster() throws IOException {
+        heartbeatAfter(15_000, RaftGroupId.randomId(), 90);
+
+        assertThat(missed.lastIndex()).isEqualTo(-1);
+    }
+
+    private void heartbeatAfter(long millis, RaftGroupId group, long commitIndex) throws IOException {
+        nowMillis += millis;
+        var request = AppendEntriesRequestProto.newBuilder().setLeaderCommit(commitIndex);
+        request.getServerRequestBuilder().getRaftGroupIdBuilder().setId(group.toByteString());
+        serial((proxy, method, arguments) -> null).appendEntries(request.build());
+    }
+
+    private RaftServer serial(InvocationHandler server) {
+        return InboundRequests.around(
+                (RaftServer) Proxy.newProxyInstance(
+                        RaftServer.class.getClassLoader(), new Class<?>[] {RaftServer.class}, server),
+                GROUP,
+                missed);
     }
 
     private static Thread append(RaftServer server, int entries) {

@@ -90,7 +90,7 @@ class LeaderMonitorTest {
         RaftServerConfigKeys.Rpc.setTimeoutMax(properties, TimeDuration.ONE_DAY);
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, TimeDuration.ONE_DAY);
         var group = new RaftGroupOnDisk(config, clusterId);
-        var server = group.newServer(new BaseStateMachine(), properties, new Lease(1));
+        var server = group.newServer(new BaseStateMachine(), properties, new Lease(1), new MissedEntries(() -> 0));
         servers.add(server);
         server.start();
         return server.getDivision(group.id());

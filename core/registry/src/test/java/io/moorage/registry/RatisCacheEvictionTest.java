@@ -35,7 +35,7 @@ class RatisCacheEvictionTest {
         RaftServerConfigKeys.Log.setSegmentCacheSizeMax(settings, SizeInBytes.valueOf(1));
         var stateMachine =
                 new ImageStateMachine(group.clusterId(), new RecordingImage(), config.snapshotBytes(), IGNORED);
-        var server = group.newServer(stateMachine, settings, new Lease(1));
+        var server = group.newServer(stateMachine, settings, new Lease(1), new MissedEntries(() -> 0));
         server.start();
         var division = server.getDivision(group.id());
         Await.until("the member leads", division.getInfo()::isLeaderReady);

@@ -16,7 +16,8 @@ class RatisTimeoutsTest {
         var config = RegistryConfig.alone(dir, "m1", "127.0.0.1", Ports.free());
         var group = new RaftGroupOnDisk(config, new ClusterId(UUID.randomUUID().toString()));
         var timeouts = new ElectionTimeouts(() -> 0);
-        try (var server = group.newServer(new BaseStateMachine(), RaftSettings.of(config), new Lease(1))) {
+        try (var server = group.newServer(
+                new BaseStateMachine(), RaftSettings.of(config), new Lease(1), new MissedEntries(() -> 0))) {
             var division = server.getDivision(group.id());
             RatisTimeouts.install(division, timeouts);
             var stepDownAfter = division.getClass().getDeclaredMethod("getMaxTimeoutMs");

@@ -55,6 +55,11 @@ public interface Registry extends AutoCloseable {
         return true;
     }
 
+    /** Whether this member still lacks entries that were committed while it was cut off. May be called from any thread. */
+    default boolean rejoining() {
+        return false;
+    }
+
     /** What the operator sees of the log. May be called from any thread; never blocks. */
     RegistryStatus status();
 

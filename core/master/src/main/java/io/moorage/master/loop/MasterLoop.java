@@ -461,6 +461,10 @@ public final class MasterLoop implements AutoCloseable {
         return registry.caughtUp();
     }
 
+    public boolean registryRejoining() {
+        return registry.rejoining();
+    }
+
     /** Ends the leadership and the thread; waits for it unless it is the caller. */
     @Override
     public void close() {

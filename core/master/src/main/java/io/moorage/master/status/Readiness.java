@@ -45,7 +45,9 @@ public final class Readiness {
             if (!reachesLeader.getAsBoolean()) {
                 return List.of("this master cannot connect to the leader");
             }
-            return loop.registryCaughtUp() ? List.of() : List.of("the registry is catching up with the leader");
+            return loop.registryCaughtUp() && !loop.registryRejoining()
+                    ? List.of()
+                    : List.of("the registry is catching up with the leader");
         }
         var missing = new ArrayList<String>();
         if (!loop.published().leads()) {
