@@ -56,8 +56,17 @@ final class ClusterApi {
 
     /** Creates a workload in a cluster without faults. */
     void create(String path, String definition) {
-        var response = send("POST", path, definition);
-        assertThat(response.ok()).as("POST %s: %s", path, response).isTrue();
+        change("POST", path, definition);
+    }
+
+    /** Makes a change in a cluster without faults. Like {@code moor}, it repeats a write only if a briefly paused master asks for that. */
+    Response change(String method, String path, String body) {
+        var response = Outages.AWAIT_LONG.until(
+                "a master accepts " + path,
+                () -> send(method, path, body),
+                last -> last.status() != 503 || !last.body().contains("\"repeatAfterMillis\""));
+        assertThat(response.ok()).as("%s %s: %s", method, path, response).isTrue();
+        return response;
     }
 
     /** Returns whether a change was acknowledged. Fails if it was rejected for any cause but an outage. */

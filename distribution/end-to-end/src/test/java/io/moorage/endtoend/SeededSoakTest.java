@@ -58,9 +58,7 @@ class SeededSoakTest {
                 .doesNotContain("leader THREADS", "standby DESCRIPTORS", "proxy INODES", "keeper HEAP_KIB");
 
         // when the oldest app of SoakWrites disappears
-        var api = soak.cluster().api();
-        var removal = api.send("DELETE", "/v2/apps/writes/w000000?force=true", "");
-        assertThat(removal.ok()).as(removal.toString()).isTrue();
+        soak.cluster().api().change("DELETE", "/v2/apps/writes/w000000?force=true", "");
 
         // then
         assertThatThrownBy(() -> soak.verify(SoakFault.Damage.NONE))

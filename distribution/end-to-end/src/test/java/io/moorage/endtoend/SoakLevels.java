@@ -80,7 +80,7 @@ final class SoakLevels {
                 row.formatted(count + " samples", "First", "Early", "Middle", "Late", "Last", "Tolerance", "Result"));
         var growing = new ArrayList<String>();
         samples.forEach((series, values) -> {
-            var trend = Trend.of(values);
+            var trend = series.measure() == Measure.THREADS ? Trend.ofMinimums(values) : Trend.of(values);
             long tolerance = trend.tolerance(series.measure().noise, toleranceFactor);
             boolean grows = trend.keepsGrowing(tolerance);
             table.append(row.formatted(

@@ -51,14 +51,12 @@ final class SoakVolume implements SoakActivity {
     public synchronized void verify(SoakFault.Damage damage) {
         awaitCounting();
 
-        var removal = api.send("DELETE", APP, "");
-        assertThat(removal.ok()).as(removal.toString()).isTrue();
-        var undo = api.send(
+        var removal = api.change("DELETE", APP, "");
+        api.change(
                 "DELETE",
                 "/v2/deployments/"
                         + Json.read(removal.body()).path("deploymentId").asText(),
                 "");
-        assertThat(undo.ok()).as(undo.toString()).isTrue();
         removals++;
     }
 

@@ -60,12 +60,20 @@ class TrendTest {
 
     @Test
     void shouldFindOneLeakedThreadAMinute() {
-        var trend = trend(minute -> 140 + minute);
+        var trend = Trend.ofMinimums(samples(minute -> 140 + minute));
 
-        assertThat(trend).isEqualTo(new Trend(153, 162, 171));
+        assertThat(trend).isEqualTo(new Trend(149, 158, 167));
         assertThat(trend.keepsGrowing(trend.tolerance(SoakLevels.Measure.THREADS.noise, 1)))
                 .isTrue();
         assertThat(trend.keepsGrowing(trend.tolerance(SoakLevels.Measure.THREADS.noise, 2)))
+                .isFalse();
+    }
+
+    @Test
+    void shouldAcceptThreadsThatExitAfterEachBurst() {
+        var trend = Trend.ofMinimums(samples(minute -> minute % 5 == 0 ? 140 : 140 + minute));
+
+        assertThat(trend.keepsGrowing(trend.tolerance(SoakLevels.Measure.THREADS.noise, 1)))
                 .isFalse();
     }
 
@@ -75,11 +83,11 @@ class TrendTest {
     }
 
     private static boolean heapGrows(IntToLongFunction addedKib) {
-        var trend = trend(minute -> MASTER_KIB + addedKib.applyAsLong(minute));
+        var trend = Trend.of(samples(minute -> MASTER_KIB + addedKib.applyAsLong(minute)));
         return trend.keepsGrowing(trend.tolerance(SoakLevels.Measure.HEAP_KIB.noise, 1));
     }
 
-    private static Trend trend(IntToLongFunction byMinute) {
-        return Trend.of(IntStream.range(0, MINUTES).mapToLong(byMinute).boxed().toList());
+    private static List<Long> samples(IntToLongFunction byMinute) {
+        return IntStream.range(0, MINUTES).mapToLong(byMinute).boxed().toList();
     }
 }
