@@ -60,6 +60,9 @@ final class InboundRequests implements InvocationHandler {
     private void recordCommit(AppendEntriesRequestProto request) {
         if (request.getServerRequest().getRaftGroupId().getId().equals(group.toByteString())) {
             missed.received(request.getCommitInfosList().stream()
+                    .filter(commit -> commit.getServer()
+                            .getId()
+                            .equals(request.getServerRequest().getRequestorId()))
                     .mapToLong(CommitInfoProto::getCommitIndex)
                     .reduce(request.getLeaderCommit(), Math::max));
         }

@@ -24,7 +24,7 @@ final class MissedEntries {
         backlogEnd = lastRequest;
     }
 
-    /** Records a leader's request, with the highest commit index that it reports. */
+    /** Records a leader's request, with its commit index. */
     synchronized void received(long commitIndex) {
         long now = nanoTime.getAsLong();
         if (now - lastRequest > SILENCE_NANOS) {
