@@ -52,6 +52,8 @@ final class RevocableHolds {
         var current = before.filter(hold -> demandOf(hold, line).isPresent());
         var pause =
                 current.filter(hold -> hold.agents().isEmpty() && hold.until().isAfter(now));
+        var active = current.filter(hold -> !hold.agents().isEmpty());
+        var otherwise = active.map(hold -> hold.ended(now)).or(() -> pause);
         var failed = new HashSet<List<?>>();
         for (var waiting : line.stream().sorted(LAUNCH_ORDER).toList()) {
             var own = current.filter(hold -> hold.demand().equals(waiting.key));
@@ -66,11 +68,15 @@ final class RevocableHolds {
             if (failed.add(work.kind())) {
                 var found = search.afterFiniteTasks(work, agent -> true);
                 if (found.isPresent()) {
-                    return start(work, found.get()).or(() -> pause);
+                    return start(work, found.get())
+                            .map(fresh -> active.filter(hold -> own.isPresent())
+                                    .map(hold -> hold.movedTo(fresh.agents()))
+                                    .orElse(fresh))
+                            .or(() -> otherwise);
                 }
             }
         }
-        return pause;
+        return otherwise;
     }
 
     /** Pauses a hold that would exceed its claimant's share, if another role's smaller work needs the room to reach its own. */
@@ -82,8 +88,7 @@ final class RevocableHolds {
                         .map(waiting -> new Work(cluster, waiting, 0))
                         .filter(work ->
                                 !work.role().equals(hold.claimant().role()) && !Vectors.covers(work.unit, unit.get()))
-                        .flatMap(work -> within(hold, work).stream())
-                        .anyMatch(found -> found.victims().isEmpty());
+                        .anyMatch(work -> within(hold, work).isPresent());
         return yields ? hold.paused(now, Times.DISTRUSTED) : hold;
     }
 
@@ -121,7 +126,7 @@ final class RevocableHolds {
             // The work's next launch ends this pause.
             return Optional.of(hold.paused(now, Times.DISTRUSTED));
         }
-        return Optional.of(hold.until().isAfter(now) ? hold : hold.paused(now, Duration.between(hold.from(), now)));
+        return Optional.of(hold.until().isAfter(now) ? hold : hold.ended(now));
     }
 
     /** A claimant may exceed its share if it would otherwise run nothing, or spend that share on its later work. */

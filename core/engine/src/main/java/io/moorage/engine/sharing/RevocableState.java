@@ -60,6 +60,15 @@ record RevocableState(
             List<AgentId> agents,
             Instant from,
             Instant until) {
+        Hold movedTo(List<AgentId> others) {
+            return new Hold(claimant, demand, waitingSince, others, from, until);
+        }
+
+        /** Pauses for as long as it has lasted, so that holds that fail idle the agents at most half of the time. */
+        Hold ended(Instant now) {
+            return paused(now, Duration.between(from, now));
+        }
+
         Hold paused(Instant now, Duration length) {
             return new Hold(claimant, demand, waitingSince, List.of(), now, now.plus(length));
         }

@@ -13,6 +13,7 @@ import io.moorage.engine.scene.Team;
 import io.moorage.engine.sharing.status.Remedy;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -157,6 +158,12 @@ class RevocableHoldsTest {
         assertThat(service.starts()).hasSize(1);
         assertThat(held(large)).isEmpty();
         assertThat(busy.cpus()).isEqualTo(3);
+
+        service.crash(Optional.empty());
+        pool.run(10);
+        assertThat(held(large)).as("during the pause").isEmpty();
+        pool.run(20);
+        assertThat(held(large)).isNotEmpty();
     }
 
     @Test
@@ -203,12 +210,12 @@ class RevocableHoldsTest {
         pool = new Pool(0, EngineConfig.DEFAULT.sharingFairlyAfter(Duration.ofSeconds(3)));
         pool.addLending(AGENT);
         busy = pool.revocableTeam("a");
-        stream(40);
+        stream(120);
         var large = large(busy).withPriority(1);
-        pool.run(74);
+        pool.run(92);
         assertThat(held(large)).isNotEmpty();
 
-        var late = pool.revocableTeam("b").submit("late", 1, 1).revocable();
+        var late = pool.revocableTeam("b").submit("late", 2, 1).revocable();
         pool.run(6);
 
         assertThat(late.starts()).hasSize(1);
