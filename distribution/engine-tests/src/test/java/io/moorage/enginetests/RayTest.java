@@ -68,8 +68,10 @@ class RayTest {
         // given a worker that sees no process of the head, as on another host
         var example = Example.of("ray").with("""
                 {'version': '2.40.0', 'env': {'IDLE_SECONDS': '5'}, 'components': {'worker':
-                  {'scale': {'max': 1}, 'command': 'exec unshare --pid --fork --mount-proc bin/run bin/start'}}}""");
+                  {'scale': {'max': 1}, 'command': 'exec env IP=192.0.2.2 unshare --pid --fork --mount-proc bin/run bin/start'}}}""");
         try (var host = OfflineHost.onHostAddress(example)) {
+            // A driver of this version connects to any node that has its address.
+            host.shell.run("ip address add 192.0.2.2/32 dev host1");
             var ray = host.run(example);
             var request =
                     "bin/run python -c 'import ray.autoscaler.sdk as sdk, ray; ray.init(); sdk.request_resources(%d)'";
