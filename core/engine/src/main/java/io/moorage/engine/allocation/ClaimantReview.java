@@ -167,6 +167,11 @@ public final class ClaimantReview {
         return wantsRevocable() ? new IdleResources(index, agent).leftFor(number) : Resources.NONE;
     }
 
+    /** Returns the role for which the agent collects idle resources, if it therefore lends none to this claimant. */
+    public Optional<Role> idleKeptFor(LiveAgent agent) {
+        return wantsRevocable() ? index.revocable().keptFrom(agent.id(), number) : Optional.empty();
+    }
+
     /** Returns the part of some plain amounts that limits allow it as revocable, once all offers are declined. */
     public Resources withinRevocableLimits(Resources amounts, Supplier<List<MadeOffer>> offers) {
         if (revocableLimits == null) {

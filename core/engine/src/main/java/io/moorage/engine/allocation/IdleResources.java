@@ -25,7 +25,8 @@ final class IdleResources {
 
     /** Returns what the claimant may be offered, before its role's limit. */
     Resources leftFor(int claimant) {
-        if (agent.estimate().paused() || index.revocable().isKeptFrom(agent.id(), claimant)) {
+        if (agent.estimate().paused()
+                || index.revocable().keptFrom(agent.id(), claimant).isPresent()) {
             return Resources.NONE;
         }
         var idle = idleFor(index.claimants().claimant(claimant).role());

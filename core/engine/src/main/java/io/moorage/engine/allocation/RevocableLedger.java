@@ -137,10 +137,12 @@ final class RevocableLedger {
                 .toList();
     }
 
-    /** Returns whether the claimant gets no revocable resources of the agent, because room is being made there. */
-    boolean isKeptFrom(AgentId agentId, int claimant) {
+    /** Returns the role for which room is being made on the agent, if the claimant therefore gets no revocable resources there. */
+    Optional<Role> keptFrom(AgentId agentId, int claimant) {
         var agent = kept.get(agentId);
-        return agent != null && !(agent.open() && agent.claimant().equals(claimants.claimant(claimant)));
+        return agent == null || (agent.open() && agent.claimant().equals(claimants.claimant(claimant)))
+                ? Optional.empty()
+                : Optional.of(agent.claimant().role());
     }
 
     /** Notes a launch or a new quota, after which a role may exceed its limit. */

@@ -86,6 +86,11 @@ final class RevocableRules {
             if (agent.estimate().paused()) {
                 return "agent '%s' %s".formatted(pair.agentId(), delays.orElseThrow());
             }
+            var keptFor = pair.review().idleKeptFor(agent);
+            if (keptFor.isPresent()) {
+                return "agent '%s' is collecting idle resources for waiting work of role '%s'"
+                        .formatted(pair.agentId(), keptFor.get().value());
+            }
             return "agent '%s' is short by %s for revocable work: %s, and revocable tasks hold %s"
                     .formatted(
                             pair.agentId(),

@@ -79,17 +79,24 @@ final class RevocableHolds {
         return otherwise;
     }
 
-    /** Pauses a hold that would exceed its claimant's share, if another role's smaller work needs the room to reach its own. */
-    Hold yieldTo(List<Waiting> belowShare, Hold hold, List<Waiting> line) {
+    /**
+     * Pauses a hold that would exceed its claimant's share, if a role that is further behind needs the room for smaller work. Any other
+     * role must wait, because the hold itself pushes the roles that overtook it below their shares.
+     *
+     * @param unserved work below its share for which the other agents have no room
+     */
+    Hold yieldTo(List<Work> unserved, Hold hold, List<Waiting> line) {
         var unit = demandOf(hold, line).map(waiting -> new Work(cluster, waiting, 0).unit);
+        double ratio = shares.ratio(hold.claimant().role());
+        search.ignore(hold);
         boolean yields = unit.isPresent()
                 && shares.aboveWith(hold.claimant(), unit.get())
-                && belowShare.stream()
-                        .map(waiting -> new Work(cluster, waiting, 0))
-                        .filter(work ->
-                                !work.role().equals(hold.claimant().role()) && !Vectors.covers(work.unit, unit.get()))
+                && unserved.stream()
+                        .filter(work -> shares.ratio(work.role()) < ratio && !Vectors.covers(work.unit, unit.get()))
                         .anyMatch(work -> within(hold, work).isPresent());
-        return yields ? hold.paused(now, Times.DISTRUSTED) : hold;
+        var next = yields ? hold.paused(now, Times.DISTRUSTED) : hold;
+        search.respect(next);
+        return next;
     }
 
     private static Optional<Waiting> demandOf(Hold hold, List<Waiting> line) {

@@ -179,10 +179,16 @@ final class RevocablePlanner {
         var search = new RevocableSearch(cluster, shares, nominated);
         var holding = new RevocableHolds(cluster, shares, search, this::offer);
         claims.forEach(claim -> search.close(claim.agents()));
-        var belowShare = due.stream().map(line).map(List::getFirst).toList();
-        holds.replaceAll((claimant, hold) -> holding.yieldTo(belowShare, hold, line.apply(claimant)));
         holds.values().forEach(search::respect);
         due.forEach(claimant -> makeRoom(cluster, search, claimant, line.apply(claimant)));
+        if (!holds.isEmpty()) {
+            var unserved = due.stream()
+                    .filter(claimant -> !hasClaim(claimant))
+                    .map(claimant -> new Work(cluster, line.apply(claimant).getFirst(), 0))
+                    .filter(work -> !search.fits(work))
+                    .toList();
+            holds.replaceAll((claimant, hold) -> holding.yieldTo(unserved, hold, line.apply(claimant)));
+        }
         for (var claimant : overdue) {
             if (!hasClaim(claimant)) {
                 var next = holding.next(line.apply(claimant), Optional.ofNullable(holds.get(claimant)));

@@ -139,6 +139,11 @@ final class RevocableSearch {
         hold.agents().forEach(agent -> heldFor.put(agent, hold.claimant()));
     }
 
+    /** Undoes {@link #respect}. */
+    void ignore(RevocableState.Hold hold) {
+        hold.agents().forEach(heldFor::remove);
+    }
+
     /** Returns whether one unit of the work fits without a further eviction. */
     boolean fits(Work work) {
         return shares.withinLimits(work.claimant, work.unit)

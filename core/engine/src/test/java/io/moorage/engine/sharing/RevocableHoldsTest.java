@@ -6,6 +6,7 @@ import io.moorage.api.AgentId;
 import io.moorage.api.OfferTerms;
 import io.moorage.api.Resources;
 import io.moorage.engine.EngineConfig;
+import io.moorage.engine.explain.Question;
 import io.moorage.engine.scene.FakeAgent;
 import io.moorage.engine.scene.FakeFramework;
 import io.moorage.engine.scene.Pool;
@@ -16,6 +17,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Large revocable work waits behind a stream of small tasks. Each agent has 4 CPUs. */
 @Tag("slow")
@@ -205,20 +208,72 @@ class RevocableHoldsTest {
         assertThat(List.of(one.starts().size(), two.starts().size())).containsOnly(1);
     }
 
-    @Test
-    void shouldGiveWayToARoleWhoseFairShareIsEnforced() {
-        pool = new Pool(0, EngineConfig.DEFAULT.sharingFairlyAfter(Duration.ofSeconds(3)));
-        pool.addLending(AGENT);
-        busy = pool.revocableTeam("a");
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void shouldGiveWayToARoleWhoseFairShareIsEnforced(int cpus) {
+        enforceFairShares(1);
         stream(120);
         var large = large(busy).withPriority(1);
         pool.run(92);
         assertThat(held(large)).isNotEmpty();
 
-        var late = pool.revocableTeam("b").submit("late", 2, 1).revocable();
-        pool.run(6);
+        var late = pool.revocableTeam("b").submit("late", cpus, 1).revocable();
+        pool.run(7);
 
         assertThat(late.starts()).hasSize(1);
+    }
+
+    @Test
+    void shouldKeepHoldingIfAnEvictionElsewhereServesTheOtherRole() {
+        enforceFairShares(2);
+        stream(160);
+        var large = large(busy).withPriority(1);
+        pool.run(65);
+        var agents = held(large);
+        assertThat(agents).hasSize(1);
+
+        var late = pool.revocableTeam("b").submit("late", 2, 1).revocable();
+        pool.run(7);
+
+        assertThat(late.starts()).hasSize(1);
+        assertThat(held(large)).isEqualTo(agents);
+    }
+
+    @Test
+    void shouldNotGiveWayToTheRoleThatOvertookIt() {
+        enforceFairShares(1);
+        stream(40);
+        var large = large(pool.revocableTeam("b"));
+
+        pool.run(105);
+
+        assertThat(large.starts()).hasSize(1);
+    }
+
+    @Test
+    void shouldExplainAHoldToTheWorkThatItBlocks() {
+        halfCollected();
+
+        var subject = new Question.Subject.OfFramework(busy.framework().id(), Optional.empty());
+        var question =
+                new Question(subject, Optional.empty(), Resources.of(1, 64, 0).asRevocable());
+        var refusals = pool.scene()
+                .explain(question)
+                .orElseThrow()
+                .claimants()
+                .getFirst()
+                .refusals();
+
+        assertThat(refusals.getFirst().agents().examples().getFirst().sentence())
+                .endsWith("is collecting idle resources for waiting work of role 'b'");
+    }
+
+    private void enforceFairShares(int agents) {
+        pool = new Pool(0, EngineConfig.DEFAULT.sharingFairlyAfter(Duration.ofSeconds(3)));
+        for (int i = 0; i < agents; i++) {
+            pool.addLending(AGENT);
+        }
+        busy = pool.revocableTeam("a");
     }
 
     /** Fills the agents with an endless array whose tasks finish at different times. */
