@@ -15,6 +15,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.Test;
 
 class InboundRequestsTest {
@@ -77,6 +78,23 @@ class InboundRequestsTest {
         heartbeatAfter(15_000, RaftGroupId.randomId(), 90);
 
         assertThat(missed.lastIndex()).isEqualTo(-1);
+    }
+
+    @Test
+    void shouldReadOnlyTheLeadersCommitWhileItAwaitsASnapshot() throws IOException {
+        nowMillis += 15_000;
+        var leader = ByteString.copyFromUtf8("leader");
+        var request = AppendEntriesRequestProto.newBuilder().setLeaderCommit(-1);
+        request.getServerRequestBuilder()
+                .setRequestorId(leader)
+                .getRaftGroupIdBuilder()
+                .setId(GROUP.toByteString());
+        request.addCommitInfosBuilder().setCommitIndex(90).getServerBuilder().setId(leader);
+        request.addCommitInfosBuilder().setCommitIndex(500).getServerBuilder().setId(ByteString.copyFromUtf8("other"));
+
+        serial((proxy, method, arguments) -> null).appendEntries(request.build());
+
+        assertThat(missed.lastIndex()).isEqualTo(90);
     }
 
     private void heartbeatAfter(long millis, RaftGroupId group, long commitIndex) throws IOException {
