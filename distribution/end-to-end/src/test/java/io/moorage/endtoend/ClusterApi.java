@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Json;
 import io.moorage.endtoend.FaultClient.Response;
+import io.moorage.testing.Await;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,7 +62,7 @@ final class ClusterApi {
 
     /** Makes a change in a cluster without faults. Like {@code moor}, it repeats a write only if a briefly paused master asks for that. */
     Response change(String method, String path, String body) {
-        var response = Outages.AWAIT_LONG.until(
+        var response = Await.until(
                 "a master accepts " + path,
                 () -> send(method, path, body),
                 last -> last.status() != 503 || !last.body().contains("\"repeatAfterMillis\""));
