@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -70,7 +71,7 @@ final class RevocableHolds {
                 if (found.isPresent()) {
                     return start(work, found.get())
                             .map(fresh -> active.filter(hold -> own.isPresent())
-                                    .map(hold -> hold.movedTo(fresh.agents()))
+                                    .map(hold -> hold.movedTo(fresh))
                                     .orElse(fresh))
                             .or(() -> otherwise);
                 }
@@ -80,19 +81,20 @@ final class RevocableHolds {
     }
 
     /**
-     * Pauses a hold that would exceed its claimant's share, if a role that is further behind needs the room for smaller work. Any other
-     * role must wait, because the hold itself pushes the roles that overtook it below their shares.
+     * Pauses a hold that would exceed its claimant's share, if another role needs the room for smaller work. The roles whose tasks
+     * it waits for do not count, because the hold itself pushes them below their shares.
      *
      * @param unserved work below its share for which the other agents have no room
      */
     Hold yieldTo(List<Work> unserved, Hold hold, List<Waiting> line) {
         var unit = demandOf(hold, line).map(waiting -> new Work(cluster, waiting, 0).unit);
-        double ratio = shares.ratio(hold.claimant().role());
         search.ignore(hold);
         boolean yields = unit.isPresent()
                 && shares.aboveWith(hold.claimant(), unit.get())
                 && unserved.stream()
-                        .filter(work -> shares.ratio(work.role()) < ratio && !Vectors.covers(work.unit, unit.get()))
+                        .filter(work -> !work.role().equals(hold.claimant().role())
+                                && !hold.awaitedRoles().contains(work.role()))
+                        .filter(work -> !Vectors.covers(work.unit, unit.get()))
                         .anyMatch(work -> within(hold, work).isPresent());
         var next = yields ? hold.paused(now, Times.DISTRUSTED) : hold;
         search.respect(next);
@@ -119,7 +121,8 @@ final class RevocableHolds {
         var since = since(work.waiting);
         var agents = Plan.agents(found.placement().parts().keySet());
         var expiry = now.plus(Duration.between(since, now));
-        return Optional.of(new Hold(work.claimant, work.waiting.key, since, agents, now, expiry));
+        var awaited = found.victims().stream().map(LiveTask::role).collect(Collectors.toUnmodifiableSet());
+        return Optional.of(new Hold(work.claimant, work.waiting.key, since, agents, awaited, now, expiry));
     }
 
     private Optional<Hold> advance(Hold hold, Work work) {

@@ -1,6 +1,7 @@
 package io.moorage.engine.sharing;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.Role;
 import io.moorage.api.TaskKey;
 import io.moorage.engine.change.Claimant;
 import io.moorage.engine.change.LiveChange.RevocableKept.KeptAgent;
@@ -52,16 +53,18 @@ record RevocableState(
      * The agents that lend nothing until one demand fits. Without agents, it is the pause before that demand's next hold.
      *
      * @param waitingSince the start of the wait that it belongs to; a launch or a step of the clock starts another
+     * @param awaitedRoles the roles whose tasks had to finish when the agents were chosen
      */
     record Hold(
             Claimant claimant,
             DemandKey demand,
             Instant waitingSince,
             List<AgentId> agents,
+            Set<Role> awaitedRoles,
             Instant from,
             Instant until) {
-        Hold movedTo(List<AgentId> others) {
-            return new Hold(claimant, demand, waitingSince, others, from, until);
+        Hold movedTo(Hold other) {
+            return new Hold(claimant, demand, waitingSince, other.agents, other.awaitedRoles, from, until);
         }
 
         /** Pauses for as long as it has lasted, so that holds that fail idle the agents at most half of the time. */
@@ -70,7 +73,7 @@ record RevocableState(
         }
 
         Hold paused(Instant now, Duration length) {
-            return new Hold(claimant, demand, waitingSince, List.of(), now, now.plus(length));
+            return new Hold(claimant, demand, waitingSince, List.of(), Set.of(), now, now.plus(length));
         }
     }
 

@@ -251,6 +251,34 @@ class RevocableHoldsTest {
     }
 
     @Test
+    void shouldNotGiveWayToThatRoleWhileItsOwnSmallTaskRuns() {
+        enforceFairShares(1);
+        var waiting = pool.revocableTeam("b");
+        busy.submit("small", 1, 1000).revocable().running(10);
+        pool.run(1);
+        var large = large(waiting);
+        waiting.submit("later", 1, 1).revocable().running(110);
+
+        pool.run(125);
+
+        assertThat(large.starts()).hasSize(1);
+    }
+
+    @Test
+    void shouldGiveWayToANewRoleAlsoIfItsOwnRoleRunsNothing() {
+        enforceFairShares(1);
+        stream(120);
+        var large = large(pool.revocableTeam("b"));
+        pool.run(92);
+        assertThat(held(large)).isNotEmpty();
+
+        var late = pool.revocableTeam("c").submit("late", 1, 1).revocable();
+        pool.run(7);
+
+        assertThat(late.starts()).hasSize(1);
+    }
+
+    @Test
     void shouldExplainAHoldToTheWorkThatItBlocks() {
         halfCollected();
 
