@@ -1,5 +1,6 @@
 package io.moorage.engine;
 
+import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.tenancy.LaunchPolicy;
 import java.time.Duration;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param preemptAfter how long a role is starved before tasks of lower priority are ended for it; absent: none ever is
  * @param launchPolicy the limits on the tasks of each role
  * @param fairShareAfter how long a role waits below its fair share before tasks are preempted for it; absent: never
+ * @param defaults the release whose behavior applies; a master chooses it when it becomes the leader
  */
 public record EngineConfig(
         Duration agentReregisterTimeout,
@@ -26,7 +28,8 @@ public record EngineConfig(
         int decisionsKept,
         Optional<Duration> preemptAfter,
         LaunchPolicy launchPolicy,
-        Optional<Duration> fairShareAfter) {
+        Optional<Duration> fairShareAfter,
+        ClusterDefaults defaults) {
     public static final int DECISIONS_KEPT = 20;
 
     public static final Duration UNREACHABLE_AGENT_AGE = Duration.ofDays(14);
@@ -43,7 +46,8 @@ public record EngineConfig(
                 DECISIONS_KEPT,
                 Optional.empty(),
                 LaunchPolicy.NONE,
-                Optional.empty());
+                Optional.empty(),
+                ClusterDefaults.LATEST);
     }
 
     public EngineConfig with(AllocationConfig other) {
@@ -56,7 +60,8 @@ public record EngineConfig(
                 decisionsKept,
                 preemptAfter,
                 launchPolicy,
-                fairShareAfter);
+                fairShareAfter,
+                defaults);
     }
 
     /** The same, with agents that have so long to return after a takeover. */
@@ -70,7 +75,8 @@ public record EngineConfig(
                 decisionsKept,
                 preemptAfter,
                 launchPolicy,
-                fairShareAfter);
+                fairShareAfter,
+                defaults);
     }
 
     public EngineConfig preemptingAfter(Duration starved) {
@@ -83,7 +89,8 @@ public record EngineConfig(
                 decisionsKept,
                 Optional.of(starved),
                 launchPolicy,
-                fairShareAfter);
+                fairShareAfter,
+                defaults);
     }
 
     public EngineConfig enforcing(LaunchPolicy policy) {
@@ -96,7 +103,8 @@ public record EngineConfig(
                 decisionsKept,
                 preemptAfter,
                 policy,
-                fairShareAfter);
+                fairShareAfter,
+                defaults);
     }
 
     public EngineConfig sharingFairlyAfter(Duration waited) {
@@ -109,6 +117,21 @@ public record EngineConfig(
                 decisionsKept,
                 preemptAfter,
                 launchPolicy,
-                Optional.of(waited));
+                Optional.of(waited),
+                defaults);
+    }
+
+    public EngineConfig withDefaults(ClusterDefaults chosen) {
+        return new EngineConfig(
+                agentReregisterTimeout,
+                agentAwayMax,
+                unreachableAgentAge,
+                offerTimeout,
+                allocation,
+                decisionsKept,
+                preemptAfter,
+                launchPolicy,
+                fairShareAfter,
+                chosen);
     }
 }

@@ -1,5 +1,6 @@
 package io.moorage.master;
 
+import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.codec.DiskFiles;
 import io.moorage.trust.AuthorityFormat;
 import io.moorage.trust.Certificates;
@@ -28,7 +29,7 @@ import java.util.Optional;
  *   DATA/ports.json        where it listens now
  *   DATA/registry/         the log
  *   DATA/last-commit       how far the log must reach
- *   DATA/first-release     0.4 if that release used the directory before a later one did
+ *   DATA/first-release     the release that used the directory before 0.5 did, or 0.5; 0.3 stands for earlier ones too
  *   DATA/secret            signs tokens and encrypts secrets, unless a cluster has a secret of its own
  *   DATA/plugins/          the operator's zips
  *   DATA/plugins-unpacked/ ours: their content, by hash
@@ -44,7 +45,7 @@ final class DataDirectory implements AutoCloseable {
 
     private final Path dir;
     private final FileChannel pid;
-    private final boolean usedByRelease04;
+    private final ClusterDefaults firstRelease;
     private final List<HeldPort> ports = new ArrayList<>();
     private int http;
     private int registry;
@@ -54,14 +55,21 @@ final class DataDirectory implements AutoCloseable {
         this.pid = pid;
         var first = dir.resolve("first-release");
         if (!Files.exists(first)) {
-            // Release 0.4 was the first to write this file.
-            DiskFiles.replace(first, Files.exists(lastCommit()) ? "0.4\n" : "0.5\n");
+            DiskFiles.replace(first, detectRelease() + "\n");
         }
-        usedByRelease04 = Files.readString(first).strip().equals("0.4");
+        firstRelease = ClusterDefaults.parse(Files.readString(first).strip()).orElse(ClusterDefaults.LATEST);
     }
 
-    boolean wasUsedByRelease04() {
-        return usedByRelease04;
+    private String detectRelease() {
+        // Release 0.4 was the first to write this file.
+        if (Files.exists(lastCommit())) {
+            return "0.4";
+        }
+        return Files.exists(dir.resolve("ports.json")) ? "0.3" : "0.5";
+    }
+
+    ClusterDefaults firstRelease() {
+        return firstRelease;
     }
 
     static DataDirectory open(Path dir) throws IOException {

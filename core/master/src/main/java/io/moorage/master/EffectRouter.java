@@ -1,6 +1,7 @@
 package io.moorage.master;
 
 import io.moorage.api.Epoch;
+import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.engine.effect.Effect;
 import io.moorage.engine.explain.Explanation;
 import io.moorage.engine.turn.Released;
@@ -34,11 +35,10 @@ final class EffectRouter implements LoopOutlet {
     }
 
     @Override
-    public void began(Epoch epoch) {
+    public void began(Epoch epoch, ClusterDefaults defaults) {
         elected = Instant.now();
         features.replication.began(epoch, features.resources.registry().status().appliedIndex());
         features.archive.ifPresent(archive -> archive.began(epoch));
-        var defaults = features.chooseDefaults();
         features.agents.links().began(epoch, defaults);
         features.plugins.host().useDefaults(defaults);
         features.plugins.host().began(epoch, features.image.decided());

@@ -198,6 +198,7 @@ final class MasterFeatures {
                 image,
                 codec,
                 limits.engine().enforcing(config.identity().launchPolicy()),
+                this::chooseDefaults,
                 CapabilityGate.among(this::registryCapabilities),
                 this::allocators,
                 new SteadyClock(clock),
@@ -496,8 +497,8 @@ final class MasterFeatures {
     }
 
     /** Returns the defaults that the operator has chosen, or else those of the release that the cluster last ran. */
-    ClusterDefaults chooseDefaults() {
-        var last = LastRelease.of(image.decided(), resources.data().wasUsedByRelease04());
+    private ClusterDefaults chooseDefaults() {
+        var last = LastRelease.of(image.decided(), resources.data().firstRelease());
         return config.plugins()
                 .defaults()
                 .map(chosen -> last.ran04() || last.minor() == 4 ? chosen.afterRunning04() : chosen)

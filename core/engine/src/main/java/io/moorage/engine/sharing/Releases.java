@@ -14,7 +14,6 @@ import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.engine.command.Outbox;
 import io.moorage.engine.command.Result;
 import io.moorage.engine.command.View;
-import io.moorage.engine.state.LastRelease;
 import io.moorage.engine.state.LiveFramework;
 import io.moorage.engine.state.LiveTask;
 import java.time.Duration;
@@ -214,7 +213,7 @@ final class Releases {
                 && !framework.tasks().isEmpty()
                 && labels.containsKey(SharingLabels.ELASTIC)
                 && !(labels.containsKey(SharingLabels.ELASTIC_BY_DEFAULT)
-                        && !LastRelease.of(view.decided()).atLeast(3));
+                        && !view.config().defaults().atLeast(3));
     }
 
     /** Returns the tasks that their frameworks would stop. Those that are already leaving use up their workload's spare count. */

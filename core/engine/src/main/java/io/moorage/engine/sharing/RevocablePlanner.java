@@ -13,7 +13,6 @@ import io.moorage.engine.sharing.RevocableState.Claim;
 import io.moorage.engine.sharing.RevocableState.Hold;
 import io.moorage.engine.sharing.status.DemandKey;
 import io.moorage.engine.sharing.status.Remedy;
-import io.moorage.engine.state.LastRelease;
 import io.moorage.engine.state.LiveTask;
 import io.moorage.link.ToAgent;
 import java.time.Duration;
@@ -209,7 +208,7 @@ final class RevocablePlanner {
         return line.stream().anyMatch(waiting -> RevocableHolds.isOverdue(waiting, now))
                 && takesIdle(claimant)
                 && !plan.getsNoOrdinaryOffers(claimant.role())
-                && LastRelease.of(view.decided()).atLeast(5);
+                && view.config().defaults().atLeast(5);
     }
 
     private void offer(Hold hold) {

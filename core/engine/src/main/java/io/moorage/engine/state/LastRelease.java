@@ -28,15 +28,16 @@ public final class LastRelease {
     private LastRelease() {}
 
     public static ClusterDefaults of(Decided decided) {
-        return of(decided, false);
+        return of(decided, ClusterDefaults.LATEST);
     }
 
     /**
      * Returns the recorded defaults. With those of 0.3, release 0.4 leaves no trace in the registry.
      *
-     * @param dataOf04 whether release 0.4 has used this master's data directory
+     * @param ofData the release that this master's data directory comes from
      */
-    public static ClusterDefaults of(Decided decided, boolean dataOf04) {
+    public static ClusterDefaults of(Decided decided, ClusterDefaults ofData) {
+        boolean dataOf04 = ofData.minor() == 4;
         // Only since release 0.3 does the service framework publish addresses, and that release wrote no label.
         return stored(decided, SERVICE)
                 .filter(info -> info.name().equals(SERVICE_NAME))
@@ -46,7 +47,7 @@ public final class LastRelease {
                         .flatMap(plugin -> stored(decided, plugin).stream())
                         .map(info -> labelled(info, dataOf04))
                         .findFirst())
-                .orElse(dataOf04 ? new ClusterDefaults(4, false) : ClusterDefaults.LATEST);
+                .orElse(ofData);
     }
 
     private static Optional<FrameworkInfo> stored(Decided decided, PluginId plugin) {

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.api.AgentId;
 import io.moorage.api.OfferTerms;
 import io.moorage.api.Resources;
+import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.engine.EngineConfig;
 import io.moorage.engine.explain.Question;
 import io.moorage.engine.scene.FakeAgent;
-import io.moorage.engine.scene.FakeFramework;
 import io.moorage.engine.scene.Pool;
 import io.moorage.engine.scene.Team;
 import io.moorage.engine.sharing.status.Remedy;
@@ -67,14 +67,12 @@ class RevocableHoldsTest {
 
     @Test
     void shouldHoldNothingWithEarlierDefaults() {
-        new FakeFramework(pool.scene(), "batch")
-                .in("c")
-                .labelled("moorage.defaults", "0.4")
-                .subscribe()
-                .stop();
+        pool = new Pool(0, EngineConfig.DEFAULT.withDefaults(new ClusterDefaults(4, false)));
+        pool.addLending(AGENT);
+        busy = pool.revocableTeam("a");
         stream(20);
 
-        assertNeverHeld(large(other));
+        assertNeverHeld(large(pool.revocableTeam("b")));
     }
 
     @Test

@@ -3,12 +3,15 @@ package io.moorage.engine.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.scheduler.ClusterDefaults;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LastReleaseTest {
-    @Test
-    void shouldKeepTheDefaultsOf04InAClusterThatRanNoBundledFramework() {
-        assertThat(LastRelease.of(Decided.EMPTY, true).text()).isEqualTo("0.4");
-        assertThat(LastRelease.of(Decided.EMPTY, false)).isEqualTo(ClusterDefaults.LATEST);
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4, 5})
+    void shouldKeepTheDefaultsOfItsDataInAClusterThatRanNoBundledFramework(int minor) {
+        var ofData = new ClusterDefaults(minor, false);
+
+        assertThat(LastRelease.of(Decided.EMPTY, ofData)).isEqualTo(ofData);
     }
 }

@@ -78,7 +78,7 @@ public final class ReplayCluster {
         leadership = new Leadership(
                 EPOCH,
                 Decided.EMPTY,
-                config,
+                config.withDefaults(defaults),
                 new Allocators(spare, outside),
                 new DiscardingCodec(),
                 command -> appending = true,

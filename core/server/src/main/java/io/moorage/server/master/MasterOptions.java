@@ -282,7 +282,8 @@ public final class MasterOptions {
                         Math.clamp(decisionsKept, 0, 1_000),
                         preemptAfter.map(said -> HostVerb.seconds("--preempt-after", said)),
                         LaunchPolicy.NONE,
-                        fairShareAfter.map(seconds -> HostVerb.seconds("--fair-share-after", seconds))),
+                        fairShareAfter.map(seconds -> HostVerb.seconds("--fair-share-after", seconds)),
+                        ClusterDefaults.LATEST),
                 new AgentLinkConfig(
                         patience.pingTimeout(),
                         patience.pingsMissedMax(),
