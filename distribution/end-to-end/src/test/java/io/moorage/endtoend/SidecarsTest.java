@@ -70,6 +70,8 @@ class SidecarsTest {
         team.output(inVolume.formatted("touch crash"));
 
         team.await(inVolume.formatted("xargs <starts"), "helper prepare app helper");
-        assertThat(team.output(inVolume.formatted("grep -c . starts"))).isEqualToIgnoringWhitespace("4");
+        assertThat(team.output(inVolume.formatted("cat starts") + " 2>/dev/null")
+                        .lines())
+                .containsExactly("helper", "prepare", "app", "helper");
     }
 }
