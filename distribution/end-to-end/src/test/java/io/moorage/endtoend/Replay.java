@@ -62,6 +62,7 @@ final class Replay implements AutoCloseable {
     private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
 
     private final Map<Exchange, ReplayedStream> streams = new LinkedHashMap<>();
+    private int reconciledOperations;
 
     Replay(ReplayedCluster cluster, Differences differences) {
         this.cluster = cluster;
@@ -112,7 +113,21 @@ final class Replay implements AutoCloseable {
                 });
             }
             exchange(exchange);
+            if (body.contains("\"type\":\"RECONCILE_OPERATIONS\"")) {
+                awaitReconciliation(Recording.json(body));
+            }
         }
+    }
+
+    /** A 202 only means that a call is queued. The answer on the stream shows that the earlier calls have taken effect. */
+    private void awaitReconciliation(JsonNode call) {
+        var stream = List.copyOf(streams.values()).getLast();
+        reconciledOperations += call.at("/reconcile_operations/operations").size();
+        stream.await(() -> Optional.of(stream.events().stream()
+                        .map(event -> event.at("/update_operation_status/status/message"))
+                        .filter(message -> message.asText().startsWith("Reconciliation"))
+                        .count())
+                .filter(answers -> answers >= reconciledOperations));
     }
 
     /** Lets a stream that a failover closes receive its recorded updates first. */
