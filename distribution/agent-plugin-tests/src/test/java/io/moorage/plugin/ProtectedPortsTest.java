@@ -89,6 +89,23 @@ class ProtectedPortsTest {
         }
     }
 
+    /** Docker translates the source of a connection that the host opens from the address of its bridge. */
+    @Test
+    void shouldAdmitOnlyTheOwnerFromATranslatedAddress() throws Exception {
+        var bridge = "203.0.113.1";
+        cluster.run(List.of("ip", "address", "add", bridge, "dev", "lo"));
+        cluster.run(List.of("nft", """
+                add table ip translation
+                add chain ip translation leaving { type nat hook postrouting priority 100; }
+                add rule ip translation leaving ip saddr %s snat to %s""".formatted(bridge, AGENT_IP)));
+
+        for (var port : ports.subList(0, 4)) {
+            assertThat(List.of(connects(OWNER, bridge, port), connects(OTHER, bridge, port)))
+                    .as("the owner and another user at port %s", port)
+                    .containsExactly(true, false);
+        }
+    }
+
     @Test
     void shouldHoldWhenAFullQueueMakesTheKernelSendSynCookies() throws Exception {
         assertThat(connections(OTHER, AGENT_IP, AGENT_IP, ports.get(1), 100)).isZero();

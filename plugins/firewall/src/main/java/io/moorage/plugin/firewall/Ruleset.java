@@ -68,7 +68,8 @@ record Ruleset(String table, long lowestPort, Ranges ephemeral) {
         // Every packet passes each hook, so there are only those that have work to do.
         if (!owners.isEmpty()) {
             script.rule("input", SYN + " jump request");
-            script.rule("output", SYN_ACK + " jump reply");
+            // Before address translation, a reply has the addresses that were recorded for its request.
+            script.rule("local", SYN_ACK + " jump reply");
         }
         if (!services) {
             script.rule("output", "%s tcp ackseq 0 tcp dport >= %d jump tag".formatted(SYN, lowestPort));
