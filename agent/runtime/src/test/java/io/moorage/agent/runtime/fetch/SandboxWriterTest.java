@@ -8,6 +8,7 @@ import io.moorage.api.Resources;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.RandomAccessFile;
 import java.io.SequenceInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,19 +53,25 @@ class SandboxWriterTest {
             throws Exception {
         var work = Files.createDirectories(sandbox.resolve("work"));
         shell(work, "head -c 2M /dev/urandom >../big && mkfifo " + name);
-        // The archive is a pipe that stays open, so only the limit ends the extraction.
+        var archive = work.resolve(name);
         var content = name.equals("big.gz") ? "cat ../big" : "tar -cf - -C .. big";
-        var feed = "{ %s | %s | head -c 1900k; cat; } >%s".formatted(content, filter, name);
-        var feeder =
-                new ProcessBuilder("sh", "-c", feed).directory(work.toFile()).start();
+        var feed = "%s | %s | head -c 1900k".formatted(content, filter);
         var big = work.resolve("big").toFile();
         var limit = new ExtractionLimit(() -> 1_200_000 - big.length(), Resources.NONE);
 
-        assertThatThrownBy(() -> new SandboxWriter(work, Optional.empty()).unpack(work.resolve(name), limit))
-                .hasMessageContaining("expands to more than 1 MiB");
+        // The pipe has a writer from the start, so only the limit ends the extraction. gzip does not wait for one.
+        var writer = new RandomAccessFile(archive.toFile(), "rw");
+        try (writer) {
+            new ProcessBuilder("sh", "-c", feed)
+                    .directory(work.toFile())
+                    .redirectOutput(archive.toFile())
+                    .start();
+
+            assertThatThrownBy(() -> new SandboxWriter(work, Optional.empty()).unpack(archive, limit))
+                    .hasMessageContaining("expands to more than 1 MiB");
+        }
 
         assertThat(work.toFile().list()).containsExactly(name);
-        feeder.getOutputStream().close();
     }
 
     @ParameterizedTest
