@@ -81,7 +81,9 @@ class FirewallTest extends IsolatorContract {
         rules.enabled = false;
         var first = (PortFilter) start();
         first.follow(rules);
-        first.prepare(task);
+        var confirmed = task.unchanged().withVariable("MOORAGE_PORTS_PROTECTED", "true");
+        assertThat(first.prepare(task))
+                .isEqualTo(guarded ? confirmed.withVariable("MOORAGE_FIXED_PORTS_PROTECTED", "true") : confirmed);
         assertThat(kernel.contains("tcp sport { 1-7999, 8001-65535 }")).isEqualTo(guarded);
         var before = kernel;
         first.close();

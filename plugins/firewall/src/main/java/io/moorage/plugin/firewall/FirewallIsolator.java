@@ -42,6 +42,9 @@ public final class FirewallIsolator implements PortFilter, Configurable {
     /** Set in a task whose ports are protected. An agent without this plugin ignores the request, so a task checks it. */
     static final String CONFIRMATION = "MOORAGE_PORTS_PROTECTED";
 
+    /** Set in a task whose fixed ports are protected too, so that it can choose ports that other hosts reach. */
+    private static final String FIXED_PORTS_CONFIRMATION = "MOORAGE_FIXED_PORTS_PROTECTED";
+
     private static final System.Logger LOG = System.getLogger(FirewallIsolator.class.getName());
     private static final Setting<Long> LOWEST_PORT = Setting.integer(
                     "lowest-port", "the lowest port that any agent can protect", 1, 65_535)
@@ -237,12 +240,17 @@ public final class FirewallIsolator implements PortFilter, Configurable {
                 return isolation;
             }
             return obstacle.map(FirewallIsolator::refusal)
-                    .orElseGet(() -> protection.isEmpty() ? isolation : isolation.withVariable(CONFIRMATION, "true"));
+                    .orElseGet(() -> protection.isEmpty() ? isolation : confirmed(isolation, fixedPorts));
         } catch (IllegalArgumentException e) {
             return refusal(String.valueOf(e.getMessage()));
         } catch (IOException e) {
             return new Preparation.Refused("Cannot record the task's user: %s.".formatted(e));
         }
+    }
+
+    private static Preparation confirmed(Preparation.Isolation isolation, boolean fixedPorts) {
+        var confirmed = isolation.withVariable(CONFIRMATION, "true");
+        return fixedPorts ? confirmed.withVariable(FIXED_PORTS_CONFIRMATION, "true") : confirmed;
     }
 
     private Optional<String> add(ContainerConfig config, Ruleset.Task task, boolean bridged) throws IOException {
