@@ -39,6 +39,9 @@ public final class LibraryLogFilter extends TurboFilter {
             new Rule("org.apache.ratis.", "UNAVAILABLE|DEADLINE_EXCEEDED|CANCELLED|^Timed out gracefully", Level.INFO),
             // Adds a stack trace after 5 s. A shorter delay is common on a busy host.
             new Rule("io.vertx.core.impl.BlockedThreadChecker", "^(?!.*Thread blocked)", Level.INFO),
+            // Repeats the failure of an unfinished request, such as a tunnel. The request's caller gets that failure
+            // too.
+            new Rule("io.vertx.core.http.impl.HttpClientRequestImpl", "", Level.DEBUG),
             new Rule("io.vertx.core.net.", LOST_CONNECTION, Level.INFO),
             new Rule("io.vertx.core.http.", LOST_CONNECTION, Level.INFO),
             new Rule("io.vertx.", "^Unhandled exception.*(" + LOST_CONNECTION + ")", Level.INFO),
