@@ -7,7 +7,7 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 class Handler(BaseHTTPRequestHandler):
     def do_POST(self):
         for alert in json.loads(self.rfile.read(int(self.headers["Content-Length"])))["alerts"]:
-            print(alert["event"], alert["type"], alert["title"], "-", alert["message"], flush=True)
+            print("{event} {type} {title} - {message}\t{id}".format_map(alert), flush=True)
         self.send_response_only(204)
         self.end_headers()
 

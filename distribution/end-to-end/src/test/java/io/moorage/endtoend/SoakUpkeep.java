@@ -6,7 +6,9 @@ import io.moorage.testing.MoorProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 
@@ -81,26 +83,28 @@ final class SoakUpkeep implements SoakActivity {
         assertThat(storedBackups()).hasSizeLessThanOrEqualTo(BACKUPS_KEPT + 1);
         Outages.AWAIT_LONG
                 .reporting(webhook::output)
-                .until("every alert has ended", () -> alerts("started") == alerts("ended"));
+                .untilAsserted(
+                        "every alert has ended",
+                        () -> assertThat(latestAlerts()).allMatch(line -> line.startsWith("ended ")));
     }
 
     private List<String> storedBackups() {
         return cluster.operator().output("ls %s/*".formatted(backups)).lines().toList();
     }
 
-    /** Counts the alerts by their titles, because a message can be repeated. */
-    private long alerts(String event) {
-        return webhook.output()
+    /** Returns the last line for each ID, because a message can be repeated and an escalation changes the title. */
+    private Collection<String> latestAlerts() {
+        var latest = new LinkedHashMap<String, String>();
+        webhook.output()
                 .lines()
-                .filter(line -> line.startsWith(event + " "))
-                .map(line -> line.split(" - ", -1)[0])
-                .distinct()
-                .count();
+                .filter(line -> line.contains("\t"))
+                .forEach(line -> latest.put(line.substring(line.lastIndexOf('\t')), line));
+        return latest.values();
     }
 
     @Override
     public String summary() {
         return "%d backups, %d requests with a renewed token, and %d kinds of alerts"
-                .formatted(seenBackups.size(), log.runs().size(), alerts("ended"));
+                .formatted(seenBackups.size(), log.runs().size(), latestAlerts().size());
     }
 }

@@ -105,7 +105,7 @@ final class YearSite {
         return directory.resolve("store");
     }
 
-    /** Returns {@code EVENT TYPE TITLE - MESSAGE} for each alert that the webhook has received. */
+    /** Returns {@code EVENT TYPE TITLE - MESSAGE}, a tab and the ID for each alert that the webhook has received. */
     List<String> alerts() {
         return webhook.output().lines().toList();
     }
