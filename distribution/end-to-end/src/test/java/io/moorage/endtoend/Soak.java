@@ -138,6 +138,11 @@ final class Soak {
         cluster.assertCleanLogs();
     }
 
+    void verifyAtEnd() throws Exception {
+        activities.forEach(SoakActivity::verifyAtEnd);
+        verify(SoakFault.Damage.NONE);
+    }
+
     private void verifyTogether(List<SoakActivity> group, SoakFault.Damage damage) throws Exception {
         long start = System.nanoTime();
         var unchecked = new HashSet<>(group);

@@ -17,6 +17,9 @@ interface SoakActivity {
     /** Runs after each fault is repaired, while steps continue. Waits for progress, and fails on a broken promise. */
     void verify(SoakFault.Damage damage) throws IOException;
 
+    /** Runs once after the last fault, for a promise that takes too long to check after each. */
+    default void verifyAtEnd() {}
+
     /** Returns the amount of work that was checked. */
     String summary();
 }

@@ -47,7 +47,7 @@ class SoakTest {
                     .as("measures that keep growing")
                     .isEmpty();
         }
-        soak.verify(SoakFault.Damage.NONE);
+        soak.verifyAtEnd();
     }
 
     private static List<SoakFault> faults() {

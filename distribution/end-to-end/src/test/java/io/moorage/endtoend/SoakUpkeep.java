@@ -8,14 +8,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Checks what the cluster does unattended: it writes backups, renews a task's token, and ends each alert that it has started. */
 final class SoakUpkeep implements SoakActivity {
     private static final int BACKUPS_KEPT = 3;
     private static final int WEBHOOK_PORT = 9001;
+
+    /** An alert that keeps returning stays open for up to 128 times {@code --alert-after}, which is 512 seconds here. */
+    private static final Duration LAST_ALERT_TIMEOUT = Duration.ofMinutes(10);
 
     /** The lifetimes are so short that each thing is renewed many times. */
     static final String MASTER_FLAGS =
@@ -83,28 +86,41 @@ final class SoakUpkeep implements SoakActivity {
         assertThat(storedBackups()).hasSizeLessThanOrEqualTo(BACKUPS_KEPT + 1);
         Outages.AWAIT_LONG
                 .reporting(webhook::output)
-                .untilAsserted(
-                        "every alert has ended",
-                        () -> assertThat(latestAlerts()).allMatch(line -> line.startsWith("ended ")));
+                .until(
+                        "every alert has ended at least once",
+                        () -> eventsOfAlerts().stream().allMatch(events -> events.contains("ended")));
+    }
+
+    @Override
+    public void verifyAtEnd() {
+        Outages.AWAIT_LONG
+                .atMost(LAST_ALERT_TIMEOUT)
+                .reporting(webhook::output)
+                .until(
+                        "no alert is open",
+                        () -> eventsOfAlerts().stream()
+                                .allMatch(events -> events.getLast().equals("ended")));
     }
 
     private List<String> storedBackups() {
         return cluster.operator().output("ls %s/*".formatted(backups)).lines().toList();
     }
 
-    /** Returns the last line for each ID, because a message can be repeated and an escalation changes the title. */
-    private Collection<String> latestAlerts() {
-        var latest = new LinkedHashMap<String, String>();
-        webhook.output()
+    /** Returns each alert's events in order. It groups them by ID, because an escalation changes the title. */
+    private Collection<List<String>> eventsOfAlerts() {
+        return webhook.output()
                 .lines()
                 .filter(line -> line.contains("\t"))
-                .forEach(line -> latest.put(line.substring(line.lastIndexOf('\t')), line));
-        return latest.values();
+                .collect(Collectors.groupingBy(
+                        line -> line.substring(line.lastIndexOf('\t')),
+                        Collectors.mapping(line -> line.substring(0, line.indexOf(' ')), Collectors.toList())))
+                .values();
     }
 
     @Override
     public String summary() {
         return "%d backups, %d requests with a renewed token, and %d kinds of alerts"
-                .formatted(seenBackups.size(), log.runs().size(), latestAlerts().size());
+                .formatted(
+                        seenBackups.size(), log.runs().size(), eventsOfAlerts().size());
     }
 }
