@@ -121,6 +121,16 @@ select_tags() {
   [ -z "$full" ] || options+=(-Dmoorage.test.full=true -Dmoorage.test.jit=)
 }
 
+# Prints how many classes of a module run at once. Each class of the soak needs the whole machine.
+fork_count() {
+  local pattern names=$1
+  [ -n "$full$names" ] || { echo 2 && return; }
+  while IFS= read -r pattern; do
+    [ -z "$(selected_files_with_tag soak)" ] || { echo 1 && return; }
+  done <<<"${names//,/$'\n'}"
+  echo 2
+}
+
 run_tests() {
   local setup=yes tier='' full='' rerun='' status_only='' seeds='' suites='' suite='' module='' pattern=''
   local options=(-Dmoorage.skipAnalysis) code=0 left_out='' reasons='' skipped
@@ -144,7 +154,7 @@ run_tests() {
   fi
   select_tags
   # Quick tests keep the CPUs busy, and a second JVM for a module would only load and compile the same code again.
-  if [ "$tier" = quick ]; then options+=(-T3); else options+=(-T2 -DforkCount=2); fi
+  if [ "$tier" = quick ]; then options+=(-T3); else options+=(-T2 "-DforkCount=$(fork_count "$pattern")"); fi
   options+=(-pl "${module// /,}" -am package)
   rm -rf "$root"/*/*/target/surefire-reports
   say "moor: running Maven with the JDK in $java_home (log: .build/test.log)."

@@ -41,6 +41,29 @@ class TestCommandTest {
         assertThat(underCi.errors()).contains("no test may be skipped", "tagged \"docker\"");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            test cli --full                 | 1
+            test cli FirstTest,SoakTest     | 1
+            test cli Soak*                  | 1
+            test cli FirstTest,SecondTest   | 2
+            test cli                        | 2
+            """)
+    void shouldRunNoOtherClassBesideASoak(String command, int forks) throws Exception {
+        // given
+        var moor = MoorFolder.checkout(folder);
+        moor.jdk("98.0.1");
+        moor.write("core/cli/src/test/java/FirstTest.java", "class FirstTest {}\n");
+        moor.write("core/cli/src/test/java/SecondTest.java", "class SecondTest {}\n");
+        moor.write("core/cli/src/test/java/SoakTest.java", "@Tag(\"full\") @Tag(\"soak\") class SoakTest {}\n");
+
+        // when
+        moor.run(NOTHING, command.split(" ", -1));
+
+        // then
+        assertThat(moor.callsOfMaven()).singleElement().asString().contains("-DforkCount=" + forks + " ");
+    }
+
     @Test
     void shouldSayWhichTestsSkippedThemselvesAndWhy() throws Exception {
         // given
