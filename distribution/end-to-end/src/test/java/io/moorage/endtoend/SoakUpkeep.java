@@ -30,6 +30,7 @@ final class SoakUpkeep implements SoakActivity {
     private final RunLog log;
     private final Set<String> seenBackups = new HashSet<>();
     private MoorProcess webhook;
+    private boolean expectsAlert;
 
     SoakUpkeep(MultiHostCluster cluster, Path store, RunLog log) {
         this.cluster = cluster;
@@ -75,6 +76,8 @@ final class SoakUpkeep implements SoakActivity {
 
     @Override
     public void verify(SoakFault.Damage damage) {
+        // Only a killed host costs both tasks and requests. A drain needs no alert.
+        expectsAlert |= !damage.hosts().isEmpty() && damage.requests();
         int before = log.runs().size();
         FaultCluster.await(
                 "the task's token is accepted",
@@ -93,6 +96,9 @@ final class SoakUpkeep implements SoakActivity {
 
     @Override
     public void verifyAtEnd() {
+        if (expectsAlert) {
+            assertThat(eventsOfAlerts()).as("alerts after a host was killed").isNotEmpty();
+        }
         Outages.AWAIT_LONG
                 .atMost(LAST_ALERT_TIMEOUT)
                 .reporting(webhook::output)
