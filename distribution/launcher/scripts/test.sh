@@ -121,7 +121,7 @@ select_tags() {
   [ -z "$full" ] || options+=(-Dmoorage.test.full=true -Dmoorage.test.jit=)
 }
 
-# Prints how many classes of a module run at once. Each class of the soak needs the whole machine.
+# Prints how many classes of a module run at once. Each class of the soak needs the whole machine, and a wildcard may select one.
 fork_count() {
   local pattern names=$1
   [ -n "$full$names" ] || { echo 2 && return; }

@@ -10,9 +10,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.Executors;
@@ -37,6 +39,7 @@ final class Soak {
     private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(64);
 
     private final List<Future<?>> churn = new ArrayList<>();
+    private final Set<SoakFault> injected = EnumSet.noneOf(SoakFault.class);
     private final Instant created = Instant.now();
     private List<SoakActivity> activities = List.of();
 
@@ -112,6 +115,7 @@ final class Soak {
         long term = cluster.awaitWhole();
         System.out.printf("%s %s in term %d%n", Instant.now(), fault, term);
 
+        injected.add(fault);
         var leader = cluster.api().leader();
         var damage = fault.inject(
                 cluster.hosts(),
@@ -139,8 +143,10 @@ final class Soak {
     }
 
     void verifyAtEnd() throws Exception {
-        activities.forEach(SoakActivity::verifyAtEnd);
         verify(SoakFault.Damage.NONE);
+        activities.forEach(activity -> activity.verifyAtEnd(injected));
+        rethrowFailedStep();
+        cluster.assertCleanLogs();
     }
 
     private void verifyTogether(List<SoakActivity> group, SoakFault.Damage damage) throws Exception {

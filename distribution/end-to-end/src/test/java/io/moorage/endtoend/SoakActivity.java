@@ -2,6 +2,7 @@ package io.moorage.endtoend;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Set;
 
 /** One kind of churn in {@link SoakTest}, with the promises that it checks. A new feature adds an implementation. */
 interface SoakActivity {
@@ -18,7 +19,7 @@ interface SoakActivity {
     void verify(SoakFault.Damage damage) throws IOException;
 
     /** Runs once after the last fault, for a promise that takes too long to check after each. */
-    default void verifyAtEnd() {}
+    default void verifyAtEnd(Set<SoakFault> injected) {}
 
     /** Returns the amount of work that was checked. */
     String summary();

@@ -17,8 +17,8 @@ final class SoakUpkeep implements SoakActivity {
     private static final int BACKUPS_KEPT = 3;
     private static final int WEBHOOK_PORT = 9001;
 
-    /** An alert that keeps returning stays open for up to 128 times {@code --alert-after}, which is 512 seconds here. */
-    private static final Duration LAST_ALERT_TIMEOUT = Duration.ofMinutes(10);
+    /** An alert that keeps returning stays open for up to 128 times {@code --alert-after}: 512 seconds here, and longer under load. */
+    private static final Duration LAST_ALERT_TIMEOUT = Duration.ofMinutes(15);
 
     /** The lifetimes are so short that each thing is renewed many times. */
     static final String MASTER_FLAGS =
@@ -30,7 +30,6 @@ final class SoakUpkeep implements SoakActivity {
     private final RunLog log;
     private final Set<String> seenBackups = new HashSet<>();
     private MoorProcess webhook;
-    private boolean expectsAlert;
 
     SoakUpkeep(MultiHostCluster cluster, Path store, RunLog log) {
         this.cluster = cluster;
@@ -76,8 +75,6 @@ final class SoakUpkeep implements SoakActivity {
 
     @Override
     public void verify(SoakFault.Damage damage) {
-        // Only a killed host costs both tasks and requests. A drain needs no alert.
-        expectsAlert |= !damage.hosts().isEmpty() && damage.requests();
         int before = log.runs().size();
         FaultCluster.await(
                 "the task's token is accepted",
@@ -95,9 +92,11 @@ final class SoakUpkeep implements SoakActivity {
     }
 
     @Override
-    public void verifyAtEnd() {
-        if (expectsAlert) {
-            assertThat(eventsOfAlerts()).as("alerts after a host was killed").isNotEmpty();
+    public void verifyAtEnd(Set<SoakFault> injected) {
+        if (injected.contains(SoakFault.KILL_STANDBY)) {
+            assertThat(webhook.output().lines())
+                    .as("alerts after a standby was killed")
+                    .anyMatch(line -> line.startsWith("started master "));
         }
         Outages.AWAIT_LONG
                 .atMost(LAST_ALERT_TIMEOUT)
@@ -125,7 +124,7 @@ final class SoakUpkeep implements SoakActivity {
 
     @Override
     public String summary() {
-        return "%d backups, %d requests with a renewed token, and %d kinds of alerts"
+        return "%d backups, %d requests with a renewed token, and %d distinct alerts"
                 .formatted(
                         seenBackups.size(), log.runs().size(), eventsOfAlerts().size());
     }
