@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * @param plugins the state of the agent's plugins
  * @param units the resources that plugins divide into units, by name; since 0.3
  */
-@Experimental(since = "0.1")
+@Experimental
 public record AgentInfo(
         String hostname,
         String ip,
@@ -139,20 +139,12 @@ public record AgentInfo(
                 && missingRuntimes().equals(other.missingRuntimes());
     }
 
-    /**
-     * Returns whether a plugin of the agent is a {@code PortFilter}, healthy or not.
-     *
-     * @since 0.4
-     */
+    /** Returns whether a plugin of the agent is a {@code PortFilter}, healthy or not. */
     public boolean hasPortFilter() {
         return portFilters().findAny().isPresent();
     }
 
-    /**
-     * Returns whether the agent can enforce the protection of services.
-     *
-     * @since 0.4
-     */
+    /** Returns whether the agent can enforce the protection of services. */
     public boolean filtersPorts() {
         return portFilters()
                 .anyMatch(plugin -> plugin.loaded() && plugin.reason().isEmpty());
@@ -180,11 +172,7 @@ public record AgentInfo(
                 hostname, ip, port, resources, attributes, version, domain, capabilities, runtimes, others, units);
     }
 
-    /**
-     * Returns a copy with the given units.
-     *
-     * @since 0.3
-     */
+    /** Returns a copy with the given units. */
     public AgentInfo withUnits(SortedMap<String, UnitLayout> others) {
         return new AgentInfo(
                 hostname, ip, port, resources, attributes, version, domain, capabilities, runtimes, plugins, others);

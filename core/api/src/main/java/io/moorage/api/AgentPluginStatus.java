@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
  * @param loaded false if the plugin failed, in which case the agent starts no tasks
  * @param reason why the plugin failed or is unhealthy; otherwise empty
  */
-@Experimental(since = "0.2")
+@Experimental
 public record AgentPluginStatus(
         String id, String version, String sha256, String provides, boolean loaded, String reason) {
     public static final int TEXT_LENGTH_MAX = 1024;

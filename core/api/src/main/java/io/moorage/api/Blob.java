@@ -3,12 +3,8 @@ package io.moorage.api;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/**
- * An immutable byte sequence, compared by content. Arrays are copied on input and output.
- *
- * @since 0.1
- */
-@Stable(since = "0.5")
+/** An immutable byte sequence, compared by content. Arrays are copied on input and output. */
+@Stable
 public final class Blob {
     public static final Blob EMPTY = new Blob(new byte[0]);
 

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param failureThreshold see {@link #withFailureThreshold}; since 0.5
  * @param startInterval see {@link #withStartInterval}; since 0.5
  */
-@Experimental(since = "0.1")
+@Experimental
 public record CheckInfo(
         HealthCheck.Probe probe,
         Duration delay,
@@ -38,7 +38,7 @@ public record CheckInfo(
      *
      * @param passingStatuses the HTTP statuses that pass; empty for 200 to 399
      */
-    @Experimental(since = "0.5")
+    @Experimental
     @Compatible("Only in a field that an older agent ignores.")
     public record FailureThreshold(int failures, List<Integer> passingStatuses) {
         public FailureThreshold {
@@ -71,18 +71,12 @@ public record CheckInfo(
     /**
      * Returns a copy that probes more often until its first pass. At most one failure per interval is reported. A probe of a
      * mapped port passes only if the container listens on it.
-     *
-     * @since 0.5
      */
     public CheckInfo withQuickStart() {
         return new CheckInfo(probe, delay, interval, timeout, reportBodyUntil, true, failureThreshold, startInterval);
     }
 
-    /**
-     * Returns a copy with a quick start and the pause of {@link HealthCheck#withStartInterval}.
-     *
-     * @since 0.5
-     */
+    /** Returns a copy with a quick start and the pause of {@link HealthCheck#withStartInterval}. */
     public CheckInfo withStartInterval(Duration pause) {
         return new CheckInfo(
                 probe, delay, interval, timeout, reportBodyUntil, true, failureThreshold, Optional.of(pause));
@@ -92,7 +86,6 @@ public record CheckInfo(
      * Returns a copy that, after a pass, reports a failing result only after this many failures in a row.
      *
      * @param passingStatuses the HTTP statuses that pass; empty for 200 to 399
-     * @since 0.5
      */
     public CheckInfo withFailureThreshold(int failures, List<Integer> passingStatuses) {
         if (failures < 1) {

@@ -8,7 +8,7 @@ import java.util.Optional;
  * The latest result of a task's check. The value is empty until the first result, and when the check can no longer
  * produce one.
  */
-@Experimental(since = "0.1")
+@Experimental
 public sealed interface CheckStatus {
     /** The exit code of a command check. */
     @TypeName("Command")

@@ -1,7 +1,7 @@
 package io.moorage.api;
 
 /** The ID of a cluster: a UUID generated with its registry. Restoring a backup generates a new ID. */
-@Experimental(since = "0.1")
+@Experimental
 public record ClusterId(String value) implements Id {
     public ClusterId {
         Ids.check("ClusterId", value);

@@ -15,9 +15,8 @@ import java.util.TreeMap;
  * @param environment the complete environment, except for the variables that the agent adds to every task
  * @param uris the files to fetch into the sandbox before the command starts; ignored for checks
  * @param user the host user to run as, or empty for the agent's user
- * @since 0.1
  */
-@Stable(since = "0.5")
+@Stable
 public record CommandInfo(
         boolean shell,
         String value,

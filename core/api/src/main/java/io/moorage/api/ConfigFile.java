@@ -15,9 +15,8 @@ import java.util.TreeMap;
  * @param secrets the secrets that the template inserts, by alias
  * @param services the services whose addresses the template inserts, so that the master need not parse it
  * @param onChange what happens to the task after a rewrite
- * @since 0.3
  */
-@Experimental(since = "0.3")
+@Experimental
 public record ConfigFile(
         String text,
         boolean template,

@@ -10,12 +10,11 @@ import java.util.stream.Stream;
 /**
  * The rules for a task's configuration files. Each method returns an error message.
  *
- * @since 0.3
  * @deprecated Only Moorage and its bundled frameworks need this type. Use {@code TaskFields.read}, which reads and
  *     validates the fields of a task.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.3")
+@Deprecated
+@Experimental
 public final class ConfigFileRules {
     private static final int SERVICES_MAX = 64;
     static final int SIGNAL_MAX = 64;

@@ -14,9 +14,8 @@ import java.util.Optional;
  * @param imageUser present for a tenant's confined container that runs as a user of its image, which may be root: that
  *     user's name or IDs, or an empty string for the image's default. The parameter {@code user} then holds the role's
  *     user, which stands for the tenant on the host. The container must have its own network. Since 0.5.
- * @since 0.1
  */
-@Stable(since = "0.5")
+@Stable
 public record ContainerInfo(
         String image,
         Network network,
@@ -129,11 +128,7 @@ public record ContainerInfo(
                 imageUser);
     }
 
-    /**
-     * Returns a copy with the given Docker parameters.
-     *
-     * @since 0.3
-     */
+    /** Returns a copy with the given Docker parameters. */
     public ContainerInfo withParameters(List<Parameter> others) {
         return new ContainerInfo(
                 image,
@@ -148,11 +143,7 @@ public record ContainerInfo(
                 imageUser);
     }
 
-    /**
-     * Returns a copy with the given {@link #imageUser}.
-     *
-     * @since 0.5
-     */
+    /** Returns a copy with the given {@link #imageUser}. */
     public ContainerInfo withImageUser(Optional<String> other) {
         return new ContainerInfo(
                 image,
@@ -167,11 +158,7 @@ public record ContainerInfo(
                 other);
     }
 
-    /**
-     * Returns a copy with another image.
-     *
-     * @since 0.5
-     */
+    /** Returns a copy with another image. */
     public ContainerInfo withImage(String other) {
         return new ContainerInfo(
                 other,
@@ -225,8 +212,6 @@ public record ContainerInfo(
         /**
          * Returns whether this mounts the whole persistent volume that has the given name in the task's sandbox. The
          * agent then mounts that volume without resolving {@code hostPath}, so the mount gives no access to the host.
-         *
-         * @since 0.3
          */
         public boolean mountsPersistent(String name) {
             return hostPath.equals(name)

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param restarts present once a sidecar that {@linkplain TaskInfo#restartsAlone restarts alone} has exited; since 0.5
  * @param start only in the update that reports the start, and only if it is not empty; since 0.6
  */
-@Experimental(since = "0.1")
+@Experimental
 public record ContainerStatus(
         ContainerId containerId,
         String ip,
@@ -36,7 +36,7 @@ public record ContainerStatus(
      * @param waiting whether it is not running now
      * @param cause of the latest exit
      */
-    @Experimental(since = "0.5")
+    @Experimental
     @Compatible("Only in a field that an older peer ignores.")
     public record Restarts(int count, boolean waiting, String cause) {}
 

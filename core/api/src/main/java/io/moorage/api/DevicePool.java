@@ -13,9 +13,8 @@ import java.util.Set;
  * @param idle for {@link UnitPolicy#SHARED}, the number of units that no regular task uses
  * @param lent the number of those that revocable tasks use
  * @param devices the units that tasks share, or all devices for {@link UnitPolicy#ONE_DEVICE}
- * @since 0.3
  */
-@Experimental(since = "0.3")
+@Experimental
 public record DevicePool(UnitPolicy policy, int idle, int lent, List<Room> devices) {
     /** One whole unit. */
     public static final long UNIT = 1000;

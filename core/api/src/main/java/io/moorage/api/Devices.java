@@ -15,9 +15,8 @@ import java.util.TreeMap;
  * half-free GPUs are not one GPU. The master chooses devices in launch order, so {@link #after} predicts its choice.
  *
  * @param pools the resources that have units, by name
- * @since 0.3
  */
-@Experimental(since = "0.3")
+@Experimental
 public record Devices(SortedMap<String, DevicePool> pools) {
     public static final Devices NONE = new Devices(new TreeMap<>());
 

@@ -11,7 +11,7 @@ import java.util.SortedMap;
  * @param visibility the scope in which the task should be discoverable
  * @param name the name under which clients look up the task
  */
-@Experimental(since = "0.1")
+@Experimental
 public record DiscoveryInfo(
         Visibility visibility,
         Optional<String> name,

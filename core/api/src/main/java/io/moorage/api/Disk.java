@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * @param volume the volume's mount point in the task
  * @param source the backing disk, or empty for the disk of the agent's work directory (ROOT)
  */
-@Experimental(since = "0.1")
+@Experimental
 public record Disk(Optional<Persistence> persistence, Optional<Volume> volume, Optional<Source> source) {
     /**
      * The identity of a persistent volume.

@@ -16,10 +16,8 @@ import java.util.regex.Pattern;
  *
  * <p>{@code network} replaces the host's or the bridge network, but discovery still lists the agent's address, so a
  * service that sets it needs bridge mode and port mappings.
- *
- * @since 0.2
  */
-@Experimental(since = "0.2")
+@Experimental
 public final class DockerOptions {
     /** The values of {@code network} that do not name a network. */
     public static final Set<String> NETWORK_MODES = Set.of("host", "bridge", "none", "default");
@@ -27,8 +25,6 @@ public final class DockerOptions {
     /**
      * With this label set to {@code true}, a container's {@code /dev/shm} is as large as its memory, unless it has the option
      * {@code shm-size} or {@code ipc}. Unlike an option, it needs no grant. Agents before 0.5 ignore it.
-     *
-     * @since 0.5
      */
     public static final String LARGE_SHM_LABEL = "moorage.shm.large";
 
@@ -125,11 +121,7 @@ public final class DockerOptions {
         return PRIVILEGED.contains(name(parameter));
     }
 
-    /**
-     * Returns whether a container is privileged. The parameter {@code privileged} overrides the field.
-     *
-     * @since 0.3
-     */
+    /** Returns whether a container is privileged. The parameter {@code privileged} overrides the field. */
     public static boolean isPrivileged(ContainerInfo container) {
         return value(container.parameters(), "privileged")
                 .map(value -> !value.equals("false"))

@@ -4,11 +4,10 @@ package io.moorage.api;
  * The environment variables with which a task asks the Docker runtime to behave like Docker's own tools. Older agents
  * ignore them.
  *
- * @since 0.5
  * @deprecated Only Moorage and its bundled frameworks need this type. Describe containers with {@code TaskFields}.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.5")
+@Deprecated
+@Experimental
 public final class DockerVariables {
     /**
      * Paths in the container, separated by colons, whose directories are created if they are missing. Each is the mount point

@@ -11,13 +11,11 @@ import java.util.Optional;
  *     requested
  * @param markGone whether to mark the agent permanently gone once nothing runs on it
  */
-@Experimental(since = "0.1")
+@Experimental
 public record DrainConfig(Optional<Duration> maxGracePeriod, boolean markGone) {
     /**
      * The task label that makes a draining agent kill the task only after its other tasks have terminated; its value is
      * {@code true}.
-     *
-     * @since 0.3
      */
     public static final String LAST_LABEL = "moorage.drain.last";
 

@@ -9,7 +9,7 @@ import java.util.Objects;
  * @param clusterId the UUID generated with the registry; terms are comparable only within a cluster
  * @param term the Raft term, which increases and is never reused
  */
-@Experimental(since = "0.1")
+@Experimental
 public record Epoch(ClusterId clusterId, long term) {
     public Epoch {
         Objects.requireNonNull(clusterId);

@@ -1,7 +1,7 @@
 package io.moorage.api;
 
 /** The ID of an executor, chosen by its framework. */
-@Experimental(since = "0.1")
+@Experimental
 public record ExecutorId(String value) implements Id {
     public ExecutorId {
         Ids.check("ExecutorId", value);

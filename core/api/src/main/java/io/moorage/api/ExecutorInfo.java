@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * @param data passed to the executor unchanged
  * @param shutdownGracePeriod the time between the SHUTDOWN event and SIGKILL; 5 seconds if empty
  */
-@Experimental(since = "0.2")
+@Experimental
 public record ExecutorInfo(
         Type type,
         ExecutorId executorId,
@@ -70,8 +70,6 @@ public record ExecutorInfo(
     /**
      * Returns whether both describe the same executor. {@link FetchUri#cache} may differ, because older masters and
      * agents drop it.
-     *
-     * @since 0.3
      */
     public boolean matches(ExecutorInfo other) {
         return withoutCache().equals(other.withoutCache());

@@ -1,5 +1,5 @@
 package io.moorage.api;
 
 /** Identifies an executor on one agent. */
-@Experimental(since = "0.2")
+@Experimental
 public record ExecutorKey(FrameworkId frameworkId, ExecutorId executorId) {}

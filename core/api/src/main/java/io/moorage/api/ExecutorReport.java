@@ -4,7 +4,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The custom executor of a task, with the data and labels that it attached to a status. */
-@Experimental(since = "0.2")
+@Experimental
 public record ExecutorReport(ExecutorId executorId, Blob data, SortedMap<String, String> labels) {
     public ExecutorReport {
         labels = SortedArrayMap.copyOf(labels);

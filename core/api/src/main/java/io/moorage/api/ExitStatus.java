@@ -2,12 +2,8 @@ package io.moorage.api;
 
 import io.moorage.api.format.TypeName;
 
-/**
- * The way in which a task terminated, if known.
- *
- * @since 0.1
- */
-@Stable(since = "0.5")
+/** The way in which a task terminated, if known. */
+@Stable
 public sealed interface ExitStatus {
     /** The task exited with the given code. */
     @TypeName("Exited")

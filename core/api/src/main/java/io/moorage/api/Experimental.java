@@ -17,6 +17,6 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD, ElementType.CONSTRUCTOR, ElementType.FIELD, ElementType.PARAMETER})
 public @interface Experimental {
-    /** The Moorage version that introduced the type, such as {@code "0.1"}. Members and nested types omit it. */
+    /** The release that introduced the type. Empty if the oldest release that plugins can target has it. */
     String since() default "";
 }

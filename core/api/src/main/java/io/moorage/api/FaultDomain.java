@@ -6,7 +6,7 @@ import java.util.Optional;
  * The location of a machine, as in Mesos' {@code DomainInfo}. Machines in the same zone may fail together, and
  * different regions are far apart.
  */
-@Experimental(since = "0.1")
+@Experimental
 public record FaultDomain(String region, String zone) {
     public FaultDomain {
         if (region.isBlank() || zone.isBlank() || region.contains("/") || zone.contains("/")) {

@@ -13,9 +13,8 @@ import java.util.regex.Pattern;
  * @param extract whether to unpack the contents next to the file if it has an archive extension
  * @param outputFile the path in the sandbox, or empty to use the last segment of the URI
  * @param cache whether the agent may keep the file for other tasks of the same role and user; since 0.3
- * @since 0.1
  */
-@Stable(since = "0.5")
+@Stable
 public record FetchUri(
         String value,
         boolean executable,
@@ -42,11 +41,7 @@ public record FetchUri(
         this(value, executable, extract, outputFile, false);
     }
 
-    /**
-     * Returns whether the agent passes this URI to the Hadoop client, as it does with every scheme but its own.
-     *
-     * @since 0.3
-     */
+    /** Returns whether the agent passes this URI to the Hadoop client, as it does with every scheme but its own. */
     public boolean needsHadoop() {
         return HADOOP.matcher(value.strip()).lookingAt();
     }
@@ -56,20 +51,12 @@ public record FetchUri(
         return new FetchUri(value, false, true, Optional.empty());
     }
 
-    /**
-     * Returns the URI of a bundle that is extracted into the sandbox, which is then also a container's working directory.
-     *
-     * @since 0.4
-     */
+    /** Returns the URI of a bundle that is extracted into the sandbox, which is then also a container's working directory. */
     public static FetchUri ofBundle(String id) {
         return of(BUNDLE + id);
     }
 
-    /**
-     * Returns the ID of the bundle that this URI names, if it names one. {@link #outputFile} is then a directory.
-     *
-     * @since 0.4
-     */
+    /** Returns the ID of the bundle that this URI names, if it names one. {@link #outputFile} is then a directory. */
     public Optional<String> bundle() {
         return value.startsWith(BUNDLE) && BUNDLE_URI.matcher(value).matches()
                 ? Optional.of(value.substring(BUNDLE.length()))

@@ -2,12 +2,8 @@ package io.moorage.api;
 
 import java.time.Duration;
 
-/**
- * The time during which a declined agent is not offered again. Zero sets no filter.
- *
- * @since 0.1
- */
-@Stable(since = "0.5")
+/** The time during which a declined agent is not offered again. Zero sets no filter. */
+@Stable
 public record Filters(Duration refuse) {
     public static final Duration REFUSE_MAX = Duration.ofDays(365);
 

@@ -4,12 +4,8 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
 
-/**
- * An optional feature that a framework supports. Names and numbers match Mesos.
- *
- * @since 0.1
- */
-@Stable(since = "0.5")
+/** An optional feature that a framework supports. Names and numbers match Mesos. */
+@Stable
 public enum FrameworkCapability {
     REVOCABLE_RESOURCES,
     TASK_KILLING_STATE,

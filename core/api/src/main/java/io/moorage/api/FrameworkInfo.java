@@ -22,9 +22,8 @@ import java.util.TreeMap;
  * @param offerTerms the offer requirements per role; an omitted role has none
  * @param principal the authenticated identity used for authorization, if authentication is enabled
  * @param profile additional descriptive information
- * @since 0.1
  */
-@Stable(since = "0.5")
+@Stable
 public record FrameworkInfo(
         String name,
         String user,
@@ -133,11 +132,7 @@ public record FrameworkInfo(
                 name, user, roles, failoverTimeout, capabilities, hostname, webuiUrl, offerTerms, principal, other);
     }
 
-    /**
-     * Returns a copy that has the given hostname and URL in place of empty ones.
-     *
-     * @since 0.3
-     */
+    /** Returns a copy that has the given hostname and URL in place of empty ones. */
     public FrameworkInfo withDefaultAddress(String defaultHostname, String defaultWebuiUrl) {
         return new FrameworkInfo(
                 name,

@@ -9,7 +9,7 @@ import java.util.TreeMap;
  *
  * @param checkpoint whether the framework wants its tasks to survive the agent process; in Moorage they always do
  */
-@Experimental(since = "0.1")
+@Experimental
 public record FrameworkProfile(boolean checkpoint, SortedMap<String, String> labels) {
     /** The default profile: checkpointing enabled and no labels. */
     public static final FrameworkProfile NONE = new FrameworkProfile(true, new TreeMap<>());
@@ -18,8 +18,6 @@ public record FrameworkProfile(boolean checkpoint, SortedMap<String, String> lab
      * If this label is {@code true}, the TASK_RUNNING of a command that has already exited may be sent only once, without a
      * UUID and directly before the terminal status. That saves an acknowledgement and a round trip, but a lost connection
      * can lose the TASK_RUNNING. It has no effect on frameworks that use Mesos' API.
-     *
-     * @since 0.3
      */
     public static final String SHORT_TASKS = "moorage.tasks.short";
 

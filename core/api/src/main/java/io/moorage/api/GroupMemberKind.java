@@ -9,10 +9,8 @@ import java.util.stream.Stream;
  * groups of a built-in executor. On any other task the label has no meaning.
  *
  * <p>If an init task fails, the tasks that waited get TASK_FAILED. A sidecar that the agent stops gets TASK_KILLED.
- *
- * @since 0.3
  */
-@Experimental(since = "0.3")
+@Experimental
 public enum GroupMemberKind {
     /** Runs to success before the other kinds start. Several run one at a time, in the order of the group. */
     INIT,
@@ -27,8 +25,6 @@ public enum GroupMemberKind {
     /**
      * The task label that, with the value {@code true}, makes a {@link #SIDECAR} start first. The other members, including init
      * tasks, wait until its process has started. It needs an agent of 0.5.
-     *
-     * @since 0.5
      */
     public static final String FIRST_LABEL = "moorage.group.first";
 

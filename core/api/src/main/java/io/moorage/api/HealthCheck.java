@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param quickStart see {@link #withQuickStart}; since 0.5
  * @param startInterval see {@link #withStartInterval}; since 0.5
  */
-@Experimental(since = "0.1")
+@Experimental
 public record HealthCheck(
         Probe probe,
         Duration delay,
@@ -81,8 +81,6 @@ public record HealthCheck(
     /**
      * Returns a copy that probes more often until its first pass. At most one failure per interval counts. A probe of a mapped
      * port passes only if the container listens on it.
-     *
-     * @since 0.5
      */
     public HealthCheck withQuickStart() {
         return quick(startInterval);
@@ -91,8 +89,6 @@ public record HealthCheck(
     /**
      * Returns a copy with a quick start in which a TCP or HTTP probe repeats after this pause, for a task that clients
      * wait for. The agent lengthens the pause after 30 seconds, and while many tasks start.
-     *
-     * @since 0.5
      */
     public HealthCheck withStartInterval(Duration pause) {
         return quick(Optional.of(pause));

@@ -8,9 +8,8 @@ import java.util.Optional;
  *
  * @param alive whether the check is passing; false before its first success
  * @param lastFailureCause empty before the first failure
- * @since 0.2
  */
-@Experimental(since = "0.2")
+@Experimental
 public record HealthResult(
         boolean alive,
         int consecutiveFailures,

@@ -3,10 +3,8 @@ package io.moorage.api;
 /**
  * A typed identifier, used instead of a bare string across package boundaries. Every implementation is a record with a
  * single string component, and codecs serialize it as that string.
- *
- * @since 0.1
  */
-@Stable(since = "0.5")
+@Stable
 public interface Id {
     /** Returns the identifier as a non-empty string. */
     String value();

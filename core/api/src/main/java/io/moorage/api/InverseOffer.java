@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param awaitMachineUntil present if a node pool is starting a machine for the framework, or has yet to decide that. A
  *     replacement that finds no agent is worth waiting for until this time, which later inverse offers extend. Since 0.4.
  */
-@Experimental(since = "0.1")
+@Experimental
 public record InverseOffer(
         OfferId id,
         FrameworkId frameworkId,

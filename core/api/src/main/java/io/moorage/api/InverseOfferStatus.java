@@ -1,7 +1,7 @@
 package io.moorage.api;
 
 /** A framework's response to the inverse offers for an agent, as in Mesos' {@code InverseOfferStatus.Status}. */
-@Experimental(since = "0.1")
+@Experimental
 public enum InverseOfferStatus {
     /** The framework has not responded yet. */
     UNKNOWN,

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  *
  * @param hostname the hostname in lower case
  */
-@Experimental(since = "0.1")
+@Experimental
 public record MachineId(Optional<String> hostname, Optional<String> ip) {
     private static final int CHARACTERS_MAX = 253;
     private static final Pattern ADDRESS = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-f:.]*:[0-9a-f:.]*");

@@ -1,7 +1,7 @@
 package io.moorage.api;
 
 /** The maintenance state of a machine, as in Mesos' {@code MachineInfo.Mode}. */
-@Experimental(since = "0.1")
+@Experimental
 public enum MachineMode {
     /** No maintenance is scheduled. */
     UP,

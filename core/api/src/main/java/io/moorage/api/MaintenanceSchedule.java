@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 
 /** All planned maintenance, as in Mesos' {@code maintenance.Schedule}. A machine appears in at most one window. */
-@Experimental(since = "0.1")
+@Experimental
 public record MaintenanceSchedule(List<MaintenanceWindow> windows) {
     /** The maximum number of machines across all windows. */
     public static final int MACHINES_MAX = 10_000;

@@ -3,7 +3,7 @@ package io.moorage.api;
 import java.util.List;
 
 /** A group of machines that undergo maintenance together, as in Mesos' {@code maintenance.Window}. */
-@Experimental(since = "0.1")
+@Experimental
 public record MaintenanceWindow(List<MachineId> machines, Unavailability unavailability) {
     public MaintenanceWindow {
         machines = List.copyOf(machines);

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * @param anyOf alternative sets of amounts by resource name, summed over all kinds. An offer must satisfy at least one
  *     set completely. If the list is empty, any scalar resource suffices
  */
-@Experimental(since = "0.1")
+@Experimental
 public record MinAllocatable(List<SortedMap<String, Scalar>> anyOf) {
     public static final int SETS_MAX = 16;
     private static final Pattern AMOUNT = Pattern.compile("\\s*([^:;|\\s]+)\\s*:\\s*(\\d{1,12}(?:\\.\\d{1,6})?)\\s*");
@@ -60,9 +60,7 @@ public record MinAllocatable(List<SortedMap<String, Scalar>> anyOf) {
         return new MinAllocatable(sets);
     }
 
-    /**
-     * Returns whether the resources meet the minimum. Shared resources do not count, because they are always available.
-     */
+    /** Returns whether the resources meet the minimum. Shared resources do not count, because they are always available. */
     public boolean reachedBy(Resources some) {
         var all = some.exclusive().flattened();
         return anyOf.isEmpty()

@@ -18,9 +18,8 @@ import java.util.stream.Stream;
  * @param exclude the patterns of the files to leave out
  * @param endpoint the URL of the hub or S3 server; empty for the default
  * @param region the S3 bucket's region
- * @since 0.5
  */
-@Experimental(since = "0.5")
+@Experimental
 public record ModelSource(
         String url,
         String pin,

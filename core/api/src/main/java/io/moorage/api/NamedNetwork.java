@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  *
  * @param labels passed to the isolator unchanged
  */
-@Experimental(since = "0.2")
+@Experimental
 public record NamedNetwork(String name, SortedMap<String, String> labels) {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]{0,127}");
 

@@ -20,9 +20,8 @@ import java.util.TreeMap;
  * @param devices what is free on the agent's devices, which a task must fit as well as the resources; since 0.3
  * @param volumeSupport whether the agent can hold named volumes; since 0.5
  * @param cachedModels the {@link ModelSource#cacheId} of each of the role's models that the agent has; since 0.5
- * @since 0.1
  */
-@Stable(since = "0.5")
+@Stable
 public record Offer(
         OfferId id,
         FrameworkId frameworkId,
@@ -279,11 +278,7 @@ public record Offer(
         this(id, frameworkId, agentId, hostname, ip, role, resources, attributes, Optional.empty(), Optional.empty());
     }
 
-    /**
-     * Returns a copy with the given resources and devices.
-     *
-     * @since 0.3
-     */
+    /** Returns a copy with the given resources and devices. */
     @Experimental
     public Offer with(Resources otherResources, Devices otherDevices) {
         return new Offer(

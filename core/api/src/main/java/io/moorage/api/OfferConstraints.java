@@ -10,7 +10,7 @@ import java.util.List;
  *
  * @param groups the alternative groups; an empty list allows every agent
  */
-@Experimental(since = "0.1")
+@Experimental
 public record OfferConstraints(List<Group> groups) {
     public static final OfferConstraints NONE = new OfferConstraints(List.of());
 

@@ -17,7 +17,7 @@ import java.util.TreeMap;
  *     positive amounts
  * @param count the maximum number of such offers outstanding at a time
  */
-@Experimental(since = "0.1")
+@Experimental
 public record OfferSlice(SortedMap<String, Scalar> size, int count) {
     public static final int COUNT_MAX = 10_000;
 

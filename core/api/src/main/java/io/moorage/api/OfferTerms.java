@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param revocable the revocable resources to offer in addition, or empty to follow the capability REVOCABLE_RESOURCES;
  *     since 0.3
  */
-@Experimental(since = "0.1")
+@Experimental
 public record OfferTerms(
         OfferConstraints constraints,
         Optional<OfferSlice> slice,
@@ -35,11 +35,7 @@ public record OfferTerms(
         OPTIMISTIC
     }
 
-    /**
-     * The revocable resources that a role receives.
-     *
-     * @since 0.3
-     */
+    /** The revocable resources that a role receives. */
     public enum Revocable {
         /** What regular tasks requested but do not use. As in Mesos, it does not count towards quota. */
         RECLAIMED,
@@ -83,20 +79,12 @@ public record OfferTerms(
         return new OfferTerms(constraints, slice, minAllocatable, other, revocable);
     }
 
-    /**
-     * Returns a copy that asks for the given revocable resources.
-     *
-     * @since 0.3
-     */
+    /** Returns a copy that asks for the given revocable resources. */
     public OfferTerms with(Revocable other) {
         return new OfferTerms(constraints, slice, minAllocatable, holding, Optional.of(other));
     }
 
-    /**
-     * Returns whether the role takes free resources as revocable ones, which count towards its limit.
-     *
-     * @since 0.3
-     */
+    /** Returns whether the role takes free resources as revocable ones, which count towards its limit. */
     public boolean takesIdle() {
         return revocable.filter(kind -> kind != Revocable.RECLAIMED).isPresent();
     }

@@ -1,7 +1,7 @@
 package io.moorage.api;
 
 /** The state of a resource operation. Names match Mesos. */
-@Experimental(since = "0.1")
+@Experimental
 public enum OperationState {
     /** The operation was applied and is durable. */
     OPERATION_FINISHED,

@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param agentId the agent, or empty if the offers were invalid
  * @param uuid present if the status is resent until acknowledged
  */
-@Experimental(since = "0.1")
+@Experimental
 public record OperationStatus(
         OperationId operationId,
         OperationState state,

@@ -12,9 +12,8 @@ import java.util.stream.Stream;
  * @param version the host's Python to use, such as {@code 3.12}; empty for the first on the path that the lock allows
  * @param source the ID of a bundle with the files from which the lock was made, including local packages
  * @param lock the ID of a bundle with the file {@code pylock.toml}; empty for an environment without packages
- * @since 0.5
  */
-@Experimental(since = "0.5")
+@Experimental
 public record PythonEnvironment(Optional<String> version, Optional<String> source, Optional<String> lock) {
     /** An agent has this capability if it has uv and found Python at its start. */
     public static final String CAPABILITY = "python";

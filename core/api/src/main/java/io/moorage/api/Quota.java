@@ -11,7 +11,7 @@ import java.util.TreeMap;
  * @param guarantees the guaranteed amounts; an omitted resource has no guarantee
  * @param limits the maximum amounts; an omitted resource is unlimited, and a limit of zero denies the resource
  */
-@Experimental(since = "0.1")
+@Experimental
 public record Quota(SortedMap<String, Scalar> guarantees, SortedMap<String, Scalar> limits) {
     public static final Quota NONE = new Quota(new TreeMap<>(), new TreeMap<>());
 

@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * @param principal the principal that made the reservation; dynamic reservations only
  * @param labels free-form labels set by the creator, sorted by key
  */
-@Experimental(since = "0.1")
+@Experimental
 public record Reservation(Type type, Role role, Optional<String> principal, SortedMap<String, String> labels) {
     /**
      * The origin of a reservation. STATIC reservations are fixed in the agent's configuration. DYNAMIC reservations are

@@ -10,7 +10,7 @@ import java.util.Comparator;
  * @param count the number of copies of an indivisible resource, such as 2 for a shared volume held by two tasks;
  *     otherwise 1
  */
-@Experimental(since = "0.1")
+@Experimental
 public record Resource(String name, Value value, ResourceKind kind, int count) implements Comparable<Resource> {
     private static final Comparator<Resource> ORDER = Comparator.comparing(Resource::kind)
             .thenComparing(Resource::name)

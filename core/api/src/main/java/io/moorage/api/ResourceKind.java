@@ -15,16 +15,12 @@ import java.util.Set;
  * @param shared whether several tasks may hold the resource at once; persistent volumes only
  * @param revocable whether the resource may be reclaimed at any time
  */
-@Experimental(since = "0.1")
+@Experimental
 public record ResourceKind(List<Reservation> reservations, Optional<Disk> disk, boolean shared, boolean revocable)
         implements Comparable<ResourceKind> {
     public static final ResourceKind PLAIN = new ResourceKind(List.of(), Optional.empty(), false, false);
 
-    /**
-     * The kind of the unreserved resources that may be taken back at any time.
-     *
-     * @since 0.3
-     */
+    /** The kind of the unreserved resources that may be taken back at any time. */
     public static final ResourceKind REVOCABLE = new ResourceKind(List.of(), Optional.empty(), false, true);
 
     public ResourceKind {

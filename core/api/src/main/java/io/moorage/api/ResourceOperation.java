@@ -8,7 +8,7 @@ import java.util.Optional;
  * An operation that converts resources to another kind without changing their amount, like a Mesos offer operation.
  * {@linkplain Resources#apply Applying} it removes the consumed resources and adds the converted ones.
  */
-@Experimental(since = "0.1")
+@Experimental
 public sealed interface ResourceOperation {
     Resources consumed();
 

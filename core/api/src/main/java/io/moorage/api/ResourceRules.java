@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * Validation of user-supplied resources. Rules run in the same order as in Mesos, and the first violation is returned
  * as an error message. Validate external input before using it in arithmetic.
  */
-@Experimental(since = "0.1")
+@Experimental
 public final class ResourceRules {
     /** The maximum number of name and kind combinations in a user-supplied bundle. */
     public static final int RESOURCES_MAX = 1_000;
@@ -36,11 +36,7 @@ public final class ResourceRules {
                                 .formatted(shortened(resource.toString()))));
     }
 
-    /**
-     * Like {@link #problem}, but allows fractions of GPUs, which Mesos does not.
-     *
-     * @since 0.3
-     */
+    /** Like {@link #problem}, but allows fractions of GPUs, which Mesos does not. */
     public static Optional<String> problemOfShares(Resources resources) {
         if (resources.byName().size() + resources.special().size() > RESOURCES_MAX) {
             return Optional.of("A resource list can contain at most %d resources; got %d."

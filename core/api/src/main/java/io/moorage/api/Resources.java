@@ -30,9 +30,8 @@ import java.util.stream.Stream;
  * @param byName the plain resources, sorted by name; {@code mem} and {@code disk} in MiB, {@code cpus} in cores,
  *     {@code ports} as ranges
  * @param special all other resources, sorted and merged; a name has the same value type in every kind
- * @since 0.1
  */
-@Stable(since = "0.5")
+@Stable
 public record Resources(
         SortedMap<String, Value> byName, @Experimental List<Resource> special) {
     public static final String CPUS = "cpus";
@@ -295,20 +294,12 @@ public record Resources(
         return filter(kind -> !kind.revocable());
     }
 
-    /**
-     * Returns the scalar amounts as unreserved, revocable resources.
-     *
-     * @since 0.3
-     */
+    /** Returns the scalar amounts as unreserved, revocable resources. */
     public Resources asRevocable() {
         return scalars().map(resource -> resource.with(ResourceKind.REVOCABLE));
     }
 
-    /**
-     * Returns whether any resource is revocable. A task with such a resource is revocable as a whole.
-     *
-     * @since 0.3
-     */
+    /** Returns whether any resource is revocable. A task with such a resource is revocable as a whole. */
     public boolean anyRevocable() {
         return !special.isEmpty()
                 && special.stream().anyMatch(resource -> resource.kind().revocable());
@@ -354,9 +345,7 @@ public record Resources(
                         : resource);
     }
 
-    /**
-     * Returns a copy with the reservation added to every resource. Its role must be the current owner or a descendant.
-     */
+    /** Returns a copy with the reservation added to every resource. Its role must be the current owner or a descendant. */
     @Experimental
     public Resources reserve(Reservation reservation) {
         return map(resource -> resource.with(resource.kind().push(reservation)));

@@ -6,10 +6,8 @@ import java.util.regex.Pattern;
 /**
  * A named share of the cluster to which frameworks subscribe. Roles form a hierarchy, with components separated by
  * slashes. The default role is {@code *}.
- *
- * @since 0.1
  */
-@Stable(since = "0.5")
+@Stable
 public record Role(String value) implements Id {
     private static final String COMPONENT = "(?!\\.{1,2}(?:/|$))[^-\\s\\p{Cntrl}/*][^\\s\\p{Cntrl}/*]*";
     private static final Pattern PATH = Pattern.compile("%1$s(/%1$s)*".formatted(COMPONENT));

@@ -6,7 +6,7 @@ package io.moorage.api;
  * @param value the priority; a starved role may preempt tasks of lower priority
  * @param preemptible whether the role's tasks may be killed in favor of a higher-priority role
  */
-@Experimental(since = "0.1")
+@Experimental
 public record RolePriority(int value, boolean preemptible) {
     public static final int MIN = -1_000;
     public static final int MAX = 1_000;

@@ -10,7 +10,7 @@ import java.util.Objects;
  * @param available whether the runtime can start tasks
  * @param warning why it is unavailable, or else which limits it does not enforce; empty if it works fully
  */
-@Experimental(since = "0.2")
+@Experimental
 public record RuntimeStatus(String name, boolean available, String warning) {
     public static final String PROCESS = "process";
     public static final String DOCKER = "docker";

@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param onChange if present, a running task follows the secret, and this happens when the value changes; since 0.3
  * @param token if present, this names no stored secret, but the directory of a {@link TaskToken}; since 0.5
  */
-@Experimental(since = "0.2")
+@Experimental
 public record SecretReference(
         String name,
         Optional<String> key,
@@ -53,20 +53,12 @@ public record SecretReference(
         return inline.map(Blob::length).orElse(0);
     }
 
-    /**
-     * Returns whether a new value is written to the files of a running task. A task that restarts keeps the old one.
-     *
-     * @since 0.3
-     */
+    /** Returns whether a new value is written to the files of a running task. A task that restarts keeps the old one. */
     public boolean rewritesFiles() {
         return onChange.isPresent() && !(onChange.get() instanceof ConfigFile.Restart);
     }
 
-    /**
-     * Returns the name of the secret among the paths of changed files.
-     *
-     * @since 0.3
-     */
+    /** Returns the name of the secret among the paths of changed files. */
     public String label() {
         return "secret '%s'".formatted(name)
                 + key.map(" key '%.60s'"::formatted).orElse("");

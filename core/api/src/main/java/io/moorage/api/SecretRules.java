@@ -11,8 +11,8 @@ import java.util.stream.Stream;
  * @deprecated Only Moorage and its bundled frameworks need this type. Use {@code TaskFields.read}, which reads and
  *     validates the fields of a task.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.2")
+@Deprecated
+@Experimental
 public final class SecretRules {
     /** The number of variables, files and pull credentials that one task can take from secrets. */
     public static final int USES_MAX = 64;
@@ -99,7 +99,6 @@ public final class SecretRules {
      * Checks the reaction to a new value.
      *
      * @param variable whether a variable holds the secret
-     * @since 0.3
      */
     public static Optional<String> onChangeProblem(
             ConfigFile.OnChange onChange, boolean variable, boolean customExecutor) {

@@ -6,7 +6,7 @@ package io.moorage.api;
  * @param name the container path of one of the executor's persistent volumes, or else the name of a temporary directory
  * @param containerPath where the task sees it; absolute, or relative to its sandbox
  */
-@Experimental(since = "0.2")
+@Experimental
 public record SharedDirectory(String name, String containerPath) {
     public SharedDirectory {
         Ids.check("The name of a shared directory", name);

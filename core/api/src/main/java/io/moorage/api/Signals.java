@@ -3,12 +3,8 @@ package io.moorage.api;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * The names and numbers of signals on Linux for x86 and ARM.
- *
- * @since 0.3
- */
-@Experimental(since = "0.3")
+/** The names and numbers of signals on Linux for x86 and ARM. */
+@Experimental
 public final class Signals {
     private static final int NUMBER_MAX = 64;
     private static final List<String> NAMES =

@@ -18,6 +18,6 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface Stable {
-    /** The first Moorage version in which the type was stable, such as {@code "0.1"}. */
-    String since();
+    /** The release in which the type became stable. Empty if it was stable in the oldest release that plugins can target. */
+    String since() default "";
 }

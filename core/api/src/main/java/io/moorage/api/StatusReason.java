@@ -3,10 +3,8 @@ package io.moorage.api;
 /**
  * The reason for a task's state. Constants have their Mesos names without the {@code REASON_} prefix and are ordered by
  * their Mesos numbers.
- *
- * @since 0.1
  */
-@Stable(since = "0.5")
+@Stable
 public enum StatusReason {
     COMMAND_EXECUTOR_FAILED,
     EXECUTOR_TERMINATED,

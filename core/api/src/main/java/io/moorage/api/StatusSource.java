@@ -1,11 +1,7 @@
 package io.moorage.api;
 
-/**
- * The component that generated a status. Names match Mesos without the {@code SOURCE_} prefix.
- *
- * @since 0.1
- */
-@Stable(since = "0.5")
+/** The component that generated a status. Names match Mesos without the {@code SOURCE_} prefix. */
+@Stable
 public enum StatusSource {
     MASTER,
     AGENT,

@@ -11,9 +11,8 @@ import java.util.stream.Stream;
  *
  * @param inputs the outputs of earlier tasks, which the agent extracts before the command starts
  * @param outputs the files and directories in the sandbox that the agent archives when the command exits
- * @since 0.2
  */
-@Experimental(since = "0.2")
+@Experimental
 public record TaskFiles(List<Input> inputs, List<String> outputs) {
     /** The name of the tar archive of a task's outputs in its sandbox. */
     public static final String ARCHIVE = ".moorage-outputs.tar";
@@ -23,8 +22,6 @@ public record TaskFiles(List<Input> inputs, List<String> outputs) {
     /**
      * A task with this label set to {@code true} does not fail because an output is missing. Agents before 0.5 ignore it; see
      * {@link #lacksOnlyOutputs}.
-     *
-     * @since 0.5
      */
     public static final String OPTIONAL_LABEL = "moorage.outputs.optional";
 
@@ -70,11 +67,7 @@ public record TaskFiles(List<Input> inputs, List<String> outputs) {
                 .map(match -> match.group(1));
     }
 
-    /**
-     * Returns whether a task failed only because an output was missing. Its other outputs are archived.
-     *
-     * @since 0.5
-     */
+    /** Returns whether a task failed only because an output was missing. Its other outputs are archived. */
     public static boolean lacksOnlyOutputs(TaskStatus status) {
         return status.state() == TaskState.TASK_FAILED
                 && status.reason().equals(Optional.of(StatusReason.CONTAINER_LIMITATION))

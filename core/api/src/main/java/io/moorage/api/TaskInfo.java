@@ -24,9 +24,8 @@ import java.util.stream.Stream;
  * @param volumes the named volumes that the task mounts; since 0.5
  * @param python the task's Python environment; since 0.5
  * @param models the models that the task mounts; since 0.5
- * @since 0.1
  */
-@Stable(since = "0.5")
+@Stable
 public record TaskInfo(
         TaskId taskId,
         String name,
@@ -445,11 +444,7 @@ public record TaskInfo(
                 .toList();
     }
 
-    /**
-     * Returns the distinct secrets that have {@link SecretReference#onChange}.
-     *
-     * @since 0.3
-     */
+    /** Returns the distinct secrets that have {@link SecretReference#onChange}. */
     @Experimental
     public List<SecretReference> followedSecrets() {
         var references = secretReferences();

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /** Builds or copies a {@link TaskInfo}. A copy keeps every field that is not set again. */
-@Experimental(since = "0.2")
+@Experimental
 public final class TaskInfoBuilder {
     private TaskId taskId;
     private String name;
@@ -156,21 +156,13 @@ public final class TaskInfoBuilder {
         return this;
     }
 
-    /**
-     * Sets the files that the agent writes before the task starts, by path.
-     *
-     * @since 0.3
-     */
+    /** Sets the files that the agent writes before the task starts, by path. */
     public TaskInfoBuilder configFiles(SortedMap<String, ConfigFile> value) {
         configFiles = value;
         return this;
     }
 
-    /**
-     * Sets what the task history records of the time before the launch.
-     *
-     * @since 0.4
-     */
+    /** Sets what the task history records of the time before the launch. */
     public TaskInfoBuilder submission(Optional<TaskSubmission> value) {
         submission = value;
         return this;
@@ -212,11 +204,7 @@ public final class TaskInfoBuilder {
         return this;
     }
 
-    /**
-     * Sets the chosen device of each resource. The master does this.
-     *
-     * @since 0.3
-     */
+    /** Sets the chosen device of each resource. The master does this. */
     public TaskInfoBuilder devices(SortedMap<String, String> value) {
         devices = value;
         return this;
@@ -225,39 +213,25 @@ public final class TaskInfoBuilder {
     /**
      * Sets whether the agent restarts this {@link GroupMemberKind#SIDECAR} in place, with backoff, when it exits or fails its
      * health check. The task stays in TASK_RUNNING meanwhile. Ignored for other tasks.
-     *
-     * @since 0.5
      */
     public TaskInfoBuilder restartsAlone(boolean value) {
         restartsAlone = value;
         return this;
     }
 
-    /**
-     * Sets the named volumes to mount.
-     *
-     * @since 0.5
-     */
+    /** Sets the named volumes to mount. */
     public TaskInfoBuilder volumes(List<VolumeMount> value) {
         volumes = value;
         return this;
     }
 
-    /**
-     * Sets the Python environment of a task without an image.
-     *
-     * @since 0.5
-     */
+    /** Sets the Python environment of a task without an image. */
     public TaskInfoBuilder python(Optional<PythonEnvironment> value) {
         python = value;
         return this;
     }
 
-    /**
-     * Sets the models that the task mounts.
-     *
-     * @since 0.5
-     */
+    /** Sets the models that the task mounts. */
     public TaskInfoBuilder models(List<TaskModel> value) {
         models = value;
         return this;

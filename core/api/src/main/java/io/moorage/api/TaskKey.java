@@ -1,5 +1,5 @@
 package io.moorage.api;
 
 /** The cluster-wide identifier of a task. A task ID alone is unique only within its framework. */
-@Experimental(since = "0.1")
+@Experimental
 public record TaskKey(FrameworkId frameworkId, TaskId taskId) {}

@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param cpuThousandths the CPU limit in thousandths of a core, or {@link #UNBOUNDED}
  * @param memBytes the usage in bytes above which the task is out of memory, or {@link #UNBOUNDED}
  */
-@Experimental(since = "0.1")
+@Experimental
 public record TaskLimits(Optional<Long> cpuThousandths, Optional<Long> memBytes) {
     public static final long UNBOUNDED = Long.MAX_VALUE;
     public static final TaskLimits NONE = new TaskLimits(Optional.empty(), Optional.empty());

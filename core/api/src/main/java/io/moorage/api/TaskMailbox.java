@@ -12,10 +12,8 @@ import java.util.function.Function;
  * <p>The scheduler sends a {@link Request} as a message to the executor with the task's ID. The agent replaces the inbox,
  * then reads the outbox, and sends a {@link Reply}. Either message can be lost, and a request is safe to repeat. A request
  * cancels the previous one. The outbox can be read until the task's terminal status is acknowledged.
- *
- * @since 0.4
  */
-@Experimental(since = "0.4")
+@Experimental
 public final class TaskMailbox {
     public static final String LABEL = "moorage.mailbox";
     public static final String CAPABILITY = "task-mailbox";
@@ -39,7 +37,7 @@ public final class TaskMailbox {
      * @param reads how many reads may find no data before the agent replies anyway
      * @param inbox the whole file. An empty one closes the inbox, which then stays empty
      */
-    @Experimental(since = "0.4")
+    @Experimental
     public record Request(long id, long offset, int intervalMillis, int reads, Blob inbox) {
         public static final int READS_MAX = 100;
 
@@ -79,7 +77,7 @@ public final class TaskMailbox {
      * @param bootId identifies the host's boot. The outbox is not synced, so its end may be missing after a reboot
      * @param data up to {@link #READ_BYTES_MAX} bytes from the requested offset
      */
-    @Experimental(since = "0.4")
+    @Experimental
     public record Reply(long id, boolean running, boolean written, long size, String bootId, Blob data) {
         public Blob encode() {
             var boot = Blob.utf8(bootId);

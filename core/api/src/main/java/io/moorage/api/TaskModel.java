@@ -9,9 +9,8 @@ import java.util.stream.Stream;
  *
  * @param path the directory, relative to the sandbox or absolute
  * @param secret the name of the secret with the credentials, which the agent reads only to download
- * @since 0.5
  */
-@Experimental(since = "0.5")
+@Experimental
 public record TaskModel(String path, ModelSource source, Optional<String> secret) {
     public static final String CAPABILITY = "models";
     public static final int MODELS_MAX = 16;

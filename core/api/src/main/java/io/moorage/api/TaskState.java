@@ -1,11 +1,7 @@
 package io.moorage.api;
 
-/**
- * The state of a task. Names, numbers and the set of terminal states match Mesos.
- *
- * @since 0.1
- */
-@Stable(since = "0.5")
+/** The state of a task. Names, numbers and the set of terminal states match Mesos. */
+@Stable
 public enum TaskState {
     TASK_STAGING(6, false),
     TASK_STARTING(0, false),

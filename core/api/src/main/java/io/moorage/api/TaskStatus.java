@@ -17,9 +17,8 @@ import java.util.Optional;
  * @param container the container status, present in updates from the agent once the task has a container
  * @param check the check status, present in every update from the agent if the task has a check
  * @param healthResults one result for each of the task's health checks, only in updates that a health check caused
- * @since 0.1
  */
-@Stable(since = "0.5")
+@Stable
 public record TaskStatus(
         TaskId taskId,
         TaskState state,

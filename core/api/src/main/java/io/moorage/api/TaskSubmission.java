@@ -15,9 +15,8 @@ import java.util.Optional;
  * @param timeLimit the time from the launch after which the scheduler kills the task
  * @param priority the order of the task's job within its role, highest first
  * @param concurrency how many tasks of that job may run at once, if that is fewer than it has
- * @since 0.4
  */
-@Experimental(since = "0.4")
+@Experimental
 public record TaskSubmission(
         Optional<Instant> at,
         List<String> constraints,

@@ -8,9 +8,8 @@ import java.util.Optional;
  *
  * @param authority the CA's certificate; empty without TLS
  * @param masters their URLs, separated by commas
- * @since 0.5
  */
-@Experimental(since = "0.5")
+@Experimental
 public record TaskToken(String token, String authority, String masters) {
     /** The directory in the sandbox, and the key of the {@link #reference} in {@link TaskInfo#secretFiles}. */
     public static final String DIRECTORY = ".moorage-access";

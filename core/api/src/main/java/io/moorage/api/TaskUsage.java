@@ -7,9 +7,8 @@ import java.util.Objects;
  *
  * @param cpus the mean number of busy CPUs since the measurement before
  * @param memBytes the resident memory
- * @since 0.2
  */
-@Experimental(since = "0.2")
+@Experimental
 public record TaskUsage(TaskKey task, double cpus, long memBytes) {
     public TaskUsage {
         Objects.requireNonNull(task);

@@ -7,9 +7,8 @@ import java.util.regex.Pattern;
  *
  * @param detail for {@link Type#UPLOAD}, the one file of the bundle to mount; for {@link Type#MEMORY}, the options of the tmpfs;
  *     otherwise empty
- * @since 0.5
  */
-@Experimental(since = "0.5")
+@Experimental
 public record TemporaryMount(Type type, String detail) {
     /** The capability of masters and agents that know these mounts. */
     public static final String CAPABILITY = "temporary-mounts";
@@ -23,7 +22,7 @@ public record TemporaryMount(Type type, String detail) {
     private static final Pattern OPTIONS = Pattern.compile("|(?:" + OPTION + ")(?:,(?:" + OPTION + ")){0,15}");
 
     /** What the mount starts with. */
-    @Experimental(since = "0.5")
+    @Experimental
     public enum Type {
         /** A bundle, which the task fetches into the directory of its sandbox that the volume's host path names. */
         UPLOAD,

@@ -1,7 +1,7 @@
 package io.moorage.api;
 
 /** The size of a terminal in characters; 0 means unknown. */
-@Experimental(since = "0.2")
+@Experimental
 public record TerminalSize(int rows, int columns) {
     private static final int MAX = 65_535;
 

@@ -4,12 +4,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * The requests that a renewed token allows.
- *
- * @since 0.5
- */
-@Experimental(since = "0.5")
+/** The requests that a renewed token allows. */
+@Experimental
 public enum TokenScope {
     /** Reading within a role. */
     READ,

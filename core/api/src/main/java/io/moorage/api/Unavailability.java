@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param duration the length of the period, or empty if unknown
  */
-@Experimental(since = "0.1")
+@Experimental
 public record Unavailability(Instant start, Optional<Duration> duration) {
     private static final Instant EARLIEST = Instant.EPOCH;
     private static final Instant LATEST = Instant.parse("2200-01-01T00:00:00Z");

@@ -11,9 +11,8 @@ import java.util.TreeSet;
  *
  * @param devices for {@link UnitPolicy#ONE_DEVICE}, the number of units that the master may assign on each device
  * @param unhealthy for {@link UnitPolicy#SHARED}, the {@linkplain TaskInfo#devices devices} that have tasks but take no more
- * @since 0.3
  */
-@Experimental(since = "0.3")
+@Experimental
 public record UnitLayout(UnitPolicy policy, SortedMap<String, Integer> devices, SortedSet<String> unhealthy) {
     public UnitLayout {
         devices = Collections.unmodifiableSortedMap(new TreeMap<>(devices));

@@ -1,11 +1,7 @@
 package io.moorage.api;
 
-/**
- * The ways in which tasks may divide the units of a resource.
- *
- * @since 0.3
- */
-@Stable(since = "0.5")
+/** The ways in which tasks may divide the units of a resource. */
+@Stable
 public enum UnitPolicy {
     /** A task takes any whole units. */
     WHOLE,

@@ -9,12 +9,8 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/**
- * An immutable resource or attribute value of one of the four Mesos types: scalar, ranges, set or text.
- *
- * @since 0.1
- */
-@Stable(since = "0.5")
+/** An immutable resource or attribute value of one of the four Mesos types: scalar, ranges, set or text. */
+@Stable
 public sealed interface Value {
     /**
      * A fixed-point amount with three decimal places, as in Mesos. Arithmetic is exact: 0.1 + 0.2 equals 0.3.

@@ -16,9 +16,8 @@ import java.util.regex.Pattern;
  * @param placement what the master must respect when it chooses another agent for the volume
  * @param binding set by the master; a scheduler's value is ignored
  * @param writer the definition that mounts it, for the rule of {@link VolumeWriters}. Since 0.6.
- * @since 0.5
  */
-@Experimental(since = "0.5")
+@Experimental
 public record VolumeMount(
         String name,
         String path,
@@ -63,7 +62,7 @@ public record VolumeMount(
      * @param constraints as in {@code AgentChoice}
      * @param distinct the attributes, or {@code hostname}, in which the agents of the workload's tasks must differ
      */
-    @Experimental(since = "0.5")
+    @Experimental
     public record Placement(String workload, OfferConstraints constraints, List<String> distinct) {
         public Placement {
             distinct = List.copyOf(distinct);
@@ -71,7 +70,7 @@ public record VolumeMount(
     }
 
     /** The one copy of a volume that the task may use. */
-    @Experimental(since = "0.5")
+    @Experimental
     public record Binding(String volumeId, long generation) {}
 
     /** Returns a writable mount for a workload that can run anywhere. */

@@ -14,9 +14,8 @@ import java.util.Optional;
  * @param lease how long tasks keep running without contact with a master. After that, the volume recovers on another
  *     agent by itself. With zero, tasks keep running, and a person decides.
  * @param emptyIfLost whether a lost volume without a snapshot starts empty
- * @since 0.5
  */
-@Experimental(since = "0.5")
+@Experimental
 public record VolumeSettings(
         Duration snapshotEvery,
         int snapshotsKept,

@@ -1,11 +1,7 @@
 package io.moorage.api;
 
-/**
- * Whether an agent can hold named volumes.
- *
- * @since 0.5
- */
-@Experimental(since = "0.5")
+/** Whether an agent can hold named volumes. */
+@Experimental
 public enum VolumeSupport {
     /** The agent or its master is older than 0.5. */
     NONE,

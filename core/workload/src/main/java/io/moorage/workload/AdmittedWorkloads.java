@@ -6,7 +6,7 @@ import io.moorage.api.tenancy.Requester;
 import java.util.Map;
 
 /** A {@link TurnScheduler} that applies the launch policy at submission. {@code StoredSpecs} implements both methods. */
-@Experimental(since = "0.2")
+@Experimental
 public interface AdmittedWorkloads {
     /** Returns the {@link SchedulerCall.DeclareStored} call that follows each subscription. */
     SchedulerCall declaration();

@@ -7,10 +7,8 @@ import java.util.UUID;
 /**
  * A deterministic random generator seeded with the 64 bits delivered with an event (SplitMix64, Steele et al. 2014).
  * Replaying the event produces the same values. Not suitable for secrets.
- *
- * @since 0.1
  */
-@Stable(since = "0.5")
+@Stable
 public final class Entropy {
     private long state;
 

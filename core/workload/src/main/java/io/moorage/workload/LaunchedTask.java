@@ -7,12 +7,8 @@ import io.moorage.api.TaskId;
 import io.moorage.workload.mount.VolumeKey;
 import java.util.List;
 
-/**
- * A scheduler's record of a task that was launched and has not terminated.
- *
- * @since 0.1
- */
-@Stable(since = "0.5")
+/** A scheduler's record of a task that was launched and has not terminated. */
+@Stable
 public interface LaunchedTask {
     TaskId taskId();
 
@@ -27,8 +23,6 @@ public interface LaunchedTask {
     /**
      * Returns the named volumes that the task mounts, usually with {@link VolumeKey#in}. It is given up if one of them is recovered
      * on another agent.
-     *
-     * @since 0.5
      */
     @Experimental
     default List<VolumeKey> namedVolumes() {

@@ -26,10 +26,8 @@ import java.util.Optional;
 /**
  * The context for handling one event: its time, its randomness and the calls collected so far. A turn is confined to
  * one thread and is not reused.
- *
- * @since 0.1
  */
-@Stable(since = "0.5")
+@Stable
 public final class Turn {
     private final Instant now;
     private final Entropy entropy;
@@ -89,18 +87,12 @@ public final class Turn {
     /**
      * Returns whether the event is a request of another system's client to that system's API. Such a client may use the name of
      * one of Moorage's fields for its own purpose.
-     *
-     * @since 0.4
      */
     public boolean fromForeignClient() {
         return foreign;
     }
 
-    /**
-     * Returns the named volumes of the framework's roles. All turns of a {@link TurnScheduler} return the same object.
-     *
-     * @since 0.5
-     */
+    /** Returns the named volumes of the framework's roles. All turns of a {@link TurnScheduler} return the same object. */
     @Experimental
     public KnownVolumes volumes() {
         return volumes.orElseGet(KnownVolumes::new);

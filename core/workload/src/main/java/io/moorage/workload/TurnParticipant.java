@@ -5,7 +5,7 @@ import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.SchedulerEvent;
 
 /** A part of a {@link TurnScheduler} that has timers, requests and stored records of its own. No method may block. */
-@Experimental(since = "0.4")
+@Experimental
 public interface TurnParticipant {
 
     /** Handles the event and returns true if it is the participant's own. The scheduler then does not receive it. */

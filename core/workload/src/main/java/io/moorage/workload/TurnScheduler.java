@@ -48,26 +48,16 @@ import java.util.stream.Stream;
  * A base class for schedulers that handle each event in one {@link Turn}. It dispatches the event or HTTP request,
  * calls {@link #settle} and returns the collected batch. The host calls it from one thread at a time, and no method may
  * block.
- *
- * @since 0.1
  */
-@Stable(since = "0.5")
+@Stable
 public abstract class TurnScheduler implements Scheduler, IoListener {
     /** The path prefix of explain requests forwarded by the master. The plugin ID and workload ID follow it. */
     public static final String EXPLAIN_PATH = "/moorage/v1/explain/work/";
 
-    /**
-     * The path prefix of the master's requests about volumes; see {@link #answerVolumes}.
-     *
-     * @since 0.3
-     */
+    /** The path prefix of the master's requests about volumes; see {@link #answerVolumes}. */
     public static final String VOLUMES_PATH = "/moorage/internal/volumes/";
 
-    /**
-     * The path of the master's request to declare the stored workloads again, because the launch policy has changed.
-     *
-     * @since 0.3
-     */
+    /** The path of the master's request to declare the stored workloads again, because the launch policy has changed. */
     public static final String POLICY_PATH = "/moorage/internal/launch-policy";
 
     /** A week, as Marathon's and Chronos' default. */
@@ -135,11 +125,7 @@ public abstract class TurnScheduler implements Scheduler, IoListener {
         });
     }
 
-    /**
-     * Adds a participant to every turn. Call it in the constructor.
-     *
-     * @since 0.4
-     */
+    /** Adds a participant to every turn. Call it in the constructor. */
     @Experimental
     protected final void addParticipant(TurnParticipant participant) {
         participants.add(participant);
@@ -183,11 +169,7 @@ public abstract class TurnScheduler implements Scheduler, IoListener {
         return volumes.claims();
     }
 
-    /**
-     * Runs an action in a turn of its own, for callbacks such as those of {@link io.moorage.api.scheduler.StateLimitListener}.
-     *
-     * @since 0.3
-     */
+    /** Runs an action in a turn of its own, for callbacks such as those of {@link io.moorage.api.scheduler.StateLimitListener}. */
     protected final Batch runInTurn(Instant now, long entropy, Consumer<Turn> action) {
         var turn = new Turn(now, entropy).with(volumes);
         action.accept(turn);
@@ -198,19 +180,13 @@ public abstract class TurnScheduler implements Scheduler, IoListener {
     /**
      * Returns the state to load, in which the given times are corrected for steps of the clock. Call it once, in the
      * constructor.
-     *
-     * @since 0.3
      */
     @Experimental
     protected final SortedMap<String, Blob> correctedState(Start start, List<StoredTime> times) {
         return clock.correct(start, times);
     }
 
-    /**
-     * Returns warnings about the caller's workloads that have times in the future, for {@code moor doctor}.
-     *
-     * @since 0.3
-     */
+    /** Returns warnings about the caller's workloads that have times in the future, for {@code moor doctor}. */
     protected List<String> clockWarnings(Turn turn) {
         return List.of();
     }
@@ -255,8 +231,6 @@ public abstract class TurnScheduler implements Scheduler, IoListener {
     /**
      * Responds to the master's requests about persistent volumes, usually with {@code VolumeRoutes}. Without this, {@code
      * moor volume} shows no workloads for the scheduler's volumes, and restoring a backup does not reattach newer ones.
-     *
-     * @since 0.3
      */
     protected Response answerVolumes(Turn turn, Request request) {
         return Answer.message(404, "This scheduler does not report its volumes.");
@@ -280,11 +254,7 @@ public abstract class TurnScheduler implements Scheduler, IoListener {
                 .orElseGet(() -> Answer.message(404, "No workload with id '%s' exists.".formatted(id)));
     }
 
-    /**
-     * Returns a warning for each limit that is nearly reached, which {@code moor doctor} shows.
-     *
-     * @since 0.4
-     */
+    /** Returns a warning for each limit that is nearly reached, which {@code moor doctor} shows. */
     protected Stream<String> limitWarnings() {
         return Stream.empty();
     }

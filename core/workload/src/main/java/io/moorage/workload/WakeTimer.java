@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A single timer for all of a scheduler's deadlines. It tracks the earliest and is reset only for an earlier one. */
-@Experimental(since = "0.1")
+@Experimental
 public final class WakeTimer {
     public static final String NAME = "wake";
 

@@ -135,7 +135,7 @@ class StableApiTest {
                 package demo;
                 import io.moorage.api.*;
                 import io.moorage.workload.spec.*;
-                @Stable(since = "0.5")
+                @Stable
                 public class Bad {
                     int constant = SpecLimits.ENV_MAX;
                     Object member(TaskSpec spec) { return spec.options(); }

@@ -12,11 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * The calls about rented agents that a scheduler has sent to a {@link SchedulerHost}. The test decides what a survey shows.
- *
- * @since 0.3
- */
+/** The calls about rented agents that a scheduler has sent to a {@link SchedulerHost}. The test decides what a survey shows. */
 public final class FakeCapacity {
     private final List<SchedulerCall.RetireAgent> retirements = new ArrayList<>();
     private Function<List<MachineTemplate>, CapacitySurvey> surveys =
@@ -48,11 +44,7 @@ public final class FakeCapacity {
         return kept;
     }
 
-    /**
-     * Returns the workloads for which new agents should keep room.
-     *
-     * @since 0.4
-     */
+    /** Returns the workloads for which new agents should keep room. */
     public List<Demand> everyAgent() {
         return everyAgent;
     }

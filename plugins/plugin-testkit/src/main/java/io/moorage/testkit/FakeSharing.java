@@ -24,8 +24,6 @@ import java.util.Optional;
 /**
  * The demand and elastic tasks that a scheduler has reported to a {@link SchedulerHost}. The test decides when resources
  * are held and tasks are asked to stop.
- *
- * @since 0.3
  */
 public final class FakeSharing {
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(10);

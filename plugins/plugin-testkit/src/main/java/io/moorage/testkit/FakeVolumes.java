@@ -31,10 +31,8 @@ import java.util.TreeMap;
 /**
  * The named volumes of a {@link SchedulerHost}. A launch creates them, and is dropped if they are not ready on its agent. The test
  * moves and loses them. A name must be unique among all roles.
- *
- * @since 0.5
  */
-@Experimental(since = "0.5")
+@Experimental
 public final class FakeVolumes {
     private final SchedulerHost host;
     private final Map<String, Entry> volumes = new TreeMap<>();

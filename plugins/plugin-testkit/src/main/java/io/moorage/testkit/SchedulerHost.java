@@ -172,33 +172,21 @@ public final class SchedulerHost {
         return addAgent(name, cpus, 10_000, Map.of());
     }
 
-    /**
-     * Puts the masters in a region, and restarts the scheduler.
-     *
-     * @since 0.3
-     */
+    /** Puts the masters in a region, and restarts the scheduler. */
     public SchedulerHost inRegion(String region) {
         config.put("master_region", region);
         restart();
         return this;
     }
 
-    /**
-     * Gives the masters an archive, and restarts the scheduler.
-     *
-     * @since 0.4
-     */
+    /** Gives the masters an archive, and restarts the scheduler. */
     public SchedulerHost withArchive() {
         config.put("master_archives", "true");
         restart();
         return this;
     }
 
-    /**
-     * Gives the cluster other defaults than those of a new one, and restarts the scheduler.
-     *
-     * @since 0.5
-     */
+    /** Gives the cluster other defaults than those of a new one, and restarts the scheduler. */
     public SchedulerHost withDefaults(ClusterDefaults defaults) {
         config.putAll(defaults.addTo(Map.of()));
         restart();
@@ -250,8 +238,6 @@ public final class SchedulerHost {
     /**
      * Makes {@link #offer} skip what a master would: declined resources until their filter expires or the role revives,
      * and agents that have not {@link #recovered} since {@link #restartQuietly}.
-     *
-     * @since 0.4
      */
     public void strictOffers() {
         strictOffers = true;
@@ -352,18 +338,12 @@ public final class SchedulerHost {
     /**
      * Sets the resources that the agent's regular tasks requested but do not use. Roles that ask for revocable resources
      * are offered these and the free ones.
-     *
-     * @since 0.3
      */
     public void reclaim(AgentId id, Resources unused) {
         agent(id).reclaimed = unused;
     }
 
-    /**
-     * Evicts a task, which terminates in the given state with the reason CONTAINER_PREEMPTED.
-     *
-     * @since 0.3
-     */
+    /** Evicts a task, which terminates in the given state with the reason CONTAINER_PREEMPTED. */
     public void evict(TaskId taskId, TaskState state) {
         update(taskId, state, Optional.of(StatusReason.CONTAINER_PREEMPTED), Optional.empty(), Optional.empty());
     }
@@ -382,9 +362,7 @@ public final class SchedulerHost {
         }
     }
 
-    /**
-     * Runs the given number of rounds. Each calls {@link #offer} and {@link #progress} and advances time by one second.
-     */
+    /** Runs the given number of rounds. Each calls {@link #offer} and {@link #progress} and advances time by one second. */
     public void settle(int rounds) {
         for (int i = 0; i < rounds; i++) {
             offer();
@@ -468,11 +446,7 @@ public final class SchedulerHost {
         drain();
     }
 
-    /**
-     * Delivers a message from an executor, or from a task's mailbox.
-     *
-     * @since 0.5
-     */
+    /** Delivers a message from an executor, or from a task's mailbox. */
     public void sendMessage(SchedulerEvent.ExecutorMessage message) {
         deliver(message);
     }
@@ -664,11 +638,7 @@ public final class SchedulerHost {
         requests.actAs(caller);
     }
 
-    /**
-     * Acts as an operator under a policy that lets every role notify the URL.
-     *
-     * @since 0.4
-     */
+    /** Acts as an operator under a policy that lets every role notify the URL. */
     public void grantNotifications(String url) {
         actAs(Requester.of(
                 List.of(),
@@ -1014,11 +984,7 @@ public final class SchedulerHost {
         return io;
     }
 
-    /**
-     * Returns the named volumes.
-     *
-     * @since 0.5
-     */
+    /** Returns the named volumes. */
     public FakeVolumes volumes() {
         return volumes;
     }
@@ -1031,38 +997,22 @@ public final class SchedulerHost {
         mailbox.add(event);
     }
 
-    /**
-     * Returns the scheduler's reported demand and elastic tasks.
-     *
-     * @since 0.3
-     */
+    /** Returns the scheduler's reported demand and elastic tasks. */
     public FakeSharing sharing() {
         return sharing;
     }
 
-    /**
-     * Returns the scheduler's calls about rented agents.
-     *
-     * @since 0.3
-     */
+    /** Returns the scheduler's calls about rented agents. */
     public FakeCapacity capacity() {
         return capacity;
     }
 
-    /**
-     * Returns the published services by name, as agents have them.
-     *
-     * @since 0.3
-     */
+    /** Returns the published services by name, as agents have them. */
     public SortedMap<String, ServiceAddresses> addresses() {
         return addresses.services();
     }
 
-    /**
-     * Delivers an agent's count of the connections to a service, which must be published with a queue.
-     *
-     * @since 0.5
-     */
+    /** Delivers an agent's count of the connections to a service, which must be published with a queue. */
     public void countConnections(AgentId agentId, ServiceConnections connections) {
         addresses.requireQueue(connections.service());
         deliver(new SchedulerEvent.ConnectionsCounted(agentId, List.of(connections)));

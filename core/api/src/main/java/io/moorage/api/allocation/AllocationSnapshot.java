@@ -22,9 +22,8 @@ import java.util.TreeMap;
  * @param frameworkOffersMax the maximum number of outstanding offers per framework, across all its roles
  * @param typical the sizes of the running tasks that use GPUs or other units, most frequent first and at most {@link #TYPICAL_MAX};
  *     since 0.3
- * @since 0.1
  */
-@Stable(since = "0.5")
+@Stable
 public record AllocationSnapshot(
         long number,
         List<OfferableAgent> agents,

@@ -31,9 +31,8 @@ import java.util.TreeMap;
  *     SHARED_RESOURCES respectively
  * @param waiting the shapes of the first {@link #WAITING_MAX} demands that the framework has reported for the role, in their order,
  *     without revocable ones; since 0.3
- * @since 0.1
  */
-@Stable(since = "0.5")
+@Stable
 public record Claimant(
         int number,
         FrameworkId frameworkId,

@@ -3,12 +3,8 @@ package io.moorage.api.allocation;
 import io.moorage.api.Experimental;
 import java.util.Arrays;
 
-/**
- * An immutable set of a snapshot's claimants, identified by number.
- *
- * @since 0.1
- */
-@Experimental(since = "0.1")
+/** An immutable set of a snapshot's claimants, identified by number. */
+@Experimental
 public final class ClaimantSet {
     public static final ClaimantSet NOBODY = new ClaimantSet(new long[0]);
 

@@ -9,9 +9,8 @@ import io.moorage.api.Stable;
  *     {@link #SENTENCE_MAX} characters are shown
  * @param untilAnswered whether offers resume once the framework accepts or declines its outstanding offers; if so, the
  *     user is advised to check those offers
- * @since 0.1
  */
-@Stable(since = "0.5")
+@Stable
 public record LeftReason(String sentence, boolean untilAnswered) {
     public static final int SENTENCE_MAX = 500;
 }

@@ -16,9 +16,8 @@ import java.util.List;
  * @param barred the claimants excluded from this agent by allocation rules or their own offer constraints
  * @param refused the resources that claimants have declined on this agent
  * @param devices what the agent's tasks leave of its devices; since 0.3
- * @since 0.1
  */
-@Stable(since = "0.5")
+@Stable
 public record OfferableAgent(
         AgentId id,
         @Experimental AgentInfo info,

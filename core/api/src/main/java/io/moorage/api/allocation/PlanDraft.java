@@ -16,10 +16,8 @@ import java.util.Optional;
 /**
  * A builder of valid allocation plans. It tracks the remaining agent resources and quota after each grant and rejects
  * grants that violate a rule, so an allocator only has to choose the order. Not thread-safe.
- *
- * @since 0.1
  */
-@Stable(since = "0.5")
+@Stable
 public final class PlanDraft {
     /** The maximum number of violations that {@link #mistakes} returns. */
     public static final int MISTAKES_MAX = 100;

@@ -2,12 +2,8 @@ package io.moorage.api.allocation;
 
 import io.moorage.api.Experimental;
 
-/**
- * The reason a row of a plan cannot become an offer.
- *
- * @since 0.1
- */
-@Experimental(since = "0.1")
+/** The reason a row of a plan cannot become an offer. */
+@Experimental
 public enum PlanFault {
     UNKNOWN_AGENT("the agent is unknown or has no free resources"),
     UNKNOWN_CLAIMANT("the framework is unknown or is not subscribed to that role"),

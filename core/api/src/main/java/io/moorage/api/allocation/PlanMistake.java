@@ -6,9 +6,8 @@ import io.moorage.api.Experimental;
  * A row of a plan that violates an allocation rule.
  *
  * @param row the zero-based row index
- * @since 0.1
  */
-@Experimental(since = "0.1")
+@Experimental
 public record PlanMistake(int row, Grant grant, PlanFault fault) {
     /** Returns a readable description of the grant and the violation. */
     @Override

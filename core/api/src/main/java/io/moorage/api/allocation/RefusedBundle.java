@@ -6,10 +6,8 @@ import io.moorage.api.Resources;
 /**
  * Resources that claimants have declined on an agent. While the filter lasts, those claimants are offered neither the
  * bundle nor any subset of it.
- *
- * @since 0.1
  */
-@Experimental(since = "0.1")
+@Experimental
 public record RefusedBundle(Resources bundle, ClaimantSet claimants) {
     @SuppressWarnings("ReferenceEquality") // mostly it is the very bundle that is free
     boolean refusedBy(Claimant claimant, Resources part) {

@@ -16,9 +16,8 @@ import java.util.TreeMap;
  * @param quota the quota of the role and its descendants combined
  * @param consumed the resources held or reserved within the role that count against the quota, by name; empty if there
  *     is no quota
- * @since 0.1
  */
-@Stable(since = "0.5")
+@Stable
 public record RoleStanding(
         Role role, double weight, @Experimental Quota quota, SortedMap<String, Scalar> consumed) {
     public RoleStanding {

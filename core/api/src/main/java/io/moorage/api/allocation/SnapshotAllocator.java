@@ -15,10 +15,8 @@ import org.pf4j.ExtensionPoint;
  *
  * <p>With N claimants, each eligible one must get an offer within 4 * N cycles. The zip's {@code plugin.properties}
  * must contain {@code plugin.kind=allocator}.
- *
- * @since 0.1
  */
-@Stable(since = "0.5")
+@Stable
 public interface SnapshotAllocator extends ExtensionPoint {
     /**
      * Returns the offers to make, in decision order. Use {@link PlanDraft} to build a valid plan.

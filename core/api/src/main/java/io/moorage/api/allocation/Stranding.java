@@ -16,10 +16,8 @@ import java.util.Map;
  * (Weng et al., "Beware of Fragmentation", USENIX ATC 2023), in which a task size can use the devices that have room for it if one such
  * task fits the agent. Half of the estimate is that measure. The other half counts only as much as the agent's CPUs and memory could
  * serve, which notices a shortage of those several tasks earlier.
- *
- * @since 0.4
  */
-@Experimental(since = "0.4")
+@Experimental
 public final class Stranding {
     private final Map<String, List<Size>> sizes = new HashMap<>();
 

@@ -17,16 +17,15 @@ import java.util.stream.Stream;
  * directory, {@code f} for a file, {@code x} for an executable file and {@code l} for a link.
  *
  * @param path relative to the bundle, with forward slashes
- * @since 0.4
  */
-@Experimental(since = "0.4")
+@Experimental
 public record BundleEntry(Type type, String path, long size) {
     public static final int ENTRIES_MAX = 200_000;
     public static final int LINKS_MAX = 10_000;
     public static final int PATH_BYTES_MAX = 1_024;
 
     /** The type of an entry. */
-    @Experimental(since = "0.4")
+    @Experimental
     public enum Type {
         DIRECTORY('d'),
         FILE('f'),

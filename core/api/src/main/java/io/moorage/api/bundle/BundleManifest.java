@@ -12,10 +12,8 @@ import java.util.regex.Pattern;
 /**
  * The list of a bundle's parts. Their concatenation is a sequence of {@link BundleEntry} records. Bundles of one role share
  * equal parts, so a client chooses boundaries that stay in place when other files change.
- *
- * @since 0.4
  */
-@Experimental(since = "0.4")
+@Experimental
 public record BundleManifest(Role role, List<Part> parts) {
     public static final int PART_BYTES_MAX = 4 << 20;
     public static final int PARTS_MAX = 65_536;
@@ -25,7 +23,7 @@ public record BundleManifest(Role role, List<Part> parts) {
     private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{64}");
 
     /** A part, named by the SHA-256 of its bytes in lower-case hexadecimal. */
-    @Experimental(since = "0.4")
+    @Experimental
     public record Part(String sha256, int size) {
         public Part {
             if (!isDigest(sha256) || size < 1 || size > PART_BYTES_MAX) {

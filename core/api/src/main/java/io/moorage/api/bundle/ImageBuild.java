@@ -20,9 +20,8 @@ import java.util.regex.Pattern;
  * @param dockerfile a path in the context
  * @param target the stage to build; empty for the last
  * @param args the values of {@code ARG} instructions
- * @since 0.5
  */
-@Experimental(since = "0.5")
+@Experimental
 public record ImageBuild(String dockerfile, Optional<String> target, SortedMap<String, String> args) {
     public static final String CAPABILITY = RuntimeStatus.BUILDS;
 

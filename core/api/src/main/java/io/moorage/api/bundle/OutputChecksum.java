@@ -13,10 +13,8 @@ import java.util.zip.CRC32C;
  * The checksum of a task's tar file of outputs. The agent appends it as one block after the end of the archive, where tar ignores it,
  * so it stays with the file wherever that is copied. The block has the text {@code moorage-crc32c}, a space, the CRC-32C of all
  * earlier bytes in eight hexadecimal digits, and zeros. Files from earlier releases have no such block.
- *
- * @since 0.5
  */
-@Experimental(since = "0.5")
+@Experimental
 public final class OutputChecksum {
     private static final int BLOCK_BYTES = 512;
     private static final int BUFFER_BYTES = 128 << 10;

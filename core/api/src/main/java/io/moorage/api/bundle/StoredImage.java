@@ -13,9 +13,8 @@ import java.util.stream.Stream;
  * bundle of the task's role whose first part is the {@link #marker}.
  *
  * @param bundleId {@code sha256:HEX}; not the ID that Docker gives the image
- * @since 0.5
  */
-@Experimental(since = "0.5")
+@Experimental
 public record StoredImage(String bundleId) {
     /** The capability of agents that load such images, and of masters that serve them. */
     public static final String CAPABILITY = RuntimeStatus.STORED_IMAGES;

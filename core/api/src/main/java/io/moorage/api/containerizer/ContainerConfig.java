@@ -25,9 +25,8 @@ import java.util.TreeMap;
  * @param token 128 random bits in hexadecimal, exported as {@code MOORAGE_TASK_TOKEN} so that the process can be found
  *     again
  * @param parent the executor that this container is nested in; present for the members of a task group
- * @since 0.1
  */
-@Stable(since = "0.5")
+@Stable
 public record ContainerConfig(
         ContainerId containerId,
         FrameworkId frameworkId,
@@ -97,11 +96,7 @@ public record ContainerConfig(
         return new ContainerConfig(containerId, frameworkId, task, sandbox, volumes, other, token, parent);
     }
 
-    /**
-     * Returns the task's mount if one of {@link #volumes} is a named volume.
-     *
-     * @since 0.5
-     */
+    /** Returns the task's mount if one of {@link #volumes} is a named volume. */
     @Experimental
     public Optional<VolumeMount> namedMount(MountedVolume volume) {
         return task.volumes().stream()
@@ -109,11 +104,7 @@ public record ContainerConfig(
                 .findFirst();
     }
 
-    /**
-     * Returns whether one of {@link #volumes} must be mounted read-only.
-     *
-     * @since 0.5
-     */
+    /** Returns whether one of {@link #volumes} must be mounted read-only. */
     public boolean isReadOnly(MountedVolume volume) {
         return namedMount(volume).filter(VolumeMount::readOnly).isPresent();
     }
@@ -126,8 +117,6 @@ public record ContainerConfig(
     /**
      * Returns whether this is a tenant's confined container that runs as a user of its image. Its processes can have any
      * user, including root, so only its own network identifies them.
-     *
-     * @since 0.5
      */
     public boolean hasImageUser() {
         return task.container().flatMap(ContainerInfo::imageUser).isPresent();
@@ -150,11 +139,7 @@ public record ContainerConfig(
                 .orElse(List.of());
     }
 
-    /**
-     * Returns the allocated ports of the host, with those that the executor holds for a task group.
-     *
-     * @since 0.4
-     */
+    /** Returns the allocated ports of the host, with those that the executor holds for a task group. */
     public Value.Ranges hostPorts() {
         var shared = task.executor().filter(executor -> parent.isPresent()).map(ExecutorInfo::resources);
         return shared.map(task.resources()::plus)

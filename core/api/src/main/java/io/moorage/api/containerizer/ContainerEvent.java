@@ -10,10 +10,8 @@ import java.util.Optional;
 /**
  * A container lifecycle event. A container produces either at most one {@link Started} followed by exactly one
  * {@link Exited}, or a single {@link Failed}.
- *
- * @since 0.1
  */
-@Experimental(since = "0.1")
+@Experimental
 public sealed interface ContainerEvent {
     ContainerId containerId();
 

@@ -2,12 +2,8 @@ package io.moorage.api.containerizer;
 
 import io.moorage.api.Experimental;
 
-/**
- * A receiver of container events. It may be called from any thread and must not block.
- *
- * @since 0.1
- */
-@Experimental(since = "0.1")
+/** A receiver of container events. It may be called from any thread and must not block. */
+@Experimental
 @FunctionalInterface
 public interface ContainerListener {
     void on(ContainerEvent event);

@@ -13,10 +13,8 @@ import org.pf4j.ExtensionPoint;
  * <p>Methods are called one at a time and must be idempotent for each container ID. They must return promptly, continue
  * their work in the background and report the outcome as an event. An exception is treated as
  * {@link ContainerEvent.Failed} for the container.
- *
- * @since 0.1
  */
-@Experimental(since = "0.1")
+@Experimental
 public interface Containerizer extends ExtensionPoint, AutoCloseable {
     /** Returns the name that operators see and configure, such as {@code process} or {@code docker}. */
     String name();
@@ -79,7 +77,6 @@ public interface Containerizer extends ExtensionPoint, AutoCloseable {
      *
      * @param pid as reported in {@link ContainerEvent.Started}
      * @throws IOException with the cause if the signal cannot be sent
-     * @since 0.3
      */
     default void signalMain(ContainerConfig container, long pid, int signal) throws IOException {
         throw new IOException("runtime '%s' cannot signal a main process".formatted(name()));

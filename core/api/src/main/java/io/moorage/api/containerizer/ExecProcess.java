@@ -5,12 +5,8 @@ import io.moorage.api.Experimental;
 import io.moorage.api.TerminalSize;
 import java.util.function.Consumer;
 
-/**
- * A command that {@link Containerizer#exec} started. Its methods may block, and are called from different threads.
- *
- * @since 0.2
- */
-@Experimental(since = "0.2")
+/** A command that {@link Containerizer#exec} started. Its methods may block, and are called from different threads. */
+@Experimental
 public interface ExecProcess {
     /** Returns the pid on the container's host, or 0 if unknown. */
     long pid();

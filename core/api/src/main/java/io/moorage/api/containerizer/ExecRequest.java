@@ -16,9 +16,8 @@ import java.util.stream.Stream;
  * @param argv the program, which is looked up in the container's PATH, and its arguments
  * @param environment variables that override the container's
  * @param terminal present to run on a terminal instead of pipes
- * @since 0.2
  */
-@Experimental(since = "0.2")
+@Experimental
 public record ExecRequest(List<String> argv, SortedMap<String, String> environment, Optional<TerminalSize> terminal) {
     public ExecRequest {
         argv = List.copyOf(argv);

@@ -6,10 +6,8 @@ import java.nio.file.Path;
 /**
  * The directory beside a sandbox that has its container's mounted uploads. Only the agent can change it, and it is measured and
  * removed with the sandbox.
- *
- * @since 0.5
  */
-@Experimental(since = "0.5")
+@Experimental
 public final class UploadDirectory {
     private static final String SUFFIX = ".uploads";
 

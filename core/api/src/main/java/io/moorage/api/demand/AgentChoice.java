@@ -13,9 +13,8 @@ import java.util.List;
  * @param except agents that the framework has ruled out, for example because they already run the workload
  * @param tasksPerAgentMax how many of the waiting tasks may share an agent
  * @param runtimes the runtimes that the tasks need, such as {@link io.moorage.api.RuntimeStatus#DOCKER}
- * @since 0.3
  */
-@Experimental(since = "0.3")
+@Experimental
 public record AgentChoice(
         OfferConstraints constraints,
         List<AgentId> only,

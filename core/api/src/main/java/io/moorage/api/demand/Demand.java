@@ -24,9 +24,8 @@ import java.util.Optional;
  * @param timeLimit the time after which a started task is certain to be stopped, which lets it use held resources
  * @param replaces terminated tasks whose resources the master may be holding; see {@link SharingLabels#HOLD_SECONDS}
  * @param spanRegions whether tasks that start together may be in several regions; since 0.5
- * @since 0.3
  */
-@Experimental(since = "0.3")
+@Experimental
 public record Demand(
         String id,
         Role role,
@@ -101,11 +100,7 @@ public record Demand(
         return new Demand(id, role, shapes, together, priority, since, other, replaces, spanRegions);
     }
 
-    /**
-     * Returns a copy whose tasks may, or may not, start together in several regions.
-     *
-     * @since 0.5
-     */
+    /** Returns a copy whose tasks may, or may not, start together in several regions. */
     public Demand withSpanRegions(boolean other) {
         return new Demand(id, role, shapes, together, priority, since, timeLimit, replaces, other);
     }

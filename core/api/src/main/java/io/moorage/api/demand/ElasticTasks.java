@@ -10,9 +10,8 @@ import java.util.List;
  * @param id the workload, unique within the framework
  * @param tasks the tasks, starting with the cheapest to lose; empty to withdraw the workload
  * @param spare how many of them the workload can do without. With 0, they are pinned, which waiting work is told
- * @since 0.3
  */
-@Experimental(since = "0.3")
+@Experimental
 public record ElasticTasks(String id, List<TaskId> tasks, int spare) {
     /** The number of elastic workloads that the master keeps for one framework. It ignores further ones. */
     public static final int PER_FRAMEWORK_MAX = 10_000;

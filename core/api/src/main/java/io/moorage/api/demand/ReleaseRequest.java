@@ -18,9 +18,8 @@ import java.util.List;
  * @param tasks the tasks to stop; equal tasks on the same agent serve as well
  * @param idleOnly whether to stop only tasks that have no work. Such a request needs no answer, and is repeated while work waits
  * @param deadline when the master stops waiting for an answer
- * @since 0.3
  */
-@Experimental(since = "0.3")
+@Experimental
 public record ReleaseRequest(
         OfferId id,
         FrameworkId frameworkId,

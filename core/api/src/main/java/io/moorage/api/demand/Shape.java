@@ -8,9 +8,8 @@ import io.moorage.api.Resources;
  *
  * @param resources the scalars of one task, without those already reserved for it, and any specific ports that it needs
  * @param agents the agents on which the tasks can run
- * @since 0.3
  */
-@Experimental(since = "0.3")
+@Experimental
 public record Shape(Resources resources, int count, AgentChoice agents) {
     public Shape {
         if (count < 1) {

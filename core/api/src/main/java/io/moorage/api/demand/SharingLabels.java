@@ -10,10 +10,8 @@ import java.util.TreeMap;
 /**
  * The labels with which plugins and Mesos frameworks take part in sharing. Each is a framework label, and a task's label of the
  * same name overrides it.
- *
- * @since 0.3
  */
-@Experimental(since = "0.3")
+@Experimental
 public final class SharingLabels {
     /** If {@code true}, tasks end by themselves, so the master may hold their resources for work that needs them next. */
     public static final String FINITE = "moorage.tasks.finite";
@@ -31,16 +29,12 @@ public final class SharingLabels {
     /**
      * Marks {@link #ELASTIC} as a client's default and not its user's choice. A cluster with the defaults of release 0.2 then
      * ignores that label.
-     *
-     * @since 0.4
      */
     public static final String ELASTIC_BY_DEFAULT = "moorage.tasks.elasticByDefault";
 
     /**
      * A task label. Tasks of one framework and role with the same value are lost together, so the master preempts one of them only
      * if nothing cheaper makes room.
-     *
-     * @since 0.4
      */
     public static final String GANG = "moorage.tasks.gang";
 

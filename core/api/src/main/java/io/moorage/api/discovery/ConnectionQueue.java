@@ -8,9 +8,8 @@ import io.moorage.api.format.Compatible;
  *
  * @param waitSeconds how long one connection may wait
  * @param lengthMax how many connections to the service may wait on one agent
- * @since 0.5
  */
-@Experimental(since = "0.5")
+@Experimental
 @Compatible("Only in a field that an older agent ignores.")
 public record ConnectionQueue(int waitSeconds, int lengthMax) {
     public ConnectionQueue {

@@ -17,9 +17,8 @@ import java.util.regex.Pattern;
  *
  * @param name an absolute path, such as {@code /shop/db}
  * @param visibleTo other roles that may see the service, with their descendants; {@code *} stands for all roles
- * @since 0.3
  */
-@Experimental(since = "0.3")
+@Experimental
 public record ServiceAddresses(String name, Role role, List<Role> visibleTo, List<Port> ports) {
     /** The label that a framework sets to {@code true} to publish services. A new leader waits for such frameworks. */
     public static final String LABEL = "moorage.addresses";
@@ -191,19 +190,13 @@ public record ServiceAddresses(String name, Role role, List<Role> visibleTo, Lis
          * Returns a copy for a service that scales on demand. Connections to the service's name wait while the port has no
          * address, and go to the instance with the fewest. The scheduler receives {@code SchedulerEvent.ConnectionsCounted},
          * and a withdrawn address is in use for as long as a connection to it is open.
-         *
-         * @since 0.5
          */
         public Port withQueue(ConnectionQueue limits) {
             return new Port(
                     name, stablePorts, addresses, ingressVariables, otherPorts, Optional.of(limits), hostsByRegion);
         }
 
-        /**
-         * Returns a copy with other addresses.
-         *
-         * @since 0.5
-         */
+        /** Returns a copy with other addresses. */
         public Port withAddresses(List<Address> others) {
             return new Port(name, stablePorts, others, ingressVariables, otherPorts, queue, hostsByRegion);
         }
@@ -212,7 +205,6 @@ public record ServiceAddresses(String name, Role role, List<Role> visibleTo, Lis
          * Returns a copy whose callers use the hosts of their own region, and the others only if none of those accepts a connection.
          *
          * @param hosts the hosts of the addresses by region. Agents without a fault domain look under the empty name.
-         * @since 0.5
          */
         public Port preferringRegions(Map<String, List<String>> hosts) {
             return new Port(name, stablePorts, addresses, ingressVariables, otherPorts, queue, hosts);

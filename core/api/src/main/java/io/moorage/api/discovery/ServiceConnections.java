@@ -13,9 +13,8 @@ import java.util.Objects;
  * @param peak the most that were open or waiting at once since the agent's previous count
  * @param opened the new ones since the agent's previous count
  * @param inUse the addresses with an open connection, withdrawn ones too
- * @since 0.5
  */
-@Experimental(since = "0.5")
+@Experimental
 @Compatible("Only in messages that need a capability or an opt-in.")
 public record ServiceConnections(
         String service, int open, int waiting, int peak, long opened, List<ServiceAddresses.Address> inUse) {

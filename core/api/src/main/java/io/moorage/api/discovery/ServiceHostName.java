@@ -5,29 +5,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/**
- * The host name by which tasks reach a service: {@code db.shop.moorage} for {@code /shop/db}.
- *
- * @since 0.3
- */
-@Experimental(since = "0.3")
+/** The host name by which tasks reach a service: {@code db.shop.moorage} for {@code /shop/db}. */
+@Experimental
 public final class ServiceHostName {
     /** The end of every such name. */
     public static final String SUFFIX = ".moorage";
 
-    /**
-     * The variable that gives a container further names for services, as in {@code db=/shop/db,cache=/shop/redis}.
-     *
-     * @since 0.4
-     */
+    /** The variable that gives a container further names for services, as in {@code db=/shop/db,cache=/shop/redis}. */
     public static final String ALIASES_VARIABLE = "MOORAGE_SERVICE_ALIASES";
 
     /**
      * The variable that hides a group's services from a container in its own network, as in {@code /shop/}, or all services with
      * {@code /}. The container still reaches its own service and those that its {@linkplain #ALIASES_VARIABLE aliases} name. A
      * firewall then admits it to protected services only by name.
-     *
-     * @since 0.5
      */
     public static final String HIDDEN_VARIABLE = "MOORAGE_HIDDEN_SERVICES";
 

@@ -9,10 +9,8 @@ import org.pf4j.ExtensionPoint;
  *
  * <p>Methods run on threads reserved for the extension, concurrently for different containers. They may block. The agent
  * interrupts a call after 30 seconds and treats it as if it had thrown an exception.
- *
- * @since 0.2
  */
-@Stable(since = "0.5")
+@Stable
 public interface AgentExtension extends ExtensionPoint {
     /** Returns the constant name that operators see. */
     String name();

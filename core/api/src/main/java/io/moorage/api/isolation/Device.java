@@ -5,10 +5,8 @@ import io.moorage.api.Stable;
 /**
  * A device node that a container may read and write. A process task already sees the host's devices, so it gets a
  * {@link Mount} only if the two absolute paths differ; {@link Mount#masking} hides a device from it.
- *
- * @since 0.2
  */
-@Stable(since = "0.5")
+@Stable
 public record Device(String hostPath, String containerPath) {
     public Device {
         if (!hostPath.startsWith("/") || !containerPath.startsWith("/")) {

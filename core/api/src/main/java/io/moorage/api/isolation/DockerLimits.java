@@ -13,10 +13,8 @@ import java.util.function.Function;
 /**
  * The limits that Docker parameters set. They can lower a task's own limits but never raise them. The parameters must be
  * valid according to {@link DockerOptions#problem}.
- *
- * @since 0.2
  */
-@Experimental(since = "0.2")
+@Experimental
 public final class DockerLimits {
     /** The options that set a limit. */
     public static final Set<String> OPTIONS = Set.of("cpu-shares", "cpus", "memory");

@@ -9,9 +9,8 @@ import io.moorage.api.Stable;
  *     agent restarts, host reboots and plugin upgrades
  * @param dataDirectory the absolute path of the agent's data directory, for an isolator that hides it from tasks
  * @param agentIp the address at which the agent publishes the ports of tasks; since 0.3
- * @since 0.2
  */
-@Stable(since = "0.5")
+@Stable
 public record ExtensionContext(String stateDirectory, String dataDirectory, String agentIp) {
     /** Creates a context of an agent on loopback. */
     public ExtensionContext(String stateDirectory, String dataDirectory) {

@@ -24,10 +24,8 @@ import org.pf4j.ExtensionPoint;
  *
  * <p>A task that an extension fails has the reason {@code CONTAINER_LAUNCH_FAILED} before its start, and
  * {@code CONTAINER_LIMITATION} afterwards.
- *
- * @since 0.1
  */
-@Stable(since = "0.5")
+@Stable
 public interface Isolator extends AgentExtension, ExtensionPoint {
     /** Returns the name that operators see and configure, such as {@code cgroup} or {@code ports}. */
     @Override
@@ -65,8 +63,6 @@ public interface Isolator extends AgentExtension, ExtensionPoint {
     /**
      * Returns whether this isolator's variables replace the task's even if it adds nothing else to a launch. Otherwise
      * such variables are defaults. Those of a resource type always replace the task's. Called once.
-     *
-     * @since 0.3
      */
     default boolean enforcesVariables() {
         return false;

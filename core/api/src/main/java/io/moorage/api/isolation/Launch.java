@@ -24,9 +24,8 @@ import java.util.TreeMap;
  * @param mounts the task's host volumes, its other volumes at absolute paths, and the mounts that earlier extensions
  *     added
  * @param gid the primary group of that user; since 0.3
- * @since 0.2
  */
-@Stable(since = "0.5")
+@Stable
 public record Launch(
         ContainerConfig config,
         Limits limits,

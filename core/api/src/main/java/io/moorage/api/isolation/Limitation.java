@@ -8,9 +8,8 @@ import io.moorage.api.Stable;
  *
  * @param exit the exit status that replaces the one the kernel reported for the first process
  * @param sentence a message that gives the limit, its value and the fix
- * @since 0.1
  */
-@Stable(since = "0.5")
+@Stable
 public record Limitation(ExitStatus exit, String sentence) {
     /** Returns the limitation of a container that is killed with SIGKILL. */
     public static Limitation killed(String message) {

@@ -14,9 +14,8 @@ import java.util.OptionalLong;
  * @param memBytes the usage in bytes above which the container is out of memory
  * @param pidsMax the maximum number of concurrent processes and threads
  * @param cpuThousandths the hard CPU limit in thousandths of a core, enforced even when CPUs are idle
- * @since 0.1
  */
-@Stable(since = "0.5")
+@Stable
 public record Limits(OptionalLong cpuShares, OptionalLong memBytes, OptionalLong pidsMax, OptionalLong cpuThousandths) {
     public static final Limits NONE = new Limits(OptionalLong.empty(), OptionalLong.empty(), OptionalLong.empty());
 

@@ -13,9 +13,8 @@ import java.util.regex.Pattern;
  *
  * @param hostPath an absolute path
  * @param containerPath an absolute path, or a path relative to the sandbox
- * @since 0.2
  */
-@Stable(since = "0.5")
+@Stable
 public record Mount(String hostPath, String containerPath, boolean readOnly) {
     private static final Pattern SYSTEM =
             Pattern.compile("/(bin|sbin|lib(32|64|x32)?|usr|etc|proc|sys|dev|run)(/.*)?", Pattern.DOTALL);
@@ -31,8 +30,6 @@ public record Mount(String hostPath, String containerPath, boolean readOnly) {
     /**
      * Returns whether a normalized path is closed to the volumes of a task without an image. Privileged wrappers run after
      * the mounts, so a task must not replace their programs or configuration.
-     *
-     * @since 0.3
      */
     public static boolean isSystemPath(String path) {
         return SYSTEM.matcher(path).matches();

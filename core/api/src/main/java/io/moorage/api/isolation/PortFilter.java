@@ -8,10 +8,8 @@ import java.util.Optional;
 /**
  * An isolator that enforces the launch policy's {@link io.moorage.api.tenancy.ServiceProtection}. While that is set,
  * tenants' work is placed only on agents with a healthy filter.
- *
- * @since 0.4
  */
-@Experimental(since = "0.4")
+@Experimental
 public interface PortFilter extends Isolator {
     /**
      * The DSCP value with which the agent marks the SYN of a health check, and of a connection that it has authorized
@@ -41,7 +39,7 @@ public interface PortFilter extends Isolator {
     void follow(Rules rules);
 
     /** The current rules. Thread-safe. */
-    @Experimental(since = "0.4")
+    @Experimental
     interface Rules {
         /** Returns false while a starting agent waits for a master. Running containers then keep their last access. */
         boolean complete();
@@ -52,8 +50,6 @@ public interface PortFilter extends Isolator {
         /**
          * Returns whether every protected task must be killed if its rules are lost and cannot be restored. A container
          * with {@link ContainerConfig#hasImageUser} is never left open, whatever this returns.
-         *
-         * @since 0.5
          */
         default boolean failsClosed() {
             return false;
@@ -71,7 +67,7 @@ public interface PortFilter extends Isolator {
      * @param ingressAddresses IPv4 addresses and networks
      * @param metricsPorts the host ports to which the monitoring users and addresses may connect; since 0.5
      */
-    @Experimental(since = "0.4")
+    @Experimental
     record Access(
             List<Integer> users,
             List<Integer> publishedPorts,

@@ -9,12 +9,8 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * The result of {@link Isolator#prepare} for a container that is about to start.
- *
- * @since 0.1
- */
-@Stable(since = "0.5")
+/** The result of {@link Isolator#prepare} for a container that is about to start. */
+@Stable
 public sealed interface Preparation {
     /**
      * An isolator's contribution to the launch of a container.

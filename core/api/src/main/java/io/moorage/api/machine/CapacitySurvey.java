@@ -15,9 +15,8 @@ import java.util.Map;
  * @param shortages in the order in which the master would serve them
  * @param agents all rented agents that are not marked gone
  * @param overhead what the workloads of every agent would take of each template, by its ID; since 0.4
- * @since 0.3
  */
-@Experimental(since = "0.3")
+@Experimental
 public record CapacitySurvey(
         boolean complete,
         List<Shortage> shortages,

@@ -7,7 +7,6 @@ import io.moorage.api.Experimental;
  * An agent that holds data which a framework still needs.
  *
  * @param reason shown to operators, such as "outputs of workflow 'release'"
- * @since 0.3
  */
-@Experimental(since = "0.3")
+@Experimental
 public record KeptAgent(AgentId agentId, String reason) {}

@@ -6,12 +6,8 @@ import io.moorage.api.Value;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The agent attributes that mark rented machines.
- *
- * @since 0.3
- */
-@Experimental(since = "0.3")
+/** The agent attributes that mark rented machines. */
+@Experimental
 public final class MachineAttributes {
     /** The {@link Machine#id}. An agent is rented if it has this attribute. */
     public static final String MACHINE = "moorage.machine";

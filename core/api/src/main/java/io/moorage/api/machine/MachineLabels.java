@@ -3,12 +3,8 @@ package io.moorage.api.machine;
 import io.moorage.api.Experimental;
 import io.moorage.api.FrameworkInfo;
 
-/**
- * The framework labels that concern rented machines. Each has the value {@code true}.
- *
- * @since 0.3
- */
-@Experimental(since = "0.3")
+/** The framework labels that concern rented machines. Each has the value {@code true}. */
+@Experimental
 public final class MachineLabels {
     /** Only frameworks with this label are offered interruptible machines. */
     public static final String INTERRUPTIBLE = "moorage.machines.interruptible";

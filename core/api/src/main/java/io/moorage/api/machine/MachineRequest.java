@@ -16,9 +16,8 @@ import java.util.List;
  * @param installScript commands for {@code sh -e}, run as root, that install Moorage from the masters as {@code /usr/local/bin/moor}. They
  *     contain the token. Empty if the masters have no cluster secret or run from a source checkout; since 0.5
  * @see StartupScript
- * @since 0.3
  */
-@Stable(since = "0.5")
+@Stable
 public record MachineRequest(String id, MachineType type, List<String> agentArguments, String installScript) {
     public MachineRequest {
         Machine.requireId(id);

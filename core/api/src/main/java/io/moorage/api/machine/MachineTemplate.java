@@ -7,7 +7,6 @@ import io.moorage.api.Experimental;
  * The agent that a new machine would run.
  *
  * @param id any text that is unique in one survey
- * @since 0.3
  */
-@Experimental(since = "0.3")
+@Experimental
 public record MachineTemplate(String id, AgentInfo agent) {}

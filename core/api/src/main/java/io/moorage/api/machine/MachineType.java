@@ -10,9 +10,8 @@ import java.util.Map;
  * @param resources the scalar resources that its agent offers
  * @param interruptible whether the provider may take the machine back, as with spot instances
  * @param settings what the provider needs to know about this type, such as its own name for it
- * @since 0.3
  */
-@Stable(since = "0.5")
+@Stable
 public record MachineType(String name, Resources resources, boolean interruptible, Map<String, String> settings) {
     public MachineType {
         settings = Map.copyOf(settings);

@@ -9,10 +9,8 @@ import org.pf4j.ExtensionPoint;
  * Creates, lists and deletes machines, such as those of one cloud. The leading master calls it. Calls are concurrent, may block, and are
  * interrupted after {@link #TIMEOUT}. The master repeats calls whose outcome it does not know, possibly from another host, so a provider
  * keeps no state of its own. Any other exception counts as {@link ProviderException.Kind#UNKNOWN}.
- *
- * @since 0.3
  */
-@Stable(since = "0.5")
+@Stable
 public interface NodeProvider extends ExtensionPoint {
     Duration TIMEOUT = Duration.ofMinutes(2);
 

@@ -8,9 +8,8 @@ import java.util.Map;
  * The provider of one pool, with its settings.
  *
  * @param secrets further settings, as the names of the secrets of {@code role} that hold their values. Only the provider sees the values
- * @since 0.3
  */
-@Experimental(since = "0.3")
+@Experimental
 public record ProviderAccount(
         String provider, String pool, Map<String, String> settings, Role role, Map<String, String> secrets) {
     public ProviderAccount {

@@ -10,12 +10,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * What a scheduler plugin asks of a {@link NodeProvider}, through {@link io.moorage.api.scheduler.IoCall.CallProvider}.
- *
- * @since 0.3
- */
-@Experimental(since = "0.3")
+/** What a scheduler plugin asks of a {@link NodeProvider}, through {@link io.moorage.api.scheduler.IoCall.CallProvider}. */
+@Experimental
 public sealed interface ProviderCall {
     /** Checks that the provider is installed, that the secrets exist and that the settings are valid. The result has no machines. */
     @TypeName("CheckSettings")

@@ -8,9 +8,8 @@ import java.util.Map;
  *
  * @param cluster the tag of this cluster, which a restore from a backup does not change
  * @param settings the pool's settings, including the values of its secrets
- * @since 0.3
  */
-@Stable(since = "0.5")
+@Stable
 public record ProviderContext(String cluster, String pool, Map<String, String> settings) {
     public ProviderContext {
         settings = Map.copyOf(settings);

@@ -2,12 +2,8 @@ package io.moorage.api.machine;
 
 import io.moorage.api.Stable;
 
-/**
- * A failed call to a {@link NodeProvider}. Operators see the message, so it must not contain credentials.
- *
- * @since 0.3
- */
-@Stable(since = "0.5")
+/** A failed call to a {@link NodeProvider}. Operators see the message, so it must not contain credentials. */
+@Stable
 public final class ProviderException extends Exception {
     private final Kind kind;
 

@@ -15,9 +15,8 @@ import java.util.Optional;
  *     never earlier than the agent's registration with this leader
  * @param keptBy why the machine must not be returned although it may be idle, such as "volume 'db' of role 'shop'"; empty if it may be
  * @param allocated the scalar resources of each role's tasks and executors, without those that use any revocable resource
- * @since 0.3
  */
-@Experimental(since = "0.3")
+@Experimental
 public record RentedAgent(
         AgentId id,
         String machineId,
@@ -32,7 +31,7 @@ public record RentedAgent(
     }
 
     /** Whether the agent is offered, and if not, why. */
-    @Experimental(since = "0.3")
+    @Experimental
     public enum State {
         ACTIVE,
         /** The master has no connection to the agent. It may have marked it unreachable. */
@@ -44,6 +43,6 @@ public record RentedAgent(
     }
 
     /** What one role uses of the agent. */
-    @Experimental(since = "0.3")
+    @Experimental
     public record RoleAllocation(Role role, Resources resources) {}
 }

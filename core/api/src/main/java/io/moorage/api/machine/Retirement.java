@@ -3,12 +3,8 @@ package io.moorage.api.machine;
 import io.moorage.api.Experimental;
 import io.moorage.api.format.Compatible;
 
-/**
- * How a rented agent leaves the cluster. Unless that is cancelled, it ends up marked gone.
- *
- * @since 0.3
- */
-@Experimental(since = "0.3")
+/** How a rented agent leaves the cluster. Unless that is cancelled, it ends up marked gone. */
+@Experimental
 public enum Retirement {
     /** Drains the agent, unless it is no longer idle or something keeps it. The master checks that and drains in one step. */
     IF_IDLE,
@@ -16,18 +12,10 @@ public enum Retirement {
     DRAIN,
     /** Marks the agent gone at once. Use it only if the machine no longer exists. */
     GONE,
-    /**
-     * Deactivates the agent, and otherwise acts as {@link #IF_IDLE}. Repeat it after each survey, until the agent is retiring.
-     *
-     * @since 0.4
-     */
+    /** Deactivates the agent, and otherwise acts as {@link #IF_IDLE}. Repeat it after each survey, until the agent is retiring. */
     @Compatible("Only sent by plugins that are built for it.")
     WHEN_IDLE,
-    /**
-     * Undoes {@link #WHEN_IDLE} by reactivating the agent, unless a drain has started.
-     *
-     * @since 0.4
-     */
+    /** Undoes {@link #WHEN_IDLE} by reactivating the agent, unless a drain has started. */
     @Compatible("Only sent by plugins that are built for it.")
     CANCEL
 }

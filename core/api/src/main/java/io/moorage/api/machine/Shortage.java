@@ -16,9 +16,8 @@ import java.util.Optional;
  * @param expectedStart when the first of the tasks will start without a new machine at the latest, if known
  * @param together whether the tasks are a gang, for which machines are useless unless all tasks fit
  * @param options alternatives, of which one should be rented for; empty if no template fits
- * @since 0.3
  */
-@Experimental(since = "0.3")
+@Experimental
 public record Shortage(
         FrameworkId frameworkId,
         String demandId,
@@ -36,7 +35,7 @@ public record Shortage(
      * or one for all regions if it may span them.
      * Other demands have at most one.
      */
-    @Experimental(since = "0.3")
+    @Experimental
     public record Option(List<Tasks> tasks) {
         public Option {
             tasks = List.copyOf(tasks);
@@ -50,7 +49,7 @@ public record Shortage(
      * @param perAgentMax how many of them may share a machine
      * @param templates the IDs of the templates that meet all requirements of these tasks and have room for one; not empty
      */
-    @Experimental(since = "0.3")
+    @Experimental
     public record Tasks(Resources each, int count, int perAgentMax, List<String> templates) {
         public Tasks {
             templates = List.copyOf(templates);

@@ -7,10 +7,8 @@ import java.util.stream.Collectors;
 /**
  * The script that starts the agent of a new machine, for a cloud's user data. It needs root and systemd, and installs Moorage from the
  * masters if the image lacks it.
- *
- * @since 0.5
  */
-@Experimental(since = "0.5")
+@Experimental
 public final class StartupScript {
     private StartupScript() {}
 

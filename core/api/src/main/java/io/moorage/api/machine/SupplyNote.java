@@ -8,7 +8,6 @@ import io.moorage.api.FrameworkId;
  *
  * @param starting whether a machine is starting for the demand
  * @param message full sentences, which the demand's owner may read
- * @since 0.3
  */
-@Experimental(since = "0.3")
+@Experimental
 public record SupplyNote(FrameworkId frameworkId, String demandId, boolean starting, String message) {}

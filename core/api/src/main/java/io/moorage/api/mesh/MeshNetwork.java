@@ -4,12 +4,8 @@ import io.moorage.api.Experimental;
 import io.moorage.api.isolation.Isolator;
 import java.util.List;
 
-/**
- * An extension that connects an agent's host to the other members of the cluster's mesh.
- *
- * @since 0.5
- */
-@Experimental(since = "0.5")
+/** An extension that connects an agent's host to the other members of the cluster's mesh. */
+@Experimental
 public interface MeshNetwork extends Isolator {
     /**
      * Gives the host its mesh address, and from then on follows the peers. Called once after {@link #open}, and only if the
@@ -17,12 +13,8 @@ public interface MeshNetwork extends Isolator {
      */
     void join(Membership membership);
 
-    /**
-     * The agent's side of the mesh. Thread-safe.
-     *
-     * @since 0.5
-     */
-    @Experimental(since = "0.5")
+    /** The agent's side of the mesh. Thread-safe. */
+    @Experimental
     interface Membership {
         MeshRange range();
 

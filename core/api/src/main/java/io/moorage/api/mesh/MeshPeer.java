@@ -16,9 +16,8 @@ import java.util.stream.Stream;
  * @param observedIp the address from which it reaches the leading master, or empty
  * @param endpoint the {@code IP:PORT} that an operator has forwarded to it, or empty
  * @param relay its number as a relay, from 1 to {@link MeshRange#RELAYS_MAX}, or 0
- * @since 0.5
  */
-@Experimental(since = "0.5")
+@Experimental
 public record MeshPeer(
         String address, String publicKey, int port, String localIp, String observedIp, String endpoint, int relay) {
     /** The last character holds four bits, so that a key has only one spelling. */

@@ -8,9 +8,8 @@ import java.util.regex.Pattern;
  * in the other quarters, which selects a path to it: the direct one, or one of the relays.
  *
  * @param first the network's first address, as an unsigned number
- * @since 0.5
  */
-@Experimental(since = "0.5")
+@Experimental
 public record MeshRange(long first, int prefix) {
     public static final String DEFAULT = "10.213.0.0/16";
     public static final int RELAYS_MAX = 2;

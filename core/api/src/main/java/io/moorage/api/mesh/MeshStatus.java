@@ -11,9 +11,8 @@ import java.util.List;
  * @param relayed the number that it reaches through a relay
  * @param blocked the peers to which it has no path, and the relays to which it has no direct one
  * @param losingLargePackets the peers that receive small packets, but not those of the MTU's size
- * @since 0.5
  */
-@Experimental(since = "0.5")
+@Experimental
 public record MeshStatus(
         boolean kernel, int mtu, int direct, int relayed, List<String> blocked, List<String> losingLargePackets) {
     public static final int LISTED_MAX = 256;

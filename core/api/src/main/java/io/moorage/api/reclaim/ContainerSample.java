@@ -16,9 +16,8 @@ import java.time.Duration;
  * @param cpuWaitRatio the part of the interval, from 0 to 1, in which it was runnable but waited for a CPU; 0 if unknown
  * @param memWaitRatio the part of the interval, from 0 to 1, in which it waited for memory; 0 if unknown
  * @param terminating whether it is already being killed or evicted
- * @since 0.3
  */
-@Stable(since = "0.5")
+@Stable
 public record ContainerSample(
         ContainerId containerId,
         boolean revocable,

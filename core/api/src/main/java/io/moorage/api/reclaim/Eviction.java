@@ -8,7 +8,6 @@ import io.moorage.api.Stable;
  *
  * @param cause a short sentence for the task's status, such as {@code The agent is short of memory.}
  * @param immediate whether to send SIGKILL at once, because the grace period would harm a regular task
- * @since 0.3
  */
-@Stable(since = "0.5")
+@Stable
 public record Eviction(ContainerId containerId, String cause, boolean immediate) {}

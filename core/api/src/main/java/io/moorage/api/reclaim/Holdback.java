@@ -11,9 +11,8 @@ import java.util.Objects;
  * @param amounts the plain amounts by which the estimate will grow if the tasks' use stays as it is
  * @param cause words that complete "held back for", such as {@code the warm-up of new tasks}
  * @param remaining the time until then
- * @since 0.4
  */
-@Stable(since = "0.5")
+@Stable
 public record Holdback(Resources amounts, String cause, Duration remaining) {
     public Holdback {
         Objects.requireNonNull(amounts);

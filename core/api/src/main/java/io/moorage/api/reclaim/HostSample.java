@@ -17,9 +17,8 @@ import java.util.OptionalLong;
  * @param capacity the agent's scalar resources, as plain amounts
  * @param memAvailableBytes the memory that the host can still allocate without swapping, if it is known
  * @param containers all containers that hold resources
- * @since 0.3
  */
-@Stable(since = "0.5")
+@Stable
 public record HostSample(
         Duration time,
         Duration interval,

@@ -13,10 +13,8 @@ import org.pf4j.ExtensionPoint;
  * result turns reclaim off on the agent.
  *
  * <p>A call may take 10 seconds. While a controller is active, the agent itself evicts nothing for CPUs or memory.
- *
- * @since 0.3
  */
-@Stable(since = "0.5")
+@Stable
 public interface QosController extends AgentExtension, ExtensionPoint {
     /**
      * Returns the revocable containers of the sample to evict. Called about once a second, and more often when memory

@@ -15,10 +15,8 @@ import org.pf4j.ExtensionPoint;
  *
  * <p>A call may take 10 seconds. The master receives a decrease of 2% of the requests at once; smaller decreases, and
  * increases of that size, are sent at most every 10 seconds.
- *
- * @since 0.3
  */
-@Stable(since = "0.5")
+@Stable
 public interface ResourceEstimator extends AgentExtension, ExtensionPoint {
     /**
      * Returns the plain {@code cpus} and {@code mem} to reclaim: at most {@link HostSample#requested}, and including
@@ -29,8 +27,6 @@ public interface ResourceEstimator extends AgentExtension, ExtensionPoint {
     /**
      * Returns what the last estimate holds back for a limited time. Called after each estimate; the agent reports the
      * first four.
-     *
-     * @since 0.4
      */
     default List<Holdback> holdbacks() {
         return List.of();

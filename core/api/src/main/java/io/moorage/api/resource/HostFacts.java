@@ -10,7 +10,6 @@ import io.moorage.api.Stable;
  *     the agent
  * @param diskBytes the size of the file system that contains the data directory
  * @param dataDirectory the absolute path of the data directory
- * @since 0.1
  */
-@Stable(since = "0.5")
+@Stable
 public record HostFacts(int cores, long memBytes, long diskBytes, String dataDirectory) {}

@@ -20,10 +20,8 @@ import org.pf4j.ExtensionPoint;
  *
  * <p>When the amount changes, the agent registers again, which rescinds its offers and drops launches in transit. A
  * positive amount in {@code --resources} replaces a detected amount, and is the maximum for units.
- *
- * @since 0.1
  */
-@Stable(since = "0.5")
+@Stable
 public interface ResourceType extends AgentExtension, ExtensionPoint {
     /** Returns the constant name used in offers and tasks, such as {@code cpus} or {@code fpgas}. */
     @Override
@@ -52,8 +50,6 @@ public interface ResourceType extends AgentExtension, ExtensionPoint {
     /**
      * Returns how tasks may divide the {@link #units}. The master places a task only where its request fits under this policy.
      * Called with every detection.
-     *
-     * @since 0.3
      */
     default UnitPolicy unitPolicy() {
         return UnitPolicy.WHOLE;

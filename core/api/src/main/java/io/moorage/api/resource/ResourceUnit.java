@@ -11,9 +11,8 @@ import java.util.regex.Pattern;
  * @param problem why the unit is unhealthy. An unhealthy unit is not given to new tasks
  * @param device the device that the unit is part of, for {@link io.moorage.api.UnitPolicy#ONE_DEVICE}; in the format of an
  *     ID; since 0.3
- * @since 0.2
  */
-@Stable(since = "0.5")
+@Stable
 public record ResourceUnit(String id, Optional<String> problem, String device) {
     private static final Pattern ID = Pattern.compile("[^,\\p{Cntrl}]{1,256}");
 
@@ -43,11 +42,7 @@ public record ResourceUnit(String id, Optional<String> problem, String device) {
         return new ResourceUnit(id, Optional.of(problem));
     }
 
-    /**
-     * Returns a copy that is part of the given device.
-     *
-     * @since 0.3
-     */
+    /** Returns a copy that is part of the given device. */
     public ResourceUnit on(String otherDevice) {
         return new ResourceUnit(id, problem, otherDevice);
     }

@@ -2,12 +2,8 @@ package io.moorage.api.scheduler;
 
 import io.moorage.api.Stable;
 
-/**
- * The recovery outcome of an agent that a previous master admitted.
- *
- * @since 0.1
- */
-@Stable(since = "0.5")
+/** The recovery outcome of an agent that a previous master admitted. */
+@Stable
 public enum AgentFate {
     BACK,
     UNREACHABLE,

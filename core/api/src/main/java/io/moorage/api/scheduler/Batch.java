@@ -3,12 +3,8 @@ package io.moorage.api.scheduler;
 import io.moorage.api.Stable;
 import java.util.List;
 
-/**
- * The calls that a scheduler returns for one event. The master applies them together in one turn.
- *
- * @since 0.1
- */
-@Stable(since = "0.5")
+/** The calls that a scheduler returns for one event. The master applies them together in one turn. */
+@Stable
 public record Batch(List<SchedulerCall> calls) {
     public static final Batch NOTHING = new Batch(List.of());
 

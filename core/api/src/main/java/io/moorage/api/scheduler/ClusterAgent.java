@@ -16,9 +16,8 @@ import java.util.TreeMap;
  *
  * @param missingRuntimes the names of the runtimes that the agent reports as unavailable, and
  *     {@link io.moorage.api.RuntimeStatus#FIREWALL} if it cannot enforce the protection of services
- * @since 0.3
  */
-@Experimental(since = "0.3")
+@Experimental
 public record ClusterAgent(
         AgentId id,
         String hostname,
@@ -35,7 +34,7 @@ public record ClusterAgent(
     }
 
     /** Whether the agent is offered, and if not, why. Of several states that apply, the last one is reported. */
-    @Experimental(since = "0.3")
+    @Experimental
     public enum State {
         ACTIVE,
         /** The master has lost the connection, but has not marked the agent unreachable yet. */

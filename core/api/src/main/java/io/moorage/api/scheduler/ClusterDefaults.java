@@ -12,12 +12,11 @@ import java.util.regex.Pattern;
  *
  * @param minor the release whose defaults apply, such as 5 for 0.5; releases 0.1 and 0.2 are both 2
  * @param ran04 whether the cluster has run release 0.4, which changed some behavior under every release's defaults
- * @since 0.5
  * @deprecated Only Moorage and its bundled frameworks need this type. Store complete definitions, as
  *     {@code FieldTable} describes, so that a new default changes no workload.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.5")
+@Deprecated
+@Experimental
 public record ClusterDefaults(int minor, boolean ran04) {
     /** What a new cluster has. */
     public static final ClusterDefaults LATEST = new ClusterDefaults(5, false);

@@ -18,9 +18,8 @@ import java.util.Optional;
  * @param id unlike the name, it is never used again
  * @param events the latest ones, oldest first
  * @param writers who may write to it. Since 0.6.
- * @since 0.5
  */
-@Experimental(since = "0.5")
+@Experimental
 public record ClusterVolume(
         String id,
         Role role,
@@ -55,7 +54,7 @@ public record ClusterVolume(
     }
 
     /** Whether tasks can mount the volume. */
-    @Experimental(since = "0.5")
+    @Experimental
     public enum State {
         /** The first task that mounts it chooses the agent. */
         UNPLACED,
@@ -70,7 +69,7 @@ public record ClusterVolume(
     }
 
     /** The agent with the current copy. */
-    @Experimental(since = "0.5")
+    @Experimental
     public record Holder(AgentId agentId, String hostname, boolean connected) {}
 
     /**
@@ -79,7 +78,7 @@ public record ClusterVolume(
      * @param number rises with each event of the volume
      * @param kind such as SNAPSHOT_FAILED, LOST or RECOVERED; later releases may add kinds
      */
-    @Experimental(since = "0.5")
+    @Experimental
     public record Event(long number, Instant at, String kind, String message) {}
 
     /** Returns whether the framework has the {@link #LABEL}. */

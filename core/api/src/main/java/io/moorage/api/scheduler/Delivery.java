@@ -8,7 +8,6 @@ import java.time.Instant;
  *
  * @param now the master's current time
  * @param entropy 64 random bits, new for each event
- * @since 0.1
  */
-@Stable(since = "0.5")
+@Stable
 public record Delivery(Instant now, long entropy, SchedulerEvent event) {}

@@ -8,7 +8,6 @@ import io.moorage.api.Stable;
  * The identity of one run of a scheduler. Batches from an earlier incarnation are dropped.
  *
  * @param startNumber the number of this start within the epoch, beginning at 1
- * @since 0.1
  */
-@Stable(since = "0.5")
+@Stable
 public record Incarnation(@Experimental Epoch epoch, long startNumber) {}

@@ -21,10 +21,8 @@ import java.util.Optional;
  * A call that streams a response, sends an HTTP request or publishes metrics. The master performs these calls in order,
  * after their batch is committed. Streams, requests and metrics end with the incarnation. A scheduler receives the
  * results by implementing {@link IoListener}. Add a call to a batch as a {@link SchedulerCall.Io}.
- *
- * @since 0.2
  */
-@Stable(since = "0.5")
+@Stable
 public sealed interface IoCall {
     /** The size limit of one stream write, and of the body of an outbound request or its response. */
     int BODY_BYTES_MAX = 1024 * 1024;
@@ -147,11 +145,7 @@ public sealed interface IoCall {
             this(id, method, url, headers, body, timeout, Optional.empty());
         }
 
-        /**
-         * Returns a copy that is sent as a notification.
-         *
-         * @since 0.4
-         */
+        /** Returns a copy that is sent as a notification. */
         @Experimental
         public SendHttp asWebhook(WebhookGrant grant) {
             return new SendHttp(id, method, url, headers, body, timeout, Optional.of(grant));
@@ -179,7 +173,6 @@ public sealed interface IoCall {
      * ends first. The call may still take effect after that. Only bundled and trusted plugins that run inside the master may send it.
      *
      * @param id any text; the result repeats it
-     * @since 0.3
      */
     @Experimental
     @TypeName("CallProvider")
@@ -196,7 +189,6 @@ public sealed interface IoCall {
      * the master may send it.
      *
      * @param id any text; the result repeats it
-     * @since 0.5
      */
     @TypeName("CallKind")
     @Compatible("Only sent by plugins that are built for this call.")
@@ -261,7 +253,6 @@ public sealed interface IoCall {
      * has the key {@link #CONFIG_KEY}, because an older master cannot read it.
      *
      * @param id any text; the result repeats it
-     * @since 0.4
      */
     @Experimental
     @TypeName("AwaitWithdrawal")

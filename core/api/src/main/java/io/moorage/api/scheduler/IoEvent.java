@@ -9,12 +9,8 @@ import io.moorage.api.machine.Machine;
 import io.moorage.api.machine.ProviderException;
 import java.util.List;
 
-/**
- * The result of an {@link IoCall}. Only the incarnation that made the call receives it.
- *
- * @since 0.2
- */
-@Stable(since = "0.5")
+/** The result of an {@link IoCall}. Only the incarnation that made the call receives it. */
+@Stable
 public sealed interface IoEvent {
     /** A stream has ended without {@link IoCall.CloseStream}, or could not be opened. */
     @TypeName("StreamClosed")
@@ -37,11 +33,7 @@ public sealed interface IoEvent {
         }
     }
 
-    /**
-     * The result of {@link IoCall.CallProvider}.
-     *
-     * @since 0.3
-     */
+    /** The result of {@link IoCall.CallProvider}. */
     @TypeName("ProviderResponded")
     @Compatible("Only sent in response to a request.")
     record ProviderResponded(String id, List<Machine> machines) implements IoEvent {
@@ -50,11 +42,7 @@ public sealed interface IoEvent {
         }
     }
 
-    /**
-     * An {@link IoCall.CallProvider} failed.
-     *
-     * @since 0.3
-     */
+    /** An {@link IoCall.CallProvider} failed. */
     @TypeName("ProviderFailed")
     @Compatible("Only sent in response to a request.")
     record ProviderFailed(String id, ProviderException.Kind kind, String message) implements IoEvent {}
@@ -63,7 +51,6 @@ public sealed interface IoEvent {
      * The result of {@link IoCall.AwaitWithdrawal}.
      *
      * @param confirmed false if the wait timed out
-     * @since 0.4
      */
     @TypeName("Withdrawn")
     @Compatible("Only sent in response to a request.")

@@ -12,10 +12,8 @@ import java.util.stream.Stream;
  * label {@code plugin}.
  *
  * <p>A counter is served as {@code untyped} if it is negative or its name does not end in {@code _total}.
- *
- * @since 0.2
  */
-@Stable(since = "0.5")
+@Stable
 public record Metric(String name, Type type, String help, Map<String, String> labels, double value) {
     public static final int LABELS_MAX = 16;
     public static final int TEXT_LENGTH_MAX = 512;

@@ -12,9 +12,8 @@ import io.moorage.api.Stable;
  *
  * @param title the label of the tab
  * @param path a path of the plugin that responds to GET with one self-contained HTML document
- * @since 0.2
  */
-@Stable(since = "0.5")
+@Stable
 public record Page(String title, String path) {
     public static final int TITLE_LENGTH_MAX = 32;
 

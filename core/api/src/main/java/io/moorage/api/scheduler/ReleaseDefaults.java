@@ -8,12 +8,11 @@ import java.util.stream.Stream;
  * The release whose behavior a cluster keeps where two releases differ and no behavior serves both. A cluster with the
  * defaults of 0.5 or later has {@link #V0_4} here; {@link ClusterDefaults} tells them apart.
  *
- * @since 0.4
  * @deprecated Only Moorage and its bundled frameworks need this type. Store complete definitions, as
  *     {@code FieldTable} describes, so that a new default changes no workload.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.4")
+@Deprecated
+@Experimental
 public enum ReleaseDefaults {
     /** Releases 0.1 and 0.2. */
     V0_2("0.2"),

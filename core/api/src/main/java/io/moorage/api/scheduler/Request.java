@@ -18,9 +18,8 @@ import java.util.Map;
  * @param headers the last value of each header, by lower-case name
  * @param body the body; requests with more than {@link #BODY_BYTES_MAX} bytes never reach the scheduler
  * @param caller the authenticated caller; see {@link SchedulerDescription#withTenancy}
- * @since 0.1
  */
-@Stable(since = "0.5")
+@Stable
 public record Request(
         String method,
         String path,
@@ -35,11 +34,7 @@ public record Request(
     /** The header in which the master passes the IP address of its peer, which may be a proxy or a standby master. */
     public static final String CLIENT_ADDRESS_HEADER = "x-moor-client-address";
 
-    /**
-     * The header with which Moorage's own clients mark their requests.
-     *
-     * @since 0.4
-     */
+    /** The header with which Moorage's own clients mark their requests. */
     public static final String NATIVE_CLIENT_HEADER = "x-moor-client";
 
     public Request {

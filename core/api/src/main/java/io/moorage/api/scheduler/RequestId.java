@@ -2,10 +2,6 @@ package io.moorage.api.scheduler;
 
 import io.moorage.api.Stable;
 
-/**
- * The ID of an HTTP request, unique within one run of a master.
- *
- * @since 0.1
- */
-@Stable(since = "0.5")
+/** The ID of an HTTP request, unique within one run of a master. */
+@Stable
 public record RequestId(long number) {}

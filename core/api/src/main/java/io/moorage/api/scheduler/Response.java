@@ -4,12 +4,8 @@ import io.moorage.api.Blob;
 import io.moorage.api.Stable;
 import java.util.Map;
 
-/**
- * An HTTP response. If its batch also stores state, the response is sent after the commit.
- *
- * @since 0.1
- */
-@Stable(since = "0.5")
+/** An HTTP response. If its batch also stores state, the response is sent after the commit. */
+@Stable
 public record Response(int status, Map<String, String> headers, Blob body) {
     public Response {
         headers = Map.copyOf(headers);

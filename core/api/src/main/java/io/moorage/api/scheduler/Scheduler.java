@@ -5,10 +5,8 @@ import io.moorage.api.Stable;
 /**
  * The part of a framework that makes scheduling decisions. The host delivers events sequentially, from one thread at a
  * time.
- *
- * @since 0.1
  */
-@Stable(since = "0.5")
+@Stable
 public interface Scheduler {
     /**
      * Handles one event and returns the resulting calls. The calls of a batch are applied and committed together, and

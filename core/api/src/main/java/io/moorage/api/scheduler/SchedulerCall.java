@@ -38,10 +38,8 @@ import java.util.UUID;
 /**
  * A call from a scheduler to the master. Calls from the Mesos v1 API keep their names; the rest are specific to
  * Moorage.
- *
- * @since 0.1
  */
-@Stable(since = "0.5")
+@Stable
 public sealed interface SchedulerCall {
     /**
      * Accepts offers for a single agent and role. Resources that the operations leave unused are declined with the
@@ -216,7 +214,6 @@ public sealed interface SchedulerCall {
      * @param changed new and changed demands
      * @param ended the IDs of demands that no longer wait
      * @param complete whether all demands that are not in {@code changed} have ended. Those that have not shrunk keep their place in line
-     * @since 0.3
      */
     @Experimental
     @TypeName("ReportDemand")
@@ -231,8 +228,6 @@ public sealed interface SchedulerCall {
     /**
      * Sets the elastic tasks of one workload, which opts in to {@link SchedulerEvent.ReleaseRequested}. The master forgets them when the
      * subscription ends.
-     *
-     * @since 0.3
      */
     @Experimental
     @TypeName("ReportElastic")
@@ -255,7 +250,6 @@ public sealed interface SchedulerCall {
      * @param removed the names of services that no longer exist
      * @param complete whether the framework has now published all its services since it subscribed, in one call or several. The
      *     master removes the others
-     * @since 0.3
      */
     @Experimental
     @TypeName("PublishAddresses")
@@ -273,7 +267,6 @@ public sealed interface SchedulerCall {
      * which no token confines to roles. The same holds for {@link RetireAgent} and {@link ReportSupply}.
      *
      * @param templates the machines that the plugin could rent
-     * @since 0.3
      */
     @Experimental
     @TypeName("SurveyCapacity")
@@ -295,7 +288,6 @@ public sealed interface SchedulerCall {
      *
      * @param maxGracePeriod limits the kill grace period of each task
      * @param timeToMove how long plugins may move their tasks before the kills begin; since 0.4
-     * @since 0.3
      */
     @Experimental
     @TypeName("RetireAgent")
@@ -316,11 +308,7 @@ public sealed interface SchedulerCall {
         }
     }
 
-    /**
-     * Replaces this framework's notes on shortages. The master forgets them when the subscription ends.
-     *
-     * @since 0.3
-     */
+    /** Replaces this framework's notes on shortages. The master forgets them when the subscription ends. */
     @Experimental
     @TypeName("ReportSupply")
     @Compatible("Only sent by plugins that are built for this call.")
@@ -334,8 +322,6 @@ public sealed interface SchedulerCall {
      * Replaces this framework's workloads that run on every suitable agent. Each demand describes one task, and names no agent. An
      * empty agent that joins keeps room for that task until the framework reports an ordinary demand with the same ID, and
      * surveys count it on every new machine. The master forgets the list when the subscription ends.
-     *
-     * @since 0.4
      */
     @Experimental
     @TypeName("ReportEveryAgent")
@@ -369,8 +355,6 @@ public sealed interface SchedulerCall {
     /**
      * Turns a persistent volume of one of the framework's roles into a named volume, without copying. It does nothing while a task
      * uses the volume or its agent is disconnected, so repeat it until {@link SchedulerEvent.VolumesChanged} reports the result.
-     *
-     * @since 0.5
      */
     @Experimental
     @TypeName("AdoptVolume")
@@ -389,8 +373,6 @@ public sealed interface SchedulerCall {
     /**
      * Replaces the list of agents that must not be returned to their provider for being idle. The framework needs the label {@link
      * io.moorage.api.machine.MachineLabels#KEEPS_AGENTS}. Persistent volumes need no entry.
-     *
-     * @since 0.3
      */
     @Experimental
     @TypeName("KeepAgents")
@@ -404,8 +386,6 @@ public sealed interface SchedulerCall {
     /**
      * Declines all of these offers if one of them is no longer outstanding, and otherwise does nothing. Placed before
      * their {@link Accept} calls in a batch, it keeps tasks on several agents from being launched only in part.
-     *
-     * @since 0.3
      */
     @TypeName("RequireOffers")
     @Compatible("Only sent by plugins that are built for this call.")

@@ -18,9 +18,8 @@ import java.util.stream.Stream;
  *     provided that the master does not use that path.
  * @param kinds the workload kinds that the scheduler serves, each at {@code /moorage/v1/workloads/KIND}
  * @param page the scheduler's tab in the web UI
- * @since 0.1
  */
-@Stable(since = "0.5")
+@Stable
 public record SchedulerDescription(
         FrameworkInfo framework,
         List<String> pathPrefixes,
@@ -76,11 +75,7 @@ public record SchedulerDescription(
         return new SchedulerDescription(Tenancy.declare(framework), pathPrefixes, kinds, page);
     }
 
-    /**
-     * Returns a copy whose framework has a label, such as one of the {@link SharingLabels}.
-     *
-     * @since 0.3
-     */
+    /** Returns a copy whose framework has a label, such as one of the {@link SharingLabels}. */
     public SchedulerDescription withLabel(String name, String value) {
         return new SchedulerDescription(SharingLabels.with(framework, name, value), pathPrefixes, kinds, page);
     }

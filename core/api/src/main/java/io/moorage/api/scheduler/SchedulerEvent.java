@@ -22,10 +22,8 @@ import java.util.List;
 /**
  * An event from the master to a scheduler. Events from the Mesos v1 API keep their names; the rest are specific to
  * Moorage.
- *
- * @since 0.1
  */
-@Stable(since = "0.5")
+@Stable
 public sealed interface SchedulerEvent {
     /** The subscription has been committed. Offers follow. */
     @TypeName("Subscribed")
@@ -69,8 +67,6 @@ public sealed interface SchedulerEvent {
     /**
      * Requests to stop elastic tasks. Answer with {@link SchedulerCall.AcceptInverseOffers} or {@link SchedulerCall.DeclineInverseOffers}.
      * An unanswered request expires at its deadline.
-     *
-     * @since 0.3
      */
     @Experimental
     @TypeName("ReleaseRequested")
@@ -123,7 +119,6 @@ public sealed interface SchedulerEvent {
      * @param removed the agents that are unreachable, down for maintenance or gone; they need not have been reported
      * @param complete whether the scheduler now knows all agents. False while more events of a long list follow, and
      *     while a new leader waits for agents to reregister.
-     * @since 0.3
      */
     @Experimental
     @TypeName("AgentsChanged")
@@ -144,7 +139,6 @@ public sealed interface SchedulerEvent {
      * another role is listed only for its {@link ClusterVolume#writers}, and without its agent, settings and events.
      *
      * @param removed the IDs of volumes that were destroyed, or whose role the framework has left
-     * @since 0.5
      */
     @Experimental
     @TypeName("VolumesChanged")
@@ -163,8 +157,6 @@ public sealed interface SchedulerEvent {
      * An agent's connections to some of the framework's services, for ports that are published with a queue. A service is
      * counted at once when its connections rise or one starts to wait, then every second until all its numbers are
      * zero. A count can be lost, and none arrives while the agent is disconnected, so let them expire.
-     *
-     * @since 0.5
      */
     @Experimental
     @TypeName("ConnectionsCounted")
@@ -178,11 +170,7 @@ public sealed interface SchedulerEvent {
         }
     }
 
-    /**
-     * The response to {@link SchedulerCall.SurveyCapacity}.
-     *
-     * @since 0.3
-     */
+    /** The response to {@link SchedulerCall.SurveyCapacity}. */
     @Experimental
     @TypeName("CapacitySurveyed")
     @Compatible("Only sent in response to a request.")

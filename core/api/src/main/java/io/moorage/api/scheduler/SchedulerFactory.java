@@ -6,10 +6,8 @@ import org.pf4j.ExtensionPoint;
 /**
  * The extension point of a scheduler plugin. It is instantiated each time the plugin zip is loaded, using a no-argument
  * constructor that must be cheap and free of side effects.
- *
- * @since 0.1
  */
-@Stable(since = "0.5")
+@Stable
 public interface SchedulerFactory extends ExtensionPoint {
     /**
      * Returns the framework description and HTTP routes. Called once per load, before {@link #create}, and must not
@@ -28,7 +26,6 @@ public interface SchedulerFactory extends ExtensionPoint {
      * master may call this on any thread, also while {@link #create} runs. It must have no side effects.
      *
      * @param start an empty state, for a scheduler whose calls are discarded
-     * @since 0.2
      */
     default void warmUp(Start start) {}
 }

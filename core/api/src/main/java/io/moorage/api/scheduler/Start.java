@@ -18,9 +18,8 @@ import java.util.TreeMap;
  * @param config the master's {@code hostname}, its address as {@code leader} and {@code leader_url}, its
  *     {@code master_region} if it has a fault domain, and the settings that an operator supplied.
  *     Declare and read settings with {@link io.moorage.api.settings.Configurable}
- * @since 0.1
  */
-@Stable(since = "0.5")
+@Stable
 public record Start(
         Incarnation incarnation, SortedMap<String, Blob> state, Instant now, long entropy, Map<String, String> config) {
     private static final String CLOCK_STEP = "clock_step_millis";
@@ -34,27 +33,17 @@ public record Start(
      * Returns how far the master's clock was stepped while the previous scheduler ran: negative if it was set back, and usually
      * zero. A scheduler never sees a step, because the master creates a new one instead. Add the step to stored times that
      * delays count from.
-     *
-     * @since 0.3
      */
     public Duration clockStep() {
         return Duration.ofMillis(Long.parseLong(config.getOrDefault(CLOCK_STEP, "0")));
     }
 
-    /**
-     * Returns whether the masters archive the logs and outputs of tasks, so that these outlive their agents.
-     *
-     * @since 0.4
-     */
+    /** Returns whether the masters archive the logs and outputs of tasks, so that these outlive their agents. */
     public boolean archives() {
         return Boolean.parseBoolean(config.get("master_archives"));
     }
 
-    /**
-     * Returns a copy with the given {@link #clockStep}, for hosts and tests.
-     *
-     * @since 0.3
-     */
+    /** Returns a copy with the given {@link #clockStep}, for hosts and tests. */
     public Start withClockStep(Duration step) {
         var changed = new HashMap<>(config);
         changed.compute(CLOCK_STEP, (key, old) -> step.isZero() ? null : Long.toString(step.toMillis()));

@@ -6,10 +6,8 @@ import java.time.Instant;
 /**
  * A scheduler that helps to keep the stored state of all plugins within the master's limit. Both methods are called in
  * sequence with all events, under the rules of {@link Scheduler#on}, and only in the master's own process.
- *
- * @since 0.3
  */
-@Experimental(since = "0.3")
+@Experimental
 public interface StateLimitListener extends Scheduler {
     /**
      * Deletes a bounded part of the stored history. While the state is above 75% of the limit, this is called about once a

@@ -11,5 +11,5 @@ import java.util.Optional;
  * @param urlSecret the name of the role's secret that holds the URL, in place of the request's
  * @param orAllowHttp whether a destination of the plugin's {@code --allow-http} needs no grant
  */
-@Experimental(since = "0.4")
+@Experimental
 public record WebhookGrant(Role role, Optional<String> urlSecret, boolean orAllowHttp) {}

@@ -10,10 +10,8 @@ import org.pf4j.ExtensionPoint;
 /**
  * An external source of secrets, such as a vault. The leading master calls it at launch for each secret that is not in
  * the built-in store.
- *
- * @since 0.2
  */
-@Experimental(since = "0.2")
+@Experimental
 public interface SecretStore extends ExtensionPoint {
     /** The size limit of a value. */
     int VALUE_BYTES_MAX = 64 * 1024;

@@ -9,10 +9,8 @@ import java.util.List;
  *
  * <p>Both methods are called once per instance, after its constructor and before any other method. When a setting
  * changes, the plugin is loaded again. An exception from either method rejects the plugin.
- *
- * @since 0.2
  */
-@Stable(since = "0.5")
+@Stable
 public interface Configurable {
     /** Returns the settings that this extension reads. Must not block. */
     List<Setting<?>> settings();

@@ -19,9 +19,8 @@ import java.util.regex.Pattern;
  * }</pre>
  *
  * @param <T> the type of the parsed value
- * @since 0.2
  */
-@Stable(since = "0.5")
+@Stable
 public final class Setting<T> {
     private static final Pattern KEY = Pattern.compile("[A-Za-z][A-Za-z0-9._-]{0,127}");
     private static final Pattern DURATION = Pattern.compile("([0-9]{1,9})(ms|s|m|h)");

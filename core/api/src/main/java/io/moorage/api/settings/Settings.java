@@ -11,12 +11,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/**
- * The validated, immutable values of a plugin's settings.
- *
- * @since 0.2
- */
-@Stable(since = "0.5")
+/** The validated, immutable values of a plugin's settings. */
+@Stable
 public final class Settings {
     private final SortedMap<String, String> texts;
 

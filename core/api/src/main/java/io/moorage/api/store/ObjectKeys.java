@@ -3,12 +3,8 @@ package io.moorage.api.store;
 import io.moorage.api.Experimental;
 import java.util.regex.Pattern;
 
-/**
- * The syntax of an {@link ObjectStore}'s keys. A valid key cannot lead out of the store's location.
- *
- * @since 0.4
- */
-@Experimental(since = "0.4")
+/** The syntax of an {@link ObjectStore}'s keys. A valid key cannot lead out of the store's location. */
+@Experimental
 public final class ObjectKeys {
     private static final String NAME = "[\\w-][\\w.-]{0,199}";
     private static final Pattern KEY = Pattern.compile(NAME + "(?:/" + NAME + "){0,7}");

@@ -17,10 +17,8 @@ import org.pf4j.ExtensionPoint;
  *
  * <p>Calls are concurrent and may block, but must fail if the store is silent for a minute. The master repeats a failed call
  * later. It shows an exception's message to operators, so the message must not contain credentials.
- *
- * @since 0.4
  */
-@Stable(since = "0.5")
+@Stable
 public interface ObjectStore extends ExtensionPoint {
     /** An object and its size in bytes. */
     record Entry(String key, long size) {}
@@ -53,8 +51,6 @@ public interface ObjectStore extends ExtensionPoint {
     /**
      * Returns a URL from which anybody can download an object for a limited time, if agents should read it from the store itself
      * rather than through a master. The server must support {@code Range} requests. The object need not exist.
-     *
-     * @since 0.5
      */
     default Optional<URI> signedUrl(String key, Duration lifetime) throws IOException {
         return Optional.empty();

@@ -14,12 +14,11 @@ import java.util.stream.Stream;
 /**
  * The parsed text of a {@link ConfigFile}. Rendering inserts values as they are, and never evaluates them.
  *
- * @since 0.3
  * @deprecated Only Moorage and its bundled frameworks need this type. Use {@code TaskFields.read}, which reads and
  *     validates the fields of a task.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.3")
+@Deprecated
+@Experimental
 public record FileTemplate(List<Part> parts) {
     public static final int RENDERED_BYTES_MAX = 1 << 20;
 

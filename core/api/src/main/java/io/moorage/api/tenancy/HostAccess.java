@@ -11,7 +11,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /** Identifies the settings of a task that a launch policy could forbid. */
-@Experimental(since = "0.2")
+@Experimental
 public final class HostAccess {
     private static final LaunchRules NOTHING_ALLOWED = new LaunchRules(
             Optional.empty(), false, false, Map.of("devices", List.of(), "docker_parameters", List.of()));

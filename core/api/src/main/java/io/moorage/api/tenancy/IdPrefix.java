@@ -11,9 +11,8 @@ import java.util.regex.Pattern;
  *
  * @param path an absolute path such as {@code /shop/red}, which covers the paths at and below it, and the flat IDs that
  *     start with {@code shop-red} up to a character other than a letter or digit
- * @since 0.3
  */
-@Experimental(since = "0.3")
+@Experimental
 public record IdPrefix(String path, Role role) {
     private static final Pattern SEPARATOR = Pattern.compile("[^a-z0-9]");
     private static final int DNS_LABEL_MAX = 63;

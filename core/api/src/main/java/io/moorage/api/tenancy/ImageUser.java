@@ -13,11 +13,10 @@ import java.util.regex.Pattern;
  *
  * @param name a user of the image, or an empty string for the image's default
  * @param roleId the ID of the role's user
- * @since 0.5
  * @deprecated Only Moorage and its bundled frameworks need this type. Call {@code Change.admit}.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.5")
+@Deprecated
+@Experimental
 public record ImageUser(String name, int roleId) {
     /** The key of the launch policy that lists the roles with such users. */
     public static final String RULE = "image_users";

@@ -23,7 +23,7 @@ import java.util.TreeMap;
  * @param serviceProtection present if only those who may see a tenant's service can connect to it; since 0.4
  * @param imageUsers the roles that may have an {@link ImageUser}, with their descendants, or {@code *} for all; since 0.5
  */
-@Experimental(since = "0.2")
+@Experimental
 public record LaunchPolicy(
         Map<Role, LaunchRules> roles,
         Optional<LaunchRules> fallback,
@@ -84,11 +84,7 @@ public record LaunchPolicy(
         this(roles, fallback, enforceStored, List.of());
     }
 
-    /**
-     * Returns an error message if a workload in the role may not have the ID.
-     *
-     * @since 0.3
-     */
+    /** Returns an error message if a workload in the role may not have the ID. */
     public Optional<String> idViolation(Role role, String id) {
         return idPrefixes.stream()
                 .filter(prefix -> !role.within(prefix.role()) && prefix.covers(id))
@@ -104,11 +100,7 @@ public record LaunchPolicy(
                                                 : ""));
     }
 
-    /**
-     * Returns the destinations that the role's workloads may notify.
-     *
-     * @since 0.4
-     */
+    /** Returns the destinations that the role's workloads may notify. */
     public List<UrlPattern> notifyGrants(Role role) {
         return notifyUrls.entrySet().stream()
                 .filter(entry -> entry.getKey().equals(Role.DEFAULT) || role.within(entry.getKey()))
@@ -121,7 +113,6 @@ public record LaunchPolicy(
      * Returns an error message unless the role may notify the URL. The message omits the path, which may hold a token.
      *
      * @param url empty if it is a secret, for which any grant is enough until the delivery
-     * @since 0.4
      */
     public Optional<String> notifyViolation(Role role, Optional<URI> url) {
         if (notifyGrants(role).stream().anyMatch(grant -> url.map(grant::allows).orElse(true))) {
@@ -136,11 +127,7 @@ public record LaunchPolicy(
                                         .orElse("any URL")));
     }
 
-    /**
-     * Returns whether the tokens of a role's tasks cover all roles.
-     *
-     * @since 0.5
-     */
+    /** Returns whether the tokens of a role's tasks cover all roles. */
     public boolean grantsAllRoles(Role role, TokenScope scope) {
         return serviceProtection
                 .filter(granted -> switch (scope) {
@@ -151,11 +138,7 @@ public record LaunchPolicy(
                 .isPresent();
     }
 
-    /**
-     * Returns whether the role's containers may have an {@link ImageUser}.
-     *
-     * @since 0.5
-     */
+    /** Returns whether the role's containers may have an {@link ImageUser}. */
     public boolean allowsImageUsers(Role role) {
         return ServiceProtection.covers(role)
                 && imageUsers.stream().anyMatch(listed -> listed.equals(Role.DEFAULT) || role.within(listed));

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * @param defaultUser the user of tasks that name none; empty for the {@link RoleUser}
  * @param lists the allowed values by rule name, where {@code *} allows all; a missing rule has its default
  */
-@Experimental(since = "0.2")
+@Experimental
 public record LaunchRules(
         Optional<String> defaultUser, boolean privileged, boolean exec, Map<String, List<String>> lists) {
     /** The rules that list values, with their defaults. */

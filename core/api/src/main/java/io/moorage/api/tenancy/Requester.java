@@ -15,9 +15,8 @@ import java.util.stream.Stream;
  *
  * @param principal empty if authentication is off
  * @param roles the roles to which its token is confined, descendants included; empty if it is not confined
- * @since 0.2
  */
-@Stable(since = "0.5")
+@Stable
 public record Requester(
         Optional<String> principal,
         List<Role> roles,

@@ -8,7 +8,7 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 
 /** The user that is derived from a role's name. It has the form {@code UID:GID} and needs no account on any host. */
-@Experimental(since = "0.2")
+@Experimental
 public final class RoleUser {
     private static final int FIRST_ID = 1_900_000_000;
     private static final int IDS = 200_000_000;

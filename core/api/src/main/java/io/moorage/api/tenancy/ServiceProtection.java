@@ -15,9 +15,8 @@ import java.util.stream.Stream;
  * @param ingressAddresses the IPv4 networks from which programs other than tasks may connect to them
  * @param monitoringRoles the top-level roles whose tasks may connect to {@linkplain #isMetricsPort metrics ports}; since 0.5
  * @param monitoringAddresses the IPv4 networks from which programs other than tasks may connect to them; since 0.5
- * @since 0.4
  */
-@Experimental(since = "0.4")
+@Experimental
 public record ServiceProtection(
         List<Role> ingressRoles,
         List<String> ingressAddresses,
@@ -65,11 +64,7 @@ public record ServiceProtection(
         return List.copyOf(networks);
     }
 
-    /**
-     * Returns whether monitoring may connect to the port of this name: {@code metrics} or {@code metrics-SUFFIX}.
-     *
-     * @since 0.5
-     */
+    /** Returns whether monitoring may connect to the port of this name: {@code metrics} or {@code metrics-SUFFIX}. */
     public static boolean isMetricsPort(String name) {
         return name.equals("metrics") || name.startsWith("metrics-");
     }

@@ -11,14 +11,12 @@ import java.util.TreeMap;
  * @deprecated Only Moorage and its bundled frameworks need this type. Call
  *     {@link io.moorage.api.scheduler.SchedulerDescription#withTenancy}.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.2")
+@Deprecated
+@Experimental
 public final class Tenancy {
     /**
      * The framework label, with the value {@code true}, of a plugin whose routes give control over the master's host. Confined tokens
      * cannot use the plugin, and a change needs the right to install plugins.
-     *
-     * @since 0.3
      */
     public static final String PRIVILEGED_LABEL = "moorage.privileged";
 
@@ -34,11 +32,7 @@ public final class Tenancy {
         return framework.with(new FrameworkProfile(framework.profile().checkpoint(), labels));
     }
 
-    /**
-     * Returns whether the framework has the {@link #PRIVILEGED_LABEL}.
-     *
-     * @since 0.3
-     */
+    /** Returns whether the framework has the {@link #PRIVILEGED_LABEL}. */
     public static boolean privileged(FrameworkInfo framework) {
         return "true".equals(framework.profile().labels().get(PRIVILEGED_LABEL));
     }

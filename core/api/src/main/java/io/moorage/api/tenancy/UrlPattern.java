@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * @param port empty for any port
  * @param path a prefix of whole segments; empty for any path
  */
-@Experimental(since = "0.4")
+@Experimental
 public record UrlPattern(String scheme, String host, Optional<Integer> port, String path) {
 
     private static final Pattern SYNTAX = Pattern.compile(

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param others whether {@code run_tasks} allows the users that are not in {@code named}
  * @param taskTokensDenied whether the ACLs would allow a task's token more than the caller; since 0.5
  */
-@Experimental(since = "0.2")
+@Experimental
 public record UserAcl(
         boolean root,
         Map<String, Boolean> named,

@@ -16,10 +16,8 @@ import java.util.function.Supplier;
 /**
  * Runs a plugin against a history that {@code moor rehearse --export} wrote. Immutable. Every method throws a
  * {@link RuntimeException} with the cause if the history is invalid or the plugin fails.
- *
- * @since 0.4
  */
-@Stable(since = "0.5")
+@Stable
 public final class Rehearsal {
     private final Scenario scenario;
 

@@ -26,8 +26,8 @@ import java.util.TreeMap;
  * @deprecated Only Moorage and its bundled frameworks need this type. Call
  *     {@link io.moorage.workload.TurnScheduler#correctedState}.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.3")
+@Deprecated
+@Experimental
 public final class ClockCorrection {
     /** The timer that continues the writes. */
     public static final String TIMER = "moorage.clock-correction";

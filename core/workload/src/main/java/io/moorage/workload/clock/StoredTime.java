@@ -13,7 +13,7 @@ import java.util.function.Function;
  * @param pointer the field, as a JSON pointer
  * @param aheadMax how far the time can be ahead of the clock when the given record is written
  */
-@Experimental(since = "0.3")
+@Experimental
 public record StoredTime(String keyPrefix, String pointer, Function<JsonNode, Duration> aheadMax) {
     /** Declares the time of an event, which is never in the future. */
     public static StoredTime past(String keyPrefix, String pointer) {

@@ -23,7 +23,7 @@ import java.util.Set;
  * <p>Pass every event to {@link #on}, call {@link #set} whenever a workload's waiting tasks may have changed, and end
  * each turn with {@link #settle}. Report all waiting work: the master preempts nothing for the rest.
  */
-@Experimental(since = "0.3")
+@Experimental
 public final class DemandReporter {
     /** The timer that continues a report which is too large for one batch. The scheduler need not handle it. */
     public static final String TIMER = "moorage.demand";
@@ -44,7 +44,7 @@ public final class DemandReporter {
     private Instant lastTurn = Instant.MIN;
 
     /** The description of one workload's waiting tasks. It is read at the end of a turn. */
-    @Experimental(since = "0.3")
+    @Experimental
     @FunctionalInterface
     public interface Source {
         /**
@@ -95,11 +95,7 @@ public final class DemandReporter {
         }
     }
 
-    /**
-     * Returns since when a workload has had waiting tasks without a break, or the time of the turn if it has none.
-     *
-     * @since 0.4
-     */
+    /** Returns since when a workload has had waiting tasks without a break, or the time of the turn if it has none. */
     public Instant waitingSince(Turn turn, String id) {
         var entry = entries.get(id);
         return entry == null ? turn.now() : entry.began();

@@ -22,7 +22,7 @@ import java.util.function.Predicate;
  * The connected agents that a framework has been offered. A {@link ShapeBuilder} lists the suitable ones if the master
  * cannot check a requirement itself.
  */
-@Experimental(since = "0.3")
+@Experimental
 public final class SeenAgents {
     private static final int AGENTS_MAX = AgentChoice.AGENTS_MAX / 2;
 

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  *
  * <p>A node pool rents nothing for a shape that names its agents, because a new machine is not among them.
  */
-@Experimental(since = "0.3")
+@Experimental
 public final class ShapeBuilder {
 
     private final TaskSpec spec;
@@ -56,7 +56,7 @@ public final class ShapeBuilder {
      *
      * @param location see {@link io.moorage.workload.spec.TaskCandidate}
      */
-    @Experimental(since = "0.3")
+    @Experimental
     public record Peer(AgentId agentId, Map<String, String> location) {}
 
     public ShapeBuilder(TaskSpec spec, SeenAgents agents) {

@@ -22,10 +22,8 @@ import java.util.stream.Stream;
  * <pre>{@code
  * Field.duration("timeout", "The time limit of each attempt.").byDefault("1h").or("never")
  * }</pre>
- *
- * @since 0.5
  */
-@Stable(since = "0.5")
+@Stable
 public final class Field {
     private static final Duration DURATION_MAX = Duration.ofDays(3650);
     private static final double MIB_MAX = 1e9;

@@ -17,10 +17,8 @@ import java.util.stream.Stream;
  *
  * <p>Store a definition in its <em>complete</em> form, which has every default. A later release then cannot change the workload
  * by changing a default. A table must keep accepting what it once accepted.
- *
- * @since 0.5
  */
-@Stable(since = "0.5")
+@Stable
 public final class FieldTable {
     /** The field that selects the format. */
     public static final String MARKER = "moorage";

@@ -9,12 +9,11 @@ import java.util.List;
 /**
  * Writes field tables as a JSON Schema of draft 7, with which editors complete and check definitions.
  *
- * @since 0.5
  * @deprecated Only Moorage and its bundled frameworks need this type. Declare a {@link FieldTable}, which provides the
  *     schema and the suggestions.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.5")
+@Deprecated
+@Experimental
 public final class JsonSchema {
     private JsonSchema() {}
 

@@ -13,11 +13,10 @@ import java.util.Optional;
  * Arithmetic on objects that override each other, such as a template and a definition. A higher layer adds entries to a map, and
  * replaces any other value. Other keys than those of the fields are ignored.
  *
- * @since 0.5
  * @deprecated Only Moorage and its bundled frameworks need this type. Declare your kind's own {@link FieldTable}.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.5")
+@Deprecated
+@Experimental
 public record Layers(List<Field> fields) {
     public Layers {
         fields = List.copyOf(fields);

@@ -10,12 +10,11 @@ import java.util.stream.IntStream;
 /**
  * Suggests the known name that is closest to a misspelled one.
  *
- * @since 0.5
  * @deprecated Only Moorage and its bundled frameworks need this type. Declare a {@link FieldTable}, which provides the
  *     schema and the suggestions.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.5")
+@Deprecated
+@Experimental
 public final class Spelling {
     /** Longer text is no misspelled name, and comparing it would be slow. */
     private static final int NAME_CHARS_MAX = 256;

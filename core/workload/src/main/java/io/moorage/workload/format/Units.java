@@ -10,12 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/**
- * Sizes, durations and percentages as text. Parsing what a method prints returns the same value.
- *
- * @since 0.5
- */
-@Stable(since = "0.5")
+/** Sizes, durations and percentages as text. Parsing what a method prints returns the same value. */
+@Stable
 public final class Units {
     private static final String NUMBER = "(\\d{1,15}(?:\\.\\d{1,9})?)";
     static final String SIZE = NUMBER + " ?(?:([KMGTkmgt])([iI]?)([Bb]?)|[Bb])";

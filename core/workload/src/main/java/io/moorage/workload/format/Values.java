@@ -17,10 +17,8 @@ import java.util.stream.IntStream;
 /**
  * One object of a complete definition, which a {@link FieldTable} has validated. An accessor without {@code Optional} is for a field
  * that is required or has a default, and throws if the field is absent. Report the violations of other rules with {@link #invalid}.
- *
- * @since 0.5
  */
-@Stable(since = "0.5")
+@Stable
 public final class Values {
     private final ObjectNode json;
     private final String path;

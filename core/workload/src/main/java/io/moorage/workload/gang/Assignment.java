@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * @param rank the member's position in {@link Gang#members}
  * @param location the attributes to store with the task, for {@link Gang#running}
  */
-@Experimental(since = "0.2")
+@Experimental
 public record Assignment(
         Member member,
         int rank,

@@ -16,9 +16,8 @@ import java.util.Optional;
  * @param members the members in rank order
  * @param running the {@link Assignment#location} of each active task by component, which constraints count too
  * @param region the region to which the gang is bound, because its workload already runs there; since 0.3
- * @since 0.2
  */
-@Stable(since = "0.5")
+@Stable
 public record Gang(
         String id,
         int priority,

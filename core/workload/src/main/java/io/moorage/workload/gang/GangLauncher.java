@@ -6,7 +6,7 @@ import io.moorage.workload.Turn;
 import java.util.List;
 
 /** The framework's callback for a gang whose members all have a place. */
-@Experimental(since = "0.2")
+@Experimental
 @FunctionalInterface
 public interface GangLauncher {
     /**
@@ -16,11 +16,7 @@ public interface GangLauncher {
      */
     List<TaskInfo> launch(Turn turn, Gang gang, List<Assignment> assignments);
 
-    /**
-     * Returns whether the framework can launch another gang in this turn.
-     *
-     * @since 0.3
-     */
+    /** Returns whether the framework can launch another gang in this turn. */
     default boolean hasRoom() {
         return true;
     }

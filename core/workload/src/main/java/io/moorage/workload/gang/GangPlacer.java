@@ -44,7 +44,7 @@ import java.util.function.UnaryOperator;
  * <p>Members are spread over the agents if possible, and packed otherwise. After a hold, the placer pauses for twice
  * its length, so that a blocked gang leaves the resources to others.
  */
-@Experimental(since = "0.2")
+@Experimental
 public final class GangPlacer {
     public static final Duration HOLD_MAX = Duration.ofSeconds(8);
 
@@ -75,8 +75,6 @@ public final class GangPlacer {
     /**
      * Reports waiting gangs as demand, under their IDs. Call it before the first submission, and settle the reporter
      * after the placer. Only gangs with requirements that the master cannot check then hold offers and set timers.
-     *
-     * @since 0.3
      */
     public void reportTo(DemandReporter demands) {
         if (!queues.isEmpty()) {
@@ -89,8 +87,6 @@ public final class GangPlacer {
      * Keeps each gang in one region, which is the masters' unless all members set {@code remoteRegions}, or in several with {@code spanRegions}.
      * A region-aware
      * framework calls it before the first submission.
-     *
-     * @since 0.3
      */
     public void keepInOneRegion(HomeRegion masters) {
         if (!queues.isEmpty()) {
@@ -108,7 +104,6 @@ public final class GangPlacer {
      * Queues a gang whose demand has further properties.
      *
      * @param details adds them, for example with {@link Demand#withTimeLimit} or {@link Demand#replacing}
-     * @since 0.3
      */
     public void submit(Turn turn, Gang gang, UnaryOperator<Demand> details) {
         if (!storesVolumes
@@ -128,8 +123,6 @@ public final class GangPlacer {
      * Sets how often a waiting gang of regular members was evicted as a revocable one. From {@link Evictions#MAX} on, it
      * is launched on revocable resources if it finds no regular ones within {@link Evictions#regularWait}. Its members
      * must have no volumes, and the framework must ask for revocable offers in its role.
-     *
-     * @since 0.4
      */
     public void evicted(Turn turn, String id, int evictions) {
         queues.values().forEach(queue -> queue.evicted(turn, id, evictions));
@@ -156,11 +149,7 @@ public final class GangPlacer {
         return offered(turn, offers, gang -> true);
     }
 
-    /**
-     * Does the same, but gangs that are not eligible use only the offers that the master held for them.
-     *
-     * @since 0.3
-     */
+    /** Does the same, but gangs that are not eligible use only the offers that the master held for them. */
     public List<Offer> offered(Turn turn, List<Offer> offers, Predicate<Gang> eligible) {
         var rest = new ArrayList<Offer>();
         var byQueue = new LinkedHashMap<GangQueue, List<Offer>>();
@@ -210,11 +199,7 @@ public final class GangPlacer {
                 .findFirst();
     }
 
-    /**
-     * Returns whether a waiting gang of the role has a regular member.
-     *
-     * @since 0.3
-     */
+    /** Returns whether a waiting gang of the role has a regular member. */
     public boolean regularWaits(Role role) {
         var queue = queues.get(role);
         return queue != null && queue.regularWaits();

@@ -18,9 +18,8 @@ import java.util.Optional;
  * @param index the member's number in its component
  * @param ports the number of host ports to assign
  * @param excludedAgents the agents that the member must not use, each with a reason that completes "agent 'ID' ..."
- * @since 0.2
  */
-@Stable(since = "0.5")
+@Stable
 public record Member(
         String component,
         int index,

@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** Factory methods for HTTP responses. */
-@Experimental(since = "0.1")
+@Experimental
 public final class Answer {
     private static final String CONTENT_TYPE = "Content-Type";
 

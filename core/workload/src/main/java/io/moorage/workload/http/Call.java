@@ -14,7 +14,7 @@ import java.util.Optional;
  *
  * @param segments the non-empty path segments
  */
-@Experimental(since = "0.1")
+@Experimental
 public record Call(Request request, List<String> segments) {
     public Call {
         segments = List.copyOf(segments);

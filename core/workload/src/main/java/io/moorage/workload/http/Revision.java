@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
  * @deprecated Only Moorage and its bundled frameworks need this type. Implement
  *     {@link io.moorage.workload.kind.KindFormat}, whose routes validate changes and check revisions.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.2")
+@Deprecated
+@Experimental
 public final class Revision {
     private Revision() {}
 

@@ -18,10 +18,8 @@ import java.util.TreeSet;
 /**
  * A position in a JSON document that is being validated. An accessor reports an invalid field to {@link Problems} and
  * returns a default, so one pass finds every error. A null counts as absent.
- *
- * @since 0.2
  */
-@Stable(since = "0.5")
+@Stable
 public final class Cursor {
     public static final int NAME_LENGTH_MAX = 256;
     public static final int VALUE_LENGTH_MAX = 32 * 1024;
@@ -44,11 +42,7 @@ public final class Cursor {
         this.problems = problems;
     }
 
-    /**
-     * Creates a cursor at a part of a document, whose position is {@code path}.
-     *
-     * @since 0.5
-     */
+    /** Creates a cursor at a part of a document, whose position is {@code path}. */
     @Experimental
     public static Cursor at(JsonNode node, String path, Problems problems) {
         return new Cursor(node, path, problems);

@@ -3,7 +3,7 @@ package io.moorage.workload.json;
 import io.moorage.api.Experimental;
 
 /** The conventions by which an API reads JSON and words its errors. */
-@Experimental(since = "0.2")
+@Experimental
 public enum Dialect {
     /** Ignores unknown fields, and reports wrong types with the error codes that Marathon's clients know. */
     MARATHON,

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe JSON parsing and printing. The parser limits nesting depth and the length of numbers and strings, and
  * rejects trailing content and duplicate keys.
  */
-@Experimental(since = "0.1")
+@Experimental
 public final class JsonText {
     public static final int DEPTH_MAX = 64;
     public static final int STRING_LENGTH_MAX = 1024 * 1024;

@@ -17,8 +17,8 @@ import java.util.function.Supplier;
  * @deprecated Only Moorage and its bundled frameworks need this type. Extend
  *     {@link io.moorage.workload.kind.KindScheduler}; the master lists and pages its workloads.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.1")
+@Deprecated
+@Experimental
 public final class LazyJson {
     private LazyJson() {}
 

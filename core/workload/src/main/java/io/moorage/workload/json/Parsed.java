@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Experimental;
 
 /** The result of parsing text as JSON. */
-@Experimental(since = "0.1")
+@Experimental
 public sealed interface Parsed {
     /** A valid document: an object, an array or a single value. */
     record Document(JsonNode node) implements Parsed {}

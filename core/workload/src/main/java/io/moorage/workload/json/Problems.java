@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The validation errors of one JSON document, in the order in which they were found. */
-@Experimental(since = "0.2")
+@Experimental
 public final class Problems {
     /** The number of type errors, and of value errors, that are kept. */
     public static final int PROBLEMS_MAX = 50;

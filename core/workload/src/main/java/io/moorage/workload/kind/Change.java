@@ -14,9 +14,8 @@ import java.util.Optional;
  * An authorized request to create, update, scale or remove one workload.
  *
  * @param role the role in which the workload runs
- * @since 0.2
  */
-@Stable(since = "0.5")
+@Stable
 public record Change(
         Turn turn, String id, Role role, @Experimental Call call) {
     /** Returns whether the user asked to override a change in progress. */

@@ -20,8 +20,8 @@ import java.util.function.BiFunction;
  * @deprecated Only Moorage and its bundled frameworks need this type. Implement {@link KindFormat}, whose routes
  *     validate changes and check revisions.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.2")
+@Deprecated
+@Experimental
 public abstract class ForwardingKind implements WorkloadKind {
     private final BiFunction<Turn, Request, Response> api;
 

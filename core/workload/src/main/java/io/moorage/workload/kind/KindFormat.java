@@ -14,10 +14,8 @@ import java.util.Optional;
 /**
  * A kind's support for definitions in the format {@code moorage: 1}. {@link KindRoutes} validates and completes them, skips those that
  * change nothing, and keeps the older syntax from replacing them. The methods run like those of {@link WorkloadKind}.
- *
- * @since 0.5
  */
-@Stable(since = "0.5")
+@Stable
 public interface KindFormat {
     /**
      * A validated change.

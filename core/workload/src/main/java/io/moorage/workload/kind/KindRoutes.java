@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Serves a {@link WorkloadKind} at {@code /moorage/v1/workloads/KIND}. */
-@Experimental(since = "0.2")
+@Experimental
 public final class KindRoutes {
     public static final int COUNT_MAX = 100_000;
     private static final int PREFIX_SEGMENTS = 3;
@@ -62,11 +62,7 @@ public final class KindRoutes {
         }
     }
 
-    /**
-     * Returns whether a request is a dry run, or scales a component to at most its desired count.
-     *
-     * @since 0.3
-     */
+    /** Returns whether a request is a dry run, or scales a component to at most its desired count. */
     public static boolean addsNothing(WorkloadKind kind, Turn turn, Request request) {
         if (kindOf(request).isEmpty()) {
             return false;

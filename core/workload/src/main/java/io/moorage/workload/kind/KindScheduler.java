@@ -25,10 +25,8 @@ import java.util.Optional;
  * The recommended base class of a scheduler. It serves one workload kind, which then works with {@code moor run} and the console.
  * Declare the kind with {@link #describeKind}, read its definitions with a {@link KindFormat}, and let a {@link
  * io.moorage.workload.supervisor.GangSupervisor} run its tasks. {@code moor plugin new scheduler} creates such a project.
- *
- * @since 0.2
  */
-@Stable(since = "0.5")
+@Stable
 public abstract class KindScheduler extends TurnScheduler implements WorkloadKind {
     private final Optional<Notifier> notifier;
 
@@ -37,11 +35,7 @@ public abstract class KindScheduler extends TurnScheduler implements WorkloadKin
         notifier = Optional.empty();
     }
 
-    /**
-     * Creates a scheduler whose workloads have the field {@code notify}. Their reports decide what is sent.
-     *
-     * @since 0.4
-     */
+    /** Creates a scheduler whose workloads have the field {@code notify}. Their reports decide what is sent. */
     @SuppressWarnings("this-escape") // The observer is first called in a turn.
     protected KindScheduler(Start start) {
         notifier = Optional.of(new Notifier());

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** A builder for a workload's row in the lists of workloads, problems and recent changes. */
-@Experimental(since = "0.2")
+@Experimental
 public final class ListEntry {
     private static final int MESSAGE_LENGTH_MAX = 500;
     private static final int COLUMN_LENGTH_MAX = 200;
@@ -110,7 +110,6 @@ public final class ListEntry {
      * them, and shows that cause first.
      *
      * @param overdue whether they have waited long enough to count as unschedulable
-     * @since 0.3
      */
     public ListEntry waiting(WaitingWork work, boolean overdue) {
         var waiting = json.putObject("waiting")
@@ -143,21 +142,13 @@ public final class ListEntry {
         return this;
     }
 
-    /**
-     * Sets the workload's own way to free resources for its waiting tasks. The text follows "or": "lower 'x'".
-     *
-     * @since 0.3
-     */
+    /** Sets the workload's own way to free resources for its waiting tasks. The text follows "or": "lower 'x'". */
     public ListEntry alternativeFix(String text) {
         json.put("alternativeFix", shorten(text, COLUMN_LENGTH_MAX));
         return this;
     }
 
-    /**
-     * Reports that a task is on an agent that is unreachable or has not reregistered. The master explains its state.
-     *
-     * @since 0.3
-     */
+    /** Reports that a task is on an agent that is unreachable or has not reregistered. The master explains its state. */
     public ListEntry unreachable(AgentId agent, boolean hasVolume) {
         var agents = json.withObjectProperty("unreachable");
         if (agents.size() < AGENTS_MAX) {
@@ -173,11 +164,7 @@ public final class ListEntry {
                 .column("command", spec.command().asShellLine());
     }
 
-    /**
-     * Sets the columns {@code revocable} and {@code evictions} of a workload that has revocable tasks.
-     *
-     * @since 0.3
-     */
+    /** Sets the columns {@code revocable} and {@code evictions} of a workload that has revocable tasks. */
     public ListEntry revocable(long evictions) {
         return column("revocable", "true").column("evictions", evictions);
     }
@@ -205,31 +192,19 @@ public final class ListEntry {
         return this;
     }
 
-    /**
-     * Names the task whose log explains the status, for notifications.
-     *
-     * @since 0.4
-     */
+    /** Names the task whose log explains the status, for notifications. */
     public ListEntry failedTask(TaskId task) {
         failedTask = Optional.of(task);
         return this;
     }
 
-    /**
-     * Reports a loss of data, which the master shows whatever the status.
-     *
-     * @since 0.5
-     */
+    /** Reports a loss of data, which the master shows whatever the status. */
     public ListEntry lostData(String cause) {
         json.withObjectProperty("details").put("dataLoss", shorten(cause, MESSAGE_LENGTH_MAX));
         return this;
     }
 
-    /**
-     * Returns what the row means for notifications.
-     *
-     * @since 0.4
-     */
+    /** Returns what the row means for notifications. */
     public Observation observation() {
         var status = Status.valueOf(json.path("status").asText().toUpperCase(Locale.ROOT));
         var condition = switch (status) {
@@ -257,11 +232,7 @@ public final class ListEntry {
                 : Optional.empty();
     }
 
-    /**
-     * Sets a check for {@link Observation#stalled stalled} jobs. It runs only for notifications, not for lists.
-     *
-     * @since 0.5
-     */
+    /** Sets a check for {@link Observation#stalled stalled} jobs. It runs only for notifications, not for lists. */
     public ListEntry stall(Supplier<Optional<Observation>> check) {
         stall = check;
         return this;
@@ -269,8 +240,6 @@ public final class ListEntry {
 
     /**
      * Returns only whether the workload is unschedulable or stalled, for a scheduler that reports results with {@code Notifier.finished}.
-     *
-     * @since 0.4
      */
     public Observation placementObservation() {
         return json.path("status").asText().equals(Status.UNSCHEDULABLE.label())

@@ -7,12 +7,8 @@ import io.moorage.workload.http.Answer;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Problems;
 
-/**
- * Rejects a request to a {@link WorkloadKind}. Throw it before changing any state.
- *
- * @since 0.2
- */
-@Stable(since = "0.5")
+/** Rejects a request to a {@link WorkloadKind}. Throw it before changing any state. */
+@Stable
 public final class RejectedException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -28,11 +24,7 @@ public final class RejectedException extends RuntimeException {
         this.response = response;
     }
 
-    /**
-     * Returns a rejection with status 422 that lists the problems.
-     *
-     * @since 0.5
-     */
+    /** Returns a rejection with status 422 that lists the problems. */
     @Experimental
     public static RejectedException invalid(Problems problems) {
         var json = JsonText.object().put("message", "The request is not valid");
@@ -45,11 +37,7 @@ public final class RejectedException extends RuntimeException {
         return new RejectedException(Answer.json(422, json));
     }
 
-    /**
-     * Returns the response, for a route that the plugin serves itself.
-     *
-     * @since 0.5
-     */
+    /** Returns the response, for a route that the plugin serves itself. */
     public Response response() {
         return response;
     }

@@ -18,12 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * A builder for the report on one workload that the CLI and the web UI show.
- *
- * @since 0.2
- */
-@Stable(since = "0.5")
+/** A builder for the report on one workload that the CLI and the web UI show. */
+@Stable
 public final class Workload {
     /** The progress of a workload. {@code moor run} waits until it is ready, has succeeded or has failed. */
     public enum State {
@@ -68,21 +64,13 @@ public final class Workload {
         return this;
     }
 
-    /**
-     * Adds a lasting fact. Unlike the message, it is no progress and no cause of waiting.
-     *
-     * @since 0.4
-     */
+    /** Adds a lasting fact. Unlike the message, it is no progress and no cause of waiting. */
     public Workload note(String text) {
         json.withArrayProperty("notes").add(text);
         return this;
     }
 
-    /**
-     * Marks a workload that works while its size changes. It is shown as scaling instead of starting.
-     *
-     * @since 0.4
-     */
+    /** Marks a workload that works while its size changes. It is shown as scaling instead of starting. */
     public Workload scaling() {
         json.put("scaling", true);
         return this;
@@ -139,7 +127,6 @@ public final class Workload {
      *
      * @param revocable false if the task holds regular resources after too many evictions
      * @param evictions the evictions of the tasks that it replaces
-     * @since 0.3
      */
     public Workload task(
             String component, TaskId taskId, AgentId agentId, TaskState taskState, boolean revocable, int evictions) {
@@ -150,41 +137,25 @@ public final class Workload {
         return this;
     }
 
-    /**
-     * Marks a workload that has revocable tasks, and sets the sum of their evictions.
-     *
-     * @since 0.3
-     */
+    /** Marks a workload that has revocable tasks, and sets the sum of their evictions. */
     public Workload revocable(int evictions) {
         json.put("revocable", true).put("evictions", evictions);
         return this;
     }
 
-    /**
-     * Notes that an agent holds a persistent volume of the workload, for the warning that marking it gone loses data.
-     *
-     * @since 0.3
-     */
+    /** Notes that an agent holds a persistent volume of the workload, for the warning that marking it gone loses data. */
     public Workload volumeOn(AgentId agentId) {
         volumeAgents.add(agentId);
         return this;
     }
 
-    /**
-     * Reports whether only tasks of the workload's user can connect to its ports. By default nothing is shown.
-     *
-     * @since 0.3
-     */
+    /** Reports whether only tasks of the workload's user can connect to its ports. By default nothing is shown. */
     public Workload portsProtected(boolean protect) {
         json.put("protected", protect);
         return this;
     }
 
-    /**
-     * Names the task that a notification refers to. By default, it is the failed task that was added last.
-     *
-     * @since 0.4
-     */
+    /** Names the task that a notification refers to. By default, it is the failed task that was added last. */
     public Workload latestFailure(TaskId task) {
         failedTask = Optional.of(task);
         return this;

@@ -19,10 +19,8 @@ import java.util.Optional;
  *
  * <p>Name tasks {@code ID} or {@code ID.COMPONENT-N}, so that the task list finds their workload. To serve several
  * kinds, implement this interface for each and call {@code KindRoutes.answer}.
- *
- * @since 0.2
  */
-@Stable(since = "0.5")
+@Stable
 public interface WorkloadKind {
     /** Returns the IDs of all workloads, in the order in which they are listed. */
     Collection<String> ids();
@@ -57,8 +55,6 @@ public interface WorkloadKind {
 
     /**
      * Returns the role in which a valid definition would run. A dry run reports it, so that a client uploads bundles to that role.
-     *
-     * @since 0.4
      */
     default Role roleOf(Change change, Cursor definition) {
         return change.role();
@@ -71,8 +67,6 @@ public interface WorkloadKind {
 
     /**
      * Stops a task of an existing workload, and starts another in its place. With {@link Change#force}, it gets no time to finish its work.
-     *
-     * @since 0.4
      */
     default void replace(Change change, TaskId task) {
         throw new RejectedException(422, "This kind of workload cannot replace one task.");
@@ -94,8 +88,6 @@ public interface WorkloadKind {
     /**
      * Returns the notifier with which the kind supports the field {@code notify}. {@link KindRoutes} then reads, checks and
      * stores that field, except for a {@link ForwardingKind}, whose own API does.
-     *
-     * @since 0.4
      */
     @Experimental
     default Optional<Notifier> workloadNotifier() {
@@ -111,11 +103,7 @@ public interface WorkloadKind {
         return id;
     }
 
-    /**
-     * Returns the kind's support for the format {@code moorage: 1}.
-     *
-     * @since 0.5
-     */
+    /** Returns the kind's support for the format {@code moorage: 1}. */
     default Optional<KindFormat> format() {
         return Optional.empty();
     }

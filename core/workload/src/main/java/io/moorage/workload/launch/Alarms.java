@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A time-ordered set of deadlines, at most one per key. The caller is responsible for limiting the number of keys. */
-@Experimental(since = "0.1")
+@Experimental
 public final class Alarms<K> {
     private final Map<K, Link<K>> links = new HashMap<>();
     private final TreeMap<Instant, Moment<K>> inOrder = new TreeMap<>();

@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param notBefore the earliest time of the next launch
  * @param failures the number of failures since the backoff began, at least 1
  */
-@Experimental(since = "0.1")
+@Experimental
 public record Backoff(Duration delay, Instant notBefore, int failures) {
     /**
      * Returns the backoff that applies after a failure.
@@ -38,11 +38,7 @@ public record Backoff(Duration delay, Instant notBefore, int failures) {
         return !now.isBefore(notBefore) || startsAfter(now);
     }
 
-    /**
-     * Returns whether the delay began in the future, because the clock was set back. Such a backoff is due and expired.
-     *
-     * @since 0.3
-     */
+    /** Returns whether the delay began in the future, because the clock was set back. Such a backoff is due and expired. */
     public boolean startsAfter(Instant now) {
         return Duration.between(now, notBefore).compareTo(delay.plus(ClockCorrection.TOLERANCE)) > 0;
     }

@@ -10,7 +10,7 @@ import java.time.Duration;
  * @param factor the multiplier applied after each further failure, at least 1
  * @param max the maximum delay
  */
-@Experimental(since = "0.1")
+@Experimental
 public record BackoffPolicy(Duration first, double factor, Duration max) {
     Duration next(Duration delay) {
         return bounded(Math.round(delay.toMillis() * factor));

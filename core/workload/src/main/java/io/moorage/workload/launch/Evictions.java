@@ -16,7 +16,7 @@ import java.util.List;
  * {@code preempted()}, launch the task again, and store the number of evictions for which {@code counts} is true.
  * Switch to a regular claim at {@code MAX}, and accept revocable offers again after {@code regularWait}.
  */
-@Experimental(since = "0.3")
+@Experimental
 public final class Evictions {
     /** The number of evictions after which a task prefers regular resources, so that it can finish. */
     public static final int MAX = 3;
@@ -28,11 +28,7 @@ public final class Evictions {
 
     private long total;
 
-    /**
-     * Returns whether an eviction counts against its task. One that had barely started has lost no work.
-     *
-     * @since 0.4
-     */
+    /** Returns whether an eviction counts against its task. One that had barely started has lost no work. */
     public static boolean counts(Instant launchedAt, Instant now) {
         return !now.isBefore(launchedAt.plus(RUN_MIN));
     }
@@ -40,28 +36,18 @@ public final class Evictions {
     /**
      * Returns how long a task with at least {@link #MAX} evictions takes only regular resources. The time doubles with
      * each eviction, so that a task which never finishes on idle resources gets a growing chance of regular ones.
-     *
-     * @since 0.4
      */
     public static Duration regularWait(int evictions) {
         return REGULAR_WAIT_MIN.multipliedBy(1L << Math.clamp(evictions - MAX, 0, DOUBLINGS_MAX));
     }
 
-    /**
-     * Returns the explanation for a waiting task with at least {@link #MAX} evictions.
-     *
-     * @since 0.4
-     */
+    /** Returns the explanation for a waiting task with at least {@link #MAX} evictions. */
     public static String sentence(int evictions) {
         return "After %d evictions, regular resources are preferred. If there are none within %d%s"
                 .formatted(evictions, regularWait(evictions).toSeconds(), SENTENCE_END);
     }
 
-    /**
-     * Returns whether the text is a {@link #sentence}.
-     *
-     * @since 0.4
-     */
+    /** Returns whether the text is a {@link #sentence}. */
     public static boolean isSentence(String text) {
         return text.endsWith(SENTENCE_END);
     }

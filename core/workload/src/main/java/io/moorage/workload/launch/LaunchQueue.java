@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  *
  * @param <K> the key of a workload; its ordering must be consistent with {@code equals}
  */
-@Experimental(since = "0.1")
+@Experimental
 public final class LaunchQueue<K> {
     private final Map<K, Entry<K>> entries = new HashMap<>();
     private final Alarms<K> later = new Alarms<>();

@@ -23,7 +23,7 @@ import java.util.function.Predicate;
  * roles with nothing to launch, and revives roles, clearing their filters, when demand grows. It asks for
  * revocable resources only in roles with revocable workloads.
  */
-@Experimental(since = "0.1")
+@Experimental
 public final class OfferDemand {
     /**
      * The minimum interval between revive calls. Each costs the master an allocation cycle; this interval limits the
@@ -54,7 +54,6 @@ public final class OfferDemand {
      * Creates a controller that keeps the master from preempting tasks for revocable work.
      *
      * @param regularWaits whether a regular task is among the ready launches of a role
-     * @since 0.3
      */
     public OfferDemand(FrameworkInfo framework, RoleUse use, Predicate<Role> regularWaits) {
         this.regularWaits = regularWaits;

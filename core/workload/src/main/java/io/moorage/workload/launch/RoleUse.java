@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** The set of roles that a framework needs for its workloads. It always includes {@code *}. */
-@Experimental(since = "0.1")
+@Experimental
 public final class RoleUse {
     /** The maximum number of roles. The master stores all of a framework's roles again on every change. */
     public static final int ROLES_MAX = 100;
@@ -40,11 +40,7 @@ public final class RoleUse {
         }
     }
 
-    /**
-     * Registers one workload in the claim's role. A revocable one makes the framework ask for revocable offers there.
-     *
-     * @since 0.3
-     */
+    /** Registers one workload in the claim's role. A revocable one makes the framework ask for revocable offers there. */
     public void add(RoleClaim claim) {
         add(claim.role());
         if (claim.revocable()) {
@@ -52,11 +48,7 @@ public final class RoleUse {
         }
     }
 
-    /**
-     * Unregisters a workload that was registered with this claim.
-     *
-     * @since 0.3
-     */
+    /** Unregisters a workload that was registered with this claim. */
     public void remove(RoleClaim claim) {
         remove(claim.role());
         if (claim.revocable()) {

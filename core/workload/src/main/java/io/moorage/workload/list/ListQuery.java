@@ -19,8 +19,8 @@ import java.util.stream.Stream;
  * @deprecated Only Moorage and its bundled frameworks need this type. Extend
  *     {@link io.moorage.workload.kind.KindScheduler}; the master lists and pages its workloads.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.2")
+@Deprecated
+@Experimental
 public final class ListQuery<T> {
     private final Predicate<T> matches;
     private final Function<T, String> status;

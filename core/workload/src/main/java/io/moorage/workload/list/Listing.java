@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @deprecated Only Moorage and its bundled frameworks need this type. Extend
  *     {@link io.moorage.workload.kind.KindScheduler}; the master lists and pages its workloads.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.2")
+@Deprecated
+@Experimental
 public final class Listing<T> {
     public static final int LIMIT_DEFAULT = 50;
     public static final int LIMIT_MAX = 500;

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The named volumes of a framework's roles. A {@code TurnScheduler} keeps them up to date, and passes them to each turn. */
-@Experimental(since = "0.5")
+@Experimental
 public final class KnownVolumes {
     private final Map<VolumeKey, ClusterVolume> byName = new HashMap<>();
     private final Map<String, VolumeKey> names = new HashMap<>();

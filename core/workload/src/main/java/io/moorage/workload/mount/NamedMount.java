@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param writers the volume's setting, if the entry gives it. Since 0.6.
  * @param writer the definition that has the entry. Since 0.6.
  */
-@Experimental(since = "0.5")
+@Experimental
 public record NamedMount(
         String name,
         String path,

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The name of a volume with its role. */
-@Experimental(since = "0.5")
+@Experimental
 public record VolumeKey(Role role, String name) {
     /** The entry of a task's stored location that has its role and the names of its volumes. Neither can contain a space. */
     private static final String LOCATION = "@volumes";

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
  * @deprecated Only Moorage and its bundled frameworks need this type. Use
  *     {@link io.moorage.workload.spec.TaskFields#read}, which reads and validates the fields of a task.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.5")
+@Deprecated
+@Experimental
 public final class VolumePaths {
     private static final Pattern RESERVED = Pattern.compile("/(proc|sys|dev)(/.*)?|/mnt(/mesos(/sandbox(/.*)?)?)?");
 

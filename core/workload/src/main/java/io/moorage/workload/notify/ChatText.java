@@ -5,12 +5,11 @@ import io.moorage.api.Experimental;
 /**
  * Escaping for the messages of Slack and similar chats.
  *
- * @since 0.5
  * @deprecated Only Moorage and its bundled frameworks need this type. Add
  *     {@link io.moorage.workload.spec.NotifyField#FIELD} to your kind, whose notifications are then sent for you.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.5")
+@Deprecated
+@Experimental
 public final class ChatText {
     private static final String ELLIPSIS = " ...";
 

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * Sends the notifications of one scheduler's workloads. It polls the workloads that have {@code notify}, and a scheduler
  * may also report results as they occur. A notification is stored in the turn that causes it, so a repeat has the same ID.
  */
-@Experimental(since = "0.4")
+@Experimental
 public final class Notifier implements TurnParticipant {
 
     /** The start of the keys of its stored records, which the scheduler must leave alone. */
@@ -100,17 +100,12 @@ public final class Notifier implements TurnParticipant {
      * Sets the named volumes whose problems are reported as the event {@code failure}. Call it after {@link #watch}.
      *
      * @param names consumed only if the workload has {@code notify}
-     * @since 0.5
      */
     public void watchVolumes(String id, Stream<String> names) {
         Optional.ofNullable(watches.get(id)).ifPresent(watch -> watch.volumes.follow(names));
     }
 
-    /**
-     * Returns the names that {@link #watchVolumes} has set.
-     *
-     * @since 0.5
-     */
+    /** Returns the names that {@link #watchVolumes} has set. */
     public Set<String> watchedVolumes(String id) {
         return Optional.ofNullable(watches.get(id))
                 .map(watch -> watch.volumes.names())
@@ -133,7 +128,6 @@ public final class Notifier implements TurnParticipant {
      * Reports that a workload has just lost data, as the event {@code failure}.
      *
      * @param consequence a sentence on what happens to the workload next
-     * @since 0.5
      */
     public void lostData(Turn turn, String id, String cause, String consequence) {
         update(turn, id, watch -> {
@@ -147,7 +141,6 @@ public final class Notifier implements TurnParticipant {
      *
      * @param first when the first skipped run was due
      * @param resumes when the next run is due, or {@link Instant#MAX} for never
-     * @since 0.5
      */
     public void missedRuns(Turn turn, String id, Instant first, Instant resumes, String cause) {
         update(

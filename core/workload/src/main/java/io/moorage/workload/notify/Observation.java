@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param failedTask the task whose log explains a failure
  * @param outage present while the workload does less than it should, whatever its condition; since 0.5
  */
-@Experimental(since = "0.4")
+@Experimental
 public record Observation(Condition condition, String message, Optional<TaskId> failedTask, Optional<Outage> outage) {
 
     /** What a {@link Notifier} distinguishes. */
@@ -34,9 +34,8 @@ public record Observation(Condition condition, String message, Optional<TaskId> 
      * @param total whether a service has nothing ready
      * @param summary a sentence on its extent; may be empty
      * @param progress a number whose growth restarts the wait, unless the outage is total
-     * @since 0.5
      */
-    @Experimental(since = "0.5")
+    @Experimental
     public record Outage(boolean total, String summary, long progress) {}
 
     public Observation(Condition condition, String message, Optional<TaskId> failedTask) {
@@ -51,17 +50,12 @@ public record Observation(Condition condition, String message, Optional<TaskId> 
      * Describes a job that should run but gets nowhere.
      *
      * @param progress see {@link Outage}
-     * @since 0.5
      */
     public static Observation stalled(String cause, long progress) {
         return new Observation(Condition.OTHER, cause, Optional.empty(), Optional.of(new Outage(false, "", progress)));
     }
 
-    /**
-     * Returns a copy with a more precise cause.
-     *
-     * @since 0.5
-     */
+    /** Returns a copy with a more precise cause. */
     public Observation withMessage(String cause) {
         return new Observation(condition, cause, failedTask, outage);
     }

@@ -29,8 +29,8 @@ import java.util.function.Function;
  * @deprecated Only Moorage and its bundled frameworks need this type. Add
  *     {@link io.moorage.workload.spec.NotifyField#FIELD} to your kind, whose notifications are then sent for you.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.4")
+@Deprecated
+@Experimental
 public final class WebhookOutbox {
     static final int MESSAGES_MAX = 20_000;
     static final int OF_SOURCE_MAX = 100;

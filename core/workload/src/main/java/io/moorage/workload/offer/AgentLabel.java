@@ -8,8 +8,8 @@ import io.moorage.api.Experimental;
  *
  * @deprecated Only Moorage and its bundled frameworks need this type. Use {@link io.moorage.api.Offer#hostname}.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.3")
+@Deprecated
+@Experimental
 public final class AgentLabel {
     private AgentLabel() {}
 

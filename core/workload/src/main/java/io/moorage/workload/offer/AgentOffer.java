@@ -34,7 +34,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The combined offers of one agent in one role. It tracks the remaining resources as a round places tasks. */
-@Experimental(since = "0.1")
+@Experimental
 public final class AgentOffer {
     /** The pseudo-attribute for which {@link #attribute} returns the agent's hostname. */
     public static final String HOSTNAME = "hostname";
@@ -104,11 +104,7 @@ public final class AgentOffer {
         return combine(given, now, new KnownVolumes());
     }
 
-    /**
-     * Combines offers on which tasks with named volumes can be placed.
-     *
-     * @since 0.5
-     */
+    /** Combines offers on which tasks with named volumes can be placed. */
     public static List<AgentOffer> combine(List<Offer> given, Instant now, KnownVolumes known) {
         var volumes = new VolumeLocations(known);
         var byAgent = new LinkedHashMap<AgentRole, AgentOffer>();
@@ -145,11 +141,7 @@ public final class AgentOffer {
         launches.add(allocate(task, claim));
     }
 
-    /**
-     * Returns the agent's {@link AgentLabel}.
-     *
-     * @since 0.3
-     */
+    /** Returns the agent's {@link AgentLabel}. */
     public String label() {
         if (label.isEmpty()) {
             label = AgentLabel.of(agentId(), host());
@@ -173,11 +165,7 @@ public final class AgentOffer {
         return allocated;
     }
 
-    /**
-     * Places named volumes on this agent and subtracts their disk, for a trial placement. A launch does this by itself.
-     *
-     * @since 0.5
-     */
+    /** Places named volumes on this agent and subtracts their disk, for a trial placement. A launch does this by itself. */
     public void mount(List<NamedMount> mounts) {
         if (!mounts.isEmpty()) {
             left = left.minusUpTo(Resources.of(0, 0, (double) volumes.mount(this, mounts)));
@@ -185,20 +173,12 @@ public final class AgentOffer {
         }
     }
 
-    /**
-     * Returns the named volumes, which all offers of one {@link #combine} share.
-     *
-     * @since 0.5
-     */
+    /** Returns the named volumes, which all offers of one {@link #combine} share. */
     public VolumeLocations volumes() {
         return volumes;
     }
 
-    /**
-     * Returns a copy with other named volumes, for a trial placement.
-     *
-     * @since 0.5
-     */
+    /** Returns a copy with other named volumes, for a trial placement. */
     public AgentOffer withVolumes(VolumeLocations other) {
         var trial = withRemaining(left);
         trial.volumes = other;
@@ -249,11 +229,7 @@ public final class AgentOffer {
         return left;
     }
 
-    /**
-     * Returns what is free on the agent's devices after the launches so far.
-     *
-     * @since 0.3
-     */
+    /** Returns what is free on the agent's devices after the launches so far. */
     public Devices devices() {
         return devices;
     }
@@ -263,11 +239,7 @@ public final class AgentOffer {
         return new AgentOffer(this, resources);
     }
 
-    /**
-     * Returns an offer with the resources that would remain after a launch, for a trial placement.
-     *
-     * @since 0.3
-     */
+    /** Returns an offer with the resources that would remain after a launch, for a trial placement. */
     public AgentOffer afterLaunch(Resources wanted, RoleClaim claim) {
         var trial = withRemaining(left);
         trial.allocate("trial", wanted, claim);
@@ -298,11 +270,7 @@ public final class AgentOffer {
         return first.role();
     }
 
-    /**
-     * Returns the ID of the only workload that may use these resources, if the master held them for one.
-     *
-     * @since 0.3
-     */
+    /** Returns the ID of the only workload that may use these resources, if the master held them for one. */
     public Optional<String> heldFor() {
         return first.heldFor();
     }
@@ -322,11 +290,7 @@ public final class AgentOffer {
         return leaving;
     }
 
-    /**
-     * Returns how many of the models the agent has, by their cache IDs.
-     *
-     * @since 0.5
-     */
+    /** Returns how many of the models the agent has, by their cache IDs. */
     public int cached(List<String> models) {
         return first.cachedModels().isEmpty()
                 ? 0
@@ -338,20 +302,12 @@ public final class AgentOffer {
         return !first.missingRuntimes().contains(name);
     }
 
-    /**
-     * Returns whether the agent runs on a machine of a node pool.
-     *
-     * @since 0.3
-     */
+    /** Returns whether the agent runs on a machine of a node pool. */
     public boolean rented() {
         return first.attributes().containsKey(MachineAttributes.MACHINE);
     }
 
-    /**
-     * Returns whether the provider may take the agent's machine back.
-     *
-     * @since 0.3
-     */
+    /** Returns whether the provider may take the agent's machine back. */
     public boolean interruptible() {
         return MachineAttributes.interruptible(first.attributes());
     }
@@ -381,11 +337,7 @@ public final class AgentOffer {
         return attribute(name, host(), domain(), first.attributes());
     }
 
-    /**
-     * Returns what {@link #attribute(String)} would return for an offer of the agent.
-     *
-     * @since 0.3
-     */
+    /** Returns what {@link #attribute(String)} would return for an offer of the agent. */
     public static Optional<String> attribute(ClusterAgent agent, String name) {
         return attribute(name, agent.hostname(), agent.domain(), agent.attributes());
     }

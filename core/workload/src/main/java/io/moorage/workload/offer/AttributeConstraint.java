@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param value a literal for {@link Operator#IS} and {@link Operator#EQUALS}; otherwise a regular expression matched
  *     against the whole attribute
  */
-@Experimental(since = "0.1")
+@Experimental
 public record AttributeConstraint(String attribute, Operator operator, String value) {
     /** The comparison to apply. An agent without the attribute fails every comparison. */
     public enum Operator {
@@ -21,11 +21,7 @@ public record AttributeConstraint(String attribute, Operator operator, String va
         UNLIKE
     }
 
-    /**
-     * Returns whether an agent with this value of the attribute qualifies.
-     *
-     * @since 0.3
-     */
+    /** Returns whether an agent with this value of the attribute qualifies. */
     public boolean holds(Optional<String> found) {
         return found.isPresent()
                 && switch (operator) {

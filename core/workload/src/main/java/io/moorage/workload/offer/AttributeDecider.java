@@ -12,8 +12,8 @@ import java.util.function.Function;
  *     {@link io.moorage.workload.supervisor.GangSupervisor} place your tasks, or use {@link OfferRound} with
  *     {@link io.moorage.workload.spec.TaskCandidate}.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.1")
+@Deprecated
+@Experimental
 public final class AttributeDecider<W> implements Decider<W> {
     private final Function<W, List<AttributeConstraint>> constraints;
 

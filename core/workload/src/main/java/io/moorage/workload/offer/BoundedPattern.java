@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
  *     {@link io.moorage.workload.supervisor.GangSupervisor} place your tasks, or use {@link OfferRound} with
  *     {@link io.moorage.workload.spec.TaskCandidate}.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.1")
+@Deprecated
+@Experimental
 public final class BoundedPattern {
     /** The maximum number of character reads per match. */
     public static final int LOOKS_MAX = 200_000;

@@ -9,7 +9,7 @@ import io.moorage.api.Experimental;
  *
  * @param <W> the framework's description of a workload
  */
-@Experimental(since = "0.1")
+@Experimental
 @FunctionalInterface
 public interface Decider<W> {
     Verdict decide(W work, AgentOffer offer);

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * one-minute filter, and an agent is dropped if the inverse offer is not repeated or the agent is offered without a
  * window. There is at most one entry per agent that runs the framework's tasks.
  */
-@Experimental(since = "0.1")
+@Experimental
 public final class LeavingAgents {
     static final Filters ANSWER = new Filters(Duration.ofMinutes(1));
     /** So that a question that comes late finds the agent leaving still. */

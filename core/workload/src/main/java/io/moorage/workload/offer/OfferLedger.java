@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** The in-memory offer statistics of one waiting workload: counts and the latest verdict per agent. */
-@Experimental(since = "0.1")
+@Experimental
 public final class OfferLedger {
     /** The maximum number of agents whose latest verdict is kept. The oldest verdict is evicted first. */
     public static final int AGENTS_MAX = 50;

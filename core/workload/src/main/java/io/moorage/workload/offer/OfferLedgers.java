@@ -11,7 +11,7 @@ import java.util.Set;
  * The offer ledgers of all waiting workload kinds. Kinds beyond {@link #KINDS_MAX} are still matched against offers but
  * have no ledger.
  */
-@Experimental(since = "0.1")
+@Experimental
 public final class OfferLedgers<G> {
     public static final int KINDS_MAX = 10_000;
 

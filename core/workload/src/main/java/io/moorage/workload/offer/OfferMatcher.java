@@ -4,7 +4,7 @@ import io.moorage.api.Experimental;
 import java.util.List;
 
 /** A chain of deciders, evaluated in order. The first verdict other than {@link Verdict.Yes} is the result. */
-@Experimental(since = "0.1")
+@Experimental
 public final class OfferMatcher<W> {
     private final List<Decider<W>> deciders;
 

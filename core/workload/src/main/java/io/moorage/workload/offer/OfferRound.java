@@ -37,7 +37,7 @@ import java.util.stream.Stream;
  *
  * <p>Rented agents are used only if no owned one fits, and are filled one by one; see {@link RentedAgents}.
  */
-@Experimental(since = "0.1")
+@Experimental
 public final class OfferRound<K, G, W> {
     /** The maximum number of launches per round, which keeps a turn well within the callback time limit. */
     public static final int LAUNCHES_MAX = 2_000;
@@ -49,11 +49,7 @@ public final class OfferRound<K, G, W> {
     /** What such a record has at most, roughly, besides the attributes of its agent. */
     private static final int RECORD_CHARS = 1024;
 
-    /**
-     * Packing compares every offer for every task. After this many comparisons, the rest of a round takes the agents in turn.
-     *
-     * @since 0.5
-     */
+    /** Packing compares every offer for every task. After this many comparisons, the rest of a round takes the agents in turn. */
     public static final int COMPARISONS_MAX = 200_000;
 
     public static final Filters NOBODY_WAITS = new Filters(Duration.ofMinutes(2));
@@ -90,11 +86,7 @@ public final class OfferRound<K, G, W> {
         this(matcher, ledgers, placement, turn, given, Packing.OFF);
     }
 
-    /**
-     * Creates a round that may pack.
-     *
-     * @since 0.4
-     */
+    /** Creates a round that may pack. */
     public OfferRound(
             OfferMatcher<W> matcher,
             OfferLedgers<G> ledgers,

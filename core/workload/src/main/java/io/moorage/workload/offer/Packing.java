@@ -18,10 +18,8 @@ import java.util.stream.Stream;
  * with GPUs or other units, so that it can leave gaps which such tasks fit.
  *
  * <p>Keep one {@code Packing.of(start)}, pass it to each round, and implement {@code Placement.size}.
- *
- * @since 0.4
  */
-@Experimental(since = "0.4")
+@Experimental
 public final class Packing {
     /** Tries the agents in turn, as release 0.3 did. */
     public static final Packing OFF = new Packing(false);
@@ -40,7 +38,7 @@ public final class Packing {
      *
      * @param attributes as in {@link AgentOffer#attributes}
      */
-    @Experimental(since = "0.4")
+    @Experimental
     public record Replica(AgentId agentId, Map<String, String> attributes) {}
 
     private Packing(boolean enabled) {

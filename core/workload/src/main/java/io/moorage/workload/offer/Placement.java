@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param <G> the workload kind; if one key of a kind does not fit an offer, none does
  * @param <W> the workload description that deciders examine
  */
-@Experimental(since = "0.1")
+@Experimental
 public interface Placement<K, G, W> {
     G kind(K key);
 
@@ -34,20 +34,12 @@ public interface Placement<K, G, W> {
         return Optional.empty();
     }
 
-    /**
-     * Returns the ID under which the key's demand is reported. Only such a key uses an offer that is held for that ID.
-     *
-     * @since 0.3
-     */
+    /** Returns the ID under which the key's demand is reported. Only such a key uses an offer that is held for that ID. */
     default String demandId(K key) {
         return String.valueOf(key);
     }
 
-    /**
-     * Returns the scalar resources of one task. Only rounds with {@link Packing} need it.
-     *
-     * @since 0.4
-     */
+    /** Returns the scalar resources of one task. Only rounds with {@link Packing} need it. */
     default Resources size(W work) {
         return Resources.NONE;
     }
@@ -55,8 +47,6 @@ public interface Placement<K, G, W> {
     /**
      * Returns the active tasks of a workload whose tasks should not fail together, and otherwise empty. Rounds with {@link Packing}
      * spread such tasks over zones and agents.
-     *
-     * @since 0.4
      */
     default Optional<List<Packing.Replica>> replicas(K key) {
         return Optional.empty();
@@ -65,18 +55,12 @@ public interface Placement<K, G, W> {
     /**
      * Returns the name of a cache that the workload leaves on its agent. Workloads with the same name try the agents in the same
      * order, also after a failover.
-     *
-     * @since 0.5
      */
     default Optional<String> affinity(W work) {
         return Optional.empty();
     }
 
-    /**
-     * Returns the cache IDs of the workload's models. Agents that have them are tried first, except those with a replica.
-     *
-     * @since 0.5
-     */
+    /** Returns the cache IDs of the workload's models. Agents that have them are tried first, except those with a replica. */
     default List<String> models(W work) {
         return List.of();
     }

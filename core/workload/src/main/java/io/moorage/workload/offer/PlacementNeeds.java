@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param volumeAgents the agents with the persistent volumes to which the tasks must return
  * @param together the resources of one launch, if it includes several tasks or new volumes
  */
-@Experimental(since = "0.3")
+@Experimental
 public record PlacementNeeds(
         List<AttributeConstraint> constraints, List<AgentId> volumeAgents, Optional<Sizes> together) {
     public static final PlacementNeeds NONE = new PlacementNeeds(List.of(), List.of(), Optional.empty());

@@ -11,8 +11,8 @@ import java.util.List;
  *     {@link io.moorage.workload.supervisor.GangSupervisor} place your tasks, or use {@link OfferRound} with
  *     {@link io.moorage.workload.spec.TaskCandidate}.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.3")
+@Deprecated
+@Experimental
 public final class RentedAgents {
     /** The ID breaks ties, so that successive rounds fill the same idle agent. */
     private static final Comparator<AgentOffer> FULLEST_FIRST = Comparator.comparingDouble(AgentOffer::freeShare)

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  * @param reserved whether the workload uses resources reserved for that role or its ancestors
  * @param revocable whether the workload's tasks hold revocable resources, and so can be evicted; since 0.3
  */
-@Experimental(since = "0.1")
+@Experimental
 public record RoleClaim(Role role, Reserved reserved, boolean revocable) {
     public static final RoleClaim DEFAULT = of(Role.DEFAULT);
 
@@ -69,11 +69,7 @@ public record RoleClaim(Role role, Reserved reserved, boolean revocable) {
         }
     }
 
-    /**
-     * Returns a copy that uses revocable or regular resources.
-     *
-     * @since 0.3
-     */
+    /** Returns a copy that uses revocable or regular resources. */
     public RoleClaim withRevocable(boolean other) {
         return new RoleClaim(role, reserved, other);
     }

@@ -13,8 +13,8 @@ import java.util.function.Predicate;
  *     {@link io.moorage.workload.supervisor.GangSupervisor} place your tasks, or use {@link OfferRound} with
  *     {@link io.moorage.workload.spec.TaskCandidate}.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.1")
+@Deprecated
+@Experimental
 public final class RuntimeDecider<W> implements Decider<W> {
     private final Predicate<W> hasImage;
     private final Function<W, List<String>> runtimes;
@@ -23,11 +23,7 @@ public final class RuntimeDecider<W> implements Decider<W> {
         this(hasImage, work -> List.of());
     }
 
-    /**
-     * Creates a decider that also checks the other names of {@link RuntimeStatus} that the work needs.
-     *
-     * @since 0.5
-     */
+    /** Creates a decider that also checks the other names of {@link RuntimeStatus} that the work needs. */
     public RuntimeDecider(Predicate<W> hasImage, Function<W, List<String>> runtimes) {
         this.hasImage = hasImage;
         this.runtimes = runtimes;

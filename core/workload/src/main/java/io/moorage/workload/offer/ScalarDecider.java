@@ -6,7 +6,7 @@ import io.moorage.api.Value.Scalar;
 import java.util.function.Function;
 
 /** A decider that checks the scalar resources and devices of one task. Like the master, it compares thousandths. */
-@Experimental(since = "0.1")
+@Experimental
 public final class ScalarDecider<W> implements Decider<W> {
     private final Function<W, Sizes> sizes;
     private final Function<W, RoleClaim> claim;

@@ -14,9 +14,8 @@ import java.util.TreeMap;
  * @param mem the memory in MiB
  * @param disk the disk space in MiB
  * @param others GPUs and custom resources by name; zero amounts are dropped
- * @since 0.1
  */
-@Stable(since = "0.5")
+@Stable
 public record Sizes(double cpus, double mem, double disk, SortedMap<String, Scalar> others) {
     public Sizes {
         var positive = new TreeMap<>(others);
@@ -33,11 +32,7 @@ public record Sizes(double cpus, double mem, double disk, SortedMap<String, Scal
         return (int) Math.ceil(gpuAmount().units());
     }
 
-    /**
-     * Returns the requested amount of GPUs, which may be a fraction.
-     *
-     * @since 0.3
-     */
+    /** Returns the requested amount of GPUs, which may be a fraction. */
     public Scalar gpuAmount() {
         return others.getOrDefault(Resources.GPUS, new Scalar(0));
     }

@@ -6,7 +6,7 @@ import io.moorage.api.Experimental;
  * A decider that rejects agents with current or imminent maintenance. A one-off task might not finish in time there,
  * and a long-running task would have to move again.
  */
-@Experimental(since = "0.1")
+@Experimental
 public final class StayingDecider<W> implements Decider<W> {
     @Override
     public String name() {

@@ -18,8 +18,8 @@ import java.util.Optional;
  *     {@link io.moorage.workload.supervisor.GangSupervisor} place your tasks, or use {@link OfferRound} with
  *     {@link io.moorage.workload.spec.TaskCandidate}.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.3")
+@Deprecated
+@Experimental
 public final class TaskSize {
     /** The most that a number, a duration, an enum constant or the type name of a record takes. */
     private static final int SCALAR_BYTES = 24;

@@ -3,7 +3,7 @@ package io.moorage.workload.offer;
 import io.moorage.api.Experimental;
 
 /** A decider's result for one workload and one agent. */
-@Experimental(since = "0.1")
+@Experimental
 public sealed interface Verdict {
     Verdict YES = new Yes();
 
@@ -35,11 +35,7 @@ public sealed interface Verdict {
         PORTS,
         OTHER,
         GPUS,
-        /**
-         * The agent would do, but the workload has not opted in to such agents.
-         *
-         * @since 0.3
-         */
+        /** The agent would do, but the workload has not opted in to such agents. */
         OPT_IN
     }
 

@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Where the named volumes are during one placement, including those that its launches create. */
-@Experimental(since = "0.5")
+@Experimental
 public final class VolumeLocations {
     private final KnownVolumes known;
     private final Map<VolumeKey, ClusterVolume> planned = new HashMap<>();

@@ -22,7 +22,7 @@ import java.util.Optional;
  * @param secrets the names of the secrets that each task needs
  * @param needs the other requirements of the tasks
  */
-@Experimental(since = "0.1")
+@Experimental
 public record WaitingWork(
         String id,
         Optional<FrameworkId> frameworkId,

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param spec the specification to store, with the default role and user filled in
  * @param rejection the message of a 403 response, if the specification must not be stored
  */
-@Experimental(since = "0.2")
+@Experimental
 public record Admission(TaskSpec spec, Optional<String> rejection) {
     /** Admits a specification, which replaces {@code stored} if that is present. */
     public static Admission of(Requester caller, TaskSpec given, Optional<TaskSpec> stored) {
@@ -40,8 +40,6 @@ public record Admission(TaskSpec spec, Optional<String> rejection) {
     /**
      * Returns an error message if the specification notifies a destination that its role is not granted. Settings that
      * the stored specification already has are exempt, because each delivery is checked too.
-     *
-     * @since 0.4
      */
     public static Optional<String> notifyViolation(Requester caller, TaskSpec spec, Optional<TaskSpec> stored) {
         var role = spec.claim().role();

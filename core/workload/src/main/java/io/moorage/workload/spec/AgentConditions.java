@@ -26,8 +26,8 @@ import java.util.regex.Pattern;
  *     {@link io.moorage.workload.supervisor.GangSupervisor#reportDemand}, or use
  *     {@link io.moorage.workload.demand.ShapeBuilder}.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.3")
+@Deprecated
+@Experimental
 public final class AgentConditions {
     /** Leaves room for two alternatives, each with two further conditions. */
     private static final int CONDITIONS_MAX = OfferConstraints.CONSTRAINTS_MAX / 2 - 2;
@@ -64,11 +64,7 @@ public final class AgentConditions {
         return List.copyOf(translated);
     }
 
-    /**
-     * Returns the {@link #translated} conditions, and the one against interruptible machines unless the workload allows them.
-     *
-     * @since 0.5
-     */
+    /** Returns the {@link #translated} conditions, and the one against interruptible machines unless the workload allows them. */
     public List<OfferConstraints.Constraint> required() {
         var required = new ArrayList<>(translated);
         if (!spec.machines().interruptible()) {

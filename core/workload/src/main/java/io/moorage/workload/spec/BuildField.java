@@ -21,12 +21,11 @@ import java.util.stream.Stream;
  * The field {@code build}. A client replaces it with the image that a job with {@link #ONLY} has built, so no other workload is
  * stored with it.
  *
- * @since 0.5
  * @deprecated Only Moorage and its bundled frameworks need this type. Use {@link TaskFields#read}, which reads and
  *     validates the fields of a task.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.5")
+@Deprecated
+@Experimental
 public final class BuildField {
     private static final int ARGS_MAX = 100;
     private static final int ARG_LENGTH_MAX = 16 * 1024;

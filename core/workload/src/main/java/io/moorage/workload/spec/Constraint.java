@@ -14,7 +14,7 @@ import java.util.Set;
  * @param strict false for Marathon's rules, under which IS compares numbers by value and an agent without the attribute
  *     meets UNLIKE
  */
-@Experimental(since = "0.2")
+@Experimental
 public record Constraint(String field, Operator operator, Optional<String> value, boolean strict) {
     /** The operators of Marathon and Chronos. */
     public enum Operator {
@@ -42,11 +42,7 @@ public record Constraint(String field, Operator operator, Optional<String> value
         return field.equals("@hostname") ? AgentOffer.HOSTNAME : field;
     }
 
-    /**
-     * Returns whether an agent qualifies while the workload has no other tasks.
-     *
-     * @since 0.3
-     */
+    /** Returns whether an agent qualifies while the workload has no other tasks. */
     public boolean holdsFor(ClusterAgent agent) {
         return holds(AgentOffer.attribute(agent, attribute()), new Groups(Set.of(), 0));
     }

@@ -18,8 +18,8 @@ import java.util.regex.PatternSyntaxException;
  * @deprecated Only Moorage and its bundled frameworks need this type. Use {@link TaskFields#read}, which reads and
  *     validates the fields of a task.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.2")
+@Deprecated
+@Experimental
 public final class ConstraintReader {
     private static final String KNOWN = Arrays.toString(Operator.values());
 

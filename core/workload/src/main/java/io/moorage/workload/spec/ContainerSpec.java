@@ -9,7 +9,7 @@ import java.util.List;
  *
  * @param image empty for a process
  */
-@Experimental(since = "0.2")
+@Experimental
 public record ContainerSpec(
         Type type,
         String image,

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A named volume of a Docker volume driver, which Marathon and Chronos call an external volume. */
-@Experimental(since = "0.2")
+@Experimental
 public record DriverVolumeSpec(
         String containerPath, boolean readOnly, String name, String driver, List<Parameter> options) {
     public DriverVolumeSpec {

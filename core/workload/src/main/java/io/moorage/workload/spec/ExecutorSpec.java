@@ -3,7 +3,7 @@ package io.moorage.workload.spec;
 import io.moorage.api.Experimental;
 
 /** A custom executor, and the way in which it receives the task's command. Each task gets its own executor. */
-@Experimental(since = "0.2")
+@Experimental
 public sealed interface ExecutorSpec {
     /** Returns the executor as the user specified it. */
     String program();

@@ -18,7 +18,7 @@ import java.util.function.Function;
  *
  * @param name empty if the masters have no fault domain, in which case no agent is remote
  */
-@Experimental(since = "0.3")
+@Experimental
 public record HomeRegion(Optional<String> name) {
     public static final HomeRegion NONE = new HomeRegion(Optional.empty());
 

@@ -15,12 +15,11 @@ import java.util.regex.Pattern;
 /**
  * Finds the labels of marathon-lb that Moorage's proxy does not apply.
  *
- * @since 0.4
  * @deprecated Only Moorage and its bundled frameworks need this type. Publish your services with
  *     {@link io.moorage.api.discovery.ServiceAddresses}.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.4")
+@Deprecated
+@Experimental
 public record LoadBalancerLabels(Map<String, String> labels) {
     private static final Pattern LABEL = Pattern.compile("HAPROXY_(?:(\\d{1,9})_)?(.+)");
     private static final Set<String> APPLIED_TO_A_PORT =
@@ -55,31 +54,19 @@ public record LoadBalancerLabels(Map<String, String> labels) {
         return labels.keySet().stream().anyMatch(name -> restrictedPort(name).equals(OptionalInt.of(port)));
     }
 
-    /**
-     * Returns whether the port has a restriction other than a valid {@link #addressList}, so that the proxy does not serve it.
-     *
-     * @since 0.5
-     */
+    /** Returns whether the port has a restriction other than a valid {@link #addressList}, so that the proxy does not serve it. */
     public boolean unenforceable(int port) {
         return labels.keySet().stream()
                 .anyMatch(name -> restrictedPort(name).equals(OptionalInt.of(port)) && !isEnforced(name, port));
     }
 
-    /**
-     * Returns the addresses and networks of the clients that may use the port; empty for all. They are not validated.
-     *
-     * @since 0.5
-     */
+    /** Returns the addresses and networks of the clients that may use the port; empty for all. They are not validated. */
     public List<String> addressList(int port) {
         var text = labels.getOrDefault(ADDRESS_LIST.formatted(port), "");
         return text.isBlank() ? List.of() : List.of(text.strip().split("\\s+", -1));
     }
 
-    /**
-     * Returns an error message if the port's {@link #addressList} is invalid.
-     *
-     * @since 0.5
-     */
+    /** Returns an error message if the port's {@link #addressList} is invalid. */
     public Optional<String> addressListProblem(int port) {
         var networks = addressList(port);
         return networks.size() <= NETWORKS_MAX && networks.stream().allMatch(LoadBalancerLabels::isNetwork)

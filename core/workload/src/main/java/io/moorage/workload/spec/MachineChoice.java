@@ -20,7 +20,7 @@ import java.util.Map;
  * @param interruptible whether it may run on machines that their provider can take back
  * @param spanRegions whether the tasks of a gang or engine may be in several regions at once, which implies {@code remoteRegions}; since 0.5
  */
-@Experimental(since = "0.3")
+@Experimental
 public record MachineChoice(boolean remoteRegions, boolean interruptible, boolean spanRegions) {
     public static final MachineChoice DEFAULT = new MachineChoice(false, false);
 

@@ -18,9 +18,8 @@ import java.util.TreeMap;
  * One entry of the field 'models'. A definition is valid only if each entry is pinned to one version of the files.
  *
  * @param revision the branch, tag or commit, as the user gave it
- * @since 0.5
  */
-@Experimental(since = "0.5")
+@Experimental
 public record ModelSpec(TaskModel model, Optional<String> revision) {
     public static final String NAME = "models";
     public static final String PINNED = "pinned";

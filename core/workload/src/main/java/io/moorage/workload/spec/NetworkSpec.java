@@ -9,7 +9,7 @@ import java.util.List;
  *
  * @param named empty unless the mode is {@link Mode#NAMED}
  */
-@Experimental(since = "0.2")
+@Experimental
 public record NetworkSpec(Mode mode, List<NamedNetwork> named) {
     public static final NetworkSpec HOST = new NetworkSpec(Mode.HOST, List.of());
     public static final NetworkSpec BRIDGE = new NetworkSpec(Mode.BRIDGE, List.of());

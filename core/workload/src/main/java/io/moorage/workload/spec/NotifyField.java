@@ -13,12 +13,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * The field {@code notify} in the format {@code moorage: 1}.
- *
- * @since 0.5
- */
-@Stable(since = "0.5")
+/** The field {@code notify} in the format {@code moorage: 1}. */
+@Stable
 public final class NotifyField {
     public static final Field FIELD = Field.object(
                     NotifySpec.FIELD,

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * @param events empty for the default of the workload's kind
  * @param waiting how long the workload may be down or wait before that is reported
  */
-@Experimental(since = "0.4")
+@Experimental
 public record NotifySpec(String url, Optional<String> secret, Format format, Set<Event> events, Duration waiting) {
 
     public static final String FIELD = "notify";
@@ -38,11 +38,7 @@ public record NotifySpec(String url, Optional<String> secret, Format format, Set
     public enum Format {
         JSON,
         SLACK,
-        /**
-         * An Adaptive Card for a workflow of Microsoft Teams.
-         *
-         * @since 0.5
-         */
+        /** An Adaptive Card for a workflow of Microsoft Teams. */
         TEAMS
     }
 

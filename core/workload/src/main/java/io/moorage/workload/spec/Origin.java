@@ -8,10 +8,8 @@ import java.util.Optional;
  * The mark of a specification that was defined in the format {@code moorage: 1}.
  *
  * @param source the folder that owns the workload
- *
- * @since 0.5
  */
-@Experimental(since = "0.5")
+@Experimental
 public record Origin(Optional<String> source) {
     /** Reads the origin of a definition in that format. */
     public static Origin of(JsonNode definition) {

@@ -17,8 +17,8 @@ import java.util.Optional;
  * @deprecated Only Moorage and its bundled frameworks need this type. Call
  *     {@link io.moorage.workload.kind.Change#admit}.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.2")
+@Deprecated
+@Experimental
 public record ParameterProblem(int index, String message) {
     /** Returns the first problem of a submitted specification. */
     public static Optional<ParameterProblem> find(TaskSpec spec) {

@@ -13,9 +13,8 @@ import java.util.Optional;
  * The field {@code python}. Clients resolve {@code requirements} before they submit a definition, and add the result.
  *
  * @param requirements the file's name, as the user gave it
- * @since 0.5
  */
-@Experimental(since = "0.5")
+@Experimental
 public record PythonSpec(Optional<String> requirements, List<String> extras, PythonEnvironment environment) {
     public static final String NAME = "python";
 

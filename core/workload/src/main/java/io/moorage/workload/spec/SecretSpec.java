@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * @param pull the alias of a Docker {@code config.json}
  * @param onChange the reaction to a new value, by the alias of each secret that running tasks follow; since 0.3
  */
-@Experimental(since = "0.2")
+@Experimental
 public record SecretSpec(
         Map<String, String> sources,
         Map<String, String> env,

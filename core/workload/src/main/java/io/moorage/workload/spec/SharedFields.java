@@ -16,12 +16,11 @@ import org.jspecify.annotations.Nullable;
  * The fields that mean the same in every kind: {@code command}, {@code image}, {@code env} and {@code workdir}. Each method returns
  * a copy of a definition in the older spelling that its framework reads and stores. If both spellings are there, the older one wins.
  *
- * @since 0.4
  * @deprecated Only Moorage and its bundled frameworks need this type. Use {@link TaskFields#read}, which reads and
  *     validates the fields of a task.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.4")
+@Deprecated
+@Experimental
 public final class SharedFields {
     public static final String WORKDIR = "workdir";
     public static final String IMAGE = "image";

@@ -12,12 +12,11 @@ import java.util.stream.Stream;
  * Decides whether a service, pod or cron job has the {@link SharedFields}. Release 0.3 ignored these keys, so a cluster that keeps
  * its behavior reads them only in a definition that opts in.
  *
- * @since 0.5
  * @deprecated Only Moorage and its bundled frameworks need this type. Use {@link TaskFields#read}, which reads and
  *     validates the fields of a task.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.5")
+@Deprecated
+@Experimental
 public final class SharedFieldsOptIn {
     public static final String FIELD = "sharedFields";
 

@@ -8,8 +8,8 @@ import io.moorage.api.Experimental;
  * @deprecated Only Moorage and its bundled frameworks need this type. Use {@link TaskFields#read}, which reads and
  *     validates the fields of a task.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.2")
+@Deprecated
+@Experimental
 public final class SpecLimits {
     public static final double CPUS_MAX = 1_000_000;
     /** For memory and disk in MiB, and for custom resources. */

@@ -33,8 +33,8 @@ import java.util.regex.Pattern;
  * @deprecated Only Moorage and its bundled frameworks need this type. Use {@link TaskFields#read}, which reads and
  *     validates the fields of a task.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.2")
+@Deprecated
+@Experimental
 public abstract class SpecReader {
     private static final int OUTPUTS_MAX = 64;
     private static final Set<String> BUILT_IN =
@@ -88,36 +88,22 @@ public abstract class SpecReader {
     /**
      * Returns a test for the variables that the framework sets at launch, which templates may use. Unless it is present,
      * {@code files} is not read.
-     *
-     * @since 0.3
      */
     protected Optional<Predicate<String>> launchVariables(Cursor workload) {
         return Optional.empty();
     }
 
-    /**
-     * Returns whether the framework replaces tasks that report stale files. If not, {@code "onChange": "restart"} is rejected.
-     *
-     * @since 0.3
-     */
+    /** Returns whether the framework replaces tasks that report stale files. If not, {@code "onChange": "restart"} is rejected. */
     protected boolean replacesStaleTasks() {
         return false;
     }
 
-    /**
-     * Reads the opt-ins that the framework supports, usually with {@link MachineChoice#read}. By default there are none.
-     *
-     * @since 0.3
-     */
+    /** Reads the opt-ins that the framework supports, usually with {@link MachineChoice#read}. By default there are none. */
     protected MachineChoice machines(Cursor workload) {
         return MachineChoice.DEFAULT;
     }
 
-    /**
-     * Returns the optional fields that the framework acts on. The others are not read.
-     *
-     * @since 0.4
-     */
+    /** Returns the optional fields that the framework acts on. The others are not read. */
     protected Set<TaskOptions.Field> supportedOptions() {
         return Set.of();
     }
@@ -125,18 +111,12 @@ public abstract class SpecReader {
     /**
      * Returns whether the kind has the field {@code workdir}, which becomes the first file to fetch. Masters keep a bundle while
      * the plugin's stored state contains its ID as text.
-     *
-     * @since 0.4
      */
     protected boolean readsWorkdir() {
         return false;
     }
 
-    /**
-     * Returns whether the kind has the field {@code python}.
-     *
-     * @since 0.5
-     */
+    /** Returns whether the kind has the field {@code python}. */
     protected boolean readsPython() {
         return false;
     }
@@ -166,11 +146,7 @@ public abstract class SpecReader {
         return paths;
     }
 
-    /**
-     * Reads {@code outputs} as distinct, normalized paths.
-     *
-     * @since 0.4
-     */
+    /** Reads {@code outputs} as distinct, normalized paths. */
     public static List<String> outputs(Cursor workload) {
         return paths(workload, "outputs");
     }

@@ -11,16 +11,12 @@ import java.util.TreeMap;
  *
  * @deprecated Only Moorage and its bundled frameworks need this type. Use {@link TaskFields#write}.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.2")
+@Deprecated
+@Experimental
 public final class SpecWriter {
     private SpecWriter() {}
 
-    /**
-     * Writes the fields that all kinds of workloads share. Call it after writing the variables and the container.
-     *
-     * @since 0.4
-     */
+    /** Writes the fields that all kinds of workloads share. Call it after writing the variables and the container. */
     public static void shared(ObjectNode json, TaskSpec spec, Dialect dialect) {
         files(json, spec);
         secrets(json, spec.secrets(), dialect);
@@ -31,11 +27,7 @@ public final class SpecWriter {
         options(json, spec.options(), dialect);
     }
 
-    /**
-     * Writes the options that are set.
-     *
-     * @since 0.4
-     */
+    /** Writes the options that are set. */
     public static void options(ObjectNode json, TaskOptions options, Dialect dialect) {
         options.outputs()
                 .forEach(path -> json.withArray(dialect == Dialect.NATIVE ? "/outputs" : "/outputs/paths")
@@ -58,22 +50,14 @@ public final class SpecWriter {
         });
     }
 
-    /**
-     * Writes {@code revocable} only if it is set.
-     *
-     * @since 0.3
-     */
+    /** Writes {@code revocable} only if it is set. */
     public static void revocable(ObjectNode json, TaskSpec spec) {
         if (spec.claim().revocable()) {
             json.put("revocable", true);
         }
     }
 
-    /**
-     * Writes {@code files} only if there are some.
-     *
-     * @since 0.3
-     */
+    /** Writes {@code files} only if there are some. */
     public static void files(ObjectNode json, TaskSpec spec) {
         spec.files().forEach((path, file) -> {
             var files = json.withObjectProperty("files");

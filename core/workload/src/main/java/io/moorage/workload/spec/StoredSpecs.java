@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /**
  * A {@code TurnScheduler} that passes every submission through {@link Admission} and lists what it has stored. Its workloads keep running under a newer launch policy, and {@code moor doctor} reports their violations.
  */
-@Experimental(since = "0.2")
+@Experimental
 public interface StoredSpecs extends AdmittedWorkloads {
     /** Returns each specification that may be launched, with the ID of its workload. Must not block. */
     Stream<Map.Entry<String, TaskSpec>> storedSpecs();

@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** The builder of one task from a specification and the details of its launch. */
-@Experimental(since = "0.2")
+@Experimental
 public final class TaskBuilder {
     private final TaskSpec spec;
     private final NavigableMap<String, String> env;
@@ -66,31 +66,19 @@ public final class TaskBuilder {
         return this;
     }
 
-    /**
-     * Sets, for the task history, when the work was submitted, which workloads it waited for, and when the scheduler kills it.
-     *
-     * @since 0.4
-     */
+    /** Sets, for the task history, when the work was submitted, which workloads it waited for, and when the scheduler kills it. */
     public TaskBuilder submitted(Instant at, List<String> after, Optional<Duration> timeLimit) {
         submission = submission.withAt(at).withAfter(after).withTimeLimit(timeLimit);
         return this;
     }
 
-    /**
-     * Sets, for the task history, the priority of the task's job and how many of its tasks may run at once.
-     *
-     * @since 0.4
-     */
+    /** Sets, for the task history, the priority of the task's job and how many of its tasks may run at once. */
     public TaskBuilder queued(Optional<Integer> priority, Optional<Integer> concurrency) {
         submission = submission.withQueueing(priority, concurrency);
         return this;
     }
 
-    /**
-     * Sets the workload's ID, which named volumes list as their user. The default is the task's name.
-     *
-     * @since 0.5
-     */
+    /** Sets the workload's ID, which named volumes list as their user. The default is the task's name. */
     public TaskBuilder workload(String id) {
         workload = Optional.of(id);
         return this;

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * A specification during one offer round, with the locations of the workload's active tasks. A location maps attribute
  * names, including {@link AgentOffer#HOSTNAME}, to an agent's values.
  */
-@Experimental(since = "0.2")
+@Experimental
 public final class TaskCandidate {
     private static final RuntimeDecider<TaskSpec> RUNTIME =
             new RuntimeDecider<>(spec -> spec.image().isPresent(), TaskSpec::runtimes);
@@ -58,11 +58,7 @@ public final class TaskCandidate {
         this.peers = peers;
     }
 
-    /**
-     * Returns the candidate with one instance's own volumes. Both count the same tasks.
-     *
-     * @since 0.5
-     */
+    /** Returns the candidate with one instance's own volumes. Both count the same tasks. */
     public TaskCandidate forInstance(int index) {
         return new TaskCandidate(spec.forInstance(index), peers);
     }

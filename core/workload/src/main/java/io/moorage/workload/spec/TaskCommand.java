@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * @param line a shell command or a program; if blank, {@code arguments} are the whole argument list
  * @param shell whether the line goes to {@code /bin/sh -c}, in which case {@code arguments} are ignored
  */
-@Experimental(since = "0.2")
+@Experimental
 public record TaskCommand(String line, boolean shell, List<String> arguments) {
     public TaskCommand {
         arguments = List.copyOf(arguments);

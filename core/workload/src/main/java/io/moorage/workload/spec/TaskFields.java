@@ -19,10 +19,8 @@ import java.util.stream.Stream;
 /**
  * The fields with which every kind describes its tasks in the format {@code moorage: 1}. A kind adds them to its {@code FieldTable},
  * and gets a {@link TaskSpec} from {@link #read}. It then has later fields too, without a change of its own.
- *
- * @since 0.5
  */
-@Stable(since = "0.5")
+@Stable
 public final class TaskFields {
     private static final int ARGUMENTS_MAX = 1024;
     private static final int COMMAND_LENGTH_MAX = 128 * 1024;
@@ -178,11 +176,7 @@ public final class TaskFields {
     public static final Field REMOTE_REGIONS =
             Field.flag(MachineChoice.REMOTE_REGIONS, "Whether tasks may also run outside the masters' region.");
 
-    /**
-     * For kinds with gangs.
-     *
-     * @since 0.5
-     */
+    /** For kinds with gangs. */
     public static final Field SPAN_REGIONS = Field.flag(
                     MachineChoice.SPAN_REGIONS,
                     "Whether the tasks of a gang or engine may be in several regions at once. It implies 'remoteRegions'.")

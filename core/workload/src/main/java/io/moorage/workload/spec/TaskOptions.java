@@ -24,7 +24,7 @@ import java.util.Optional;
  * @param python the Python environment. Since 0.5.
  * @param models the models, sorted by path. Since 0.5.
  */
-@Experimental(since = "0.4")
+@Experimental
 public record TaskOptions(
         List<String> outputs,
         Optional<NotifySpec> notifications,
@@ -77,38 +77,22 @@ public record TaskOptions(
                 outputs, Optional.empty(), stopTimeout, Optional.empty(), token, anonymous, python, models);
     }
 
-    /**
-     * Returns a copy with other notifications, such as those of the workload for one of its parts.
-     *
-     * @since 0.5
-     */
+    /** Returns a copy with other notifications, such as those of the workload for one of its parts. */
     public TaskOptions withNotifications(Optional<NotifySpec> other) {
         return new TaskOptions(outputs, other, stopTimeout, origin, token, mounts, python, models);
     }
 
-    /**
-     * Returns a copy with other named volumes.
-     *
-     * @since 0.5
-     */
+    /** Returns a copy with other named volumes. */
     public TaskOptions withMounts(List<NamedMount> others) {
         return new TaskOptions(outputs, notifications, stopTimeout, origin, token, others, python, models);
     }
 
-    /**
-     * Returns a copy with another Python environment.
-     *
-     * @since 0.5
-     */
+    /** Returns a copy with another Python environment. */
     public TaskOptions withPython(Optional<PythonSpec> other) {
         return new TaskOptions(outputs, notifications, stopTimeout, origin, token, mounts, other, models);
     }
 
-    /**
-     * Returns a copy with other models.
-     *
-     * @since 0.5
-     */
+    /** Returns a copy with other models. */
     public TaskOptions withModels(List<ModelSpec> others) {
         return new TaskOptions(outputs, notifications, stopTimeout, origin, token, mounts, python, others);
     }

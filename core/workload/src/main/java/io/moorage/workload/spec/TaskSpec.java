@@ -31,9 +31,8 @@ import java.util.stream.Stream;
  * @param files the configuration files by path; since 0.3
  * @param machines the opt-ins to remote and interruptible machines; since 0.3
  * @param options the optional fields that all kinds share; since 0.4
- * @since 0.2
  */
-@Stable(since = "0.5")
+@Stable
 public record TaskSpec(
         @Experimental TaskCommand command,
         Map<String, String> env,
@@ -155,11 +154,7 @@ public record TaskSpec(
                 options);
     }
 
-    /**
-     * Returns a copy with the given opt-ins.
-     *
-     * @since 0.3
-     */
+    /** Returns a copy with the given opt-ins. */
     @Experimental
     public TaskSpec withMachines(MachineChoice other) {
         return other.equals(machines)
@@ -181,11 +176,7 @@ public record TaskSpec(
                         options);
     }
 
-    /**
-     * Returns a copy with the given options.
-     *
-     * @since 0.4
-     */
+    /** Returns a copy with the given options. */
     @Experimental
     public TaskSpec withOptions(TaskOptions other) {
         return other.equals(options)
@@ -207,11 +198,7 @@ public record TaskSpec(
                         other);
     }
 
-    /**
-     * Returns a copy with another command.
-     *
-     * @since 0.5
-     */
+    /** Returns a copy with another command. */
     @Experimental
     public TaskSpec withCommand(TaskCommand other) {
         return new TaskSpec(
@@ -231,21 +218,13 @@ public record TaskSpec(
                 options);
     }
 
-    /**
-     * Returns the named volumes.
-     *
-     * @since 0.5
-     */
+    /** Returns the named volumes. */
     @Experimental
     public List<NamedMount> mounts() {
         return options.mounts();
     }
 
-    /**
-     * Returns a copy with one instance's own volumes.
-     *
-     * @since 0.5
-     */
+    /** Returns a copy with one instance's own volumes. */
     public TaskSpec forInstance(int index) {
         return mounts().isEmpty()
                 ? this
@@ -253,11 +232,7 @@ public record TaskSpec(
                         mounts().stream().map(mount -> mount.forInstance(index)).toList()));
     }
 
-    /**
-     * Returns a sentence on why the named volumes let no task start now.
-     *
-     * @since 0.5
-     */
+    /** Returns a sentence on why the named volumes let no task start now. */
     @Experimental
     public Optional<String> volumeObstacle(KnownVolumes known) {
         return mounts().isEmpty()
@@ -272,11 +247,7 @@ public record TaskSpec(
         return container.map(ContainerSpec::image).filter(name -> !name.isEmpty());
     }
 
-    /**
-     * Returns the names that must not be among an agent's missing runtimes.
-     *
-     * @since 0.5
-     */
+    /** Returns the names that must not be among an agent's missing runtimes. */
     public List<String> runtimes() {
         return options().models().isEmpty()
                 ? programRuntimes()
@@ -284,11 +255,7 @@ public record TaskSpec(
                         .toList();
     }
 
-    /**
-     * Returns the names under which agents keep the models of these tasks.
-     *
-     * @since 0.5
-     */
+    /** Returns the names under which agents keep the models of these tasks. */
     public List<String> modelIds() {
         return options().models().isEmpty()
                 ? List.of()
@@ -311,11 +278,7 @@ public record TaskSpec(
         return options().python().isPresent() ? List.of(runtime, RuntimeStatus.PYTHON) : List.of(runtime);
     }
 
-    /**
-     * Returns the sorted names of all secrets that the tasks use, including those in templates.
-     *
-     * @since 0.3
-     */
+    /** Returns the sorted names of all secrets that the tasks use, including those in templates. */
     public List<String> secretNames() {
         return Stream.concat(
                         Stream.concat(
@@ -353,11 +316,7 @@ public record TaskSpec(
                 options);
     }
 
-    /**
-     * Returns a copy whose tasks hold revocable or regular resources.
-     *
-     * @since 0.3
-     */
+    /** Returns a copy whose tasks hold revocable or regular resources. */
     public TaskSpec withRevocable(boolean revocable) {
         return revocable == claim.revocable()
                 ? this
@@ -422,8 +381,6 @@ public record TaskSpec(
     /**
      * Returns a copy without the host volumes that only mount one of the named persistent volumes. They need no grant,
      * so this is the specification to check against a launch policy.
-     *
-     * @since 0.3
      */
     public TaskSpec withoutMountsOf(List<String> persistent) {
         var reduced = container.map(old -> new ContainerSpec(
@@ -453,11 +410,7 @@ public record TaskSpec(
                 options);
     }
 
-    /**
-     * Returns the requirements to report in a {@link io.moorage.workload.offer.WaitingWork}.
-     *
-     * @since 0.3
-     */
+    /** Returns the requirements to report in a {@link io.moorage.workload.offer.WaitingWork}. */
     @Experimental
     public PlacementNeeds placementNeeds() {
         return new PlacementNeeds(

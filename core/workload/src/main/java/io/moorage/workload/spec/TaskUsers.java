@@ -12,12 +12,11 @@ import java.util.Optional;
 /**
  * The choice of the user that a specification is stored with.
  *
- * @since 0.5
  * @deprecated Only Moorage and its bundled frameworks need this type. Call
  *     {@link io.moorage.workload.kind.Change#admit}.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.5")
+@Deprecated
+@Experimental
 public final class TaskUsers {
     private TaskUsers() {}
 

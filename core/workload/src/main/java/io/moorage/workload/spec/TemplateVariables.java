@@ -10,12 +10,11 @@ import java.util.function.Predicate;
 /**
  * The check that a template uses only variables that its task will have.
  *
- * @since 0.3
  * @deprecated Only Moorage and its bundled frameworks need this type. Use {@link TaskFields#read}, which reads and
  *     validates the fields of a task.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.3")
+@Deprecated
+@Experimental
 public final class TemplateVariables {
     private static final Set<String> AGENT_VARIABLES =
             Set.of("MESOS_SANDBOX", "MESOS_TASK_ID", "MESOS_AGENT_ID", "MESOS_FRAMEWORK_ID", "MOORAGE_HOST_IP");

@@ -15,8 +15,8 @@ import java.util.Optional;
  *     {@link io.moorage.workload.supervisor.GangSupervisor} replace unreachable tasks, or implement
  *     {@link io.moorage.workload.task.InstanceListener#unreachable}.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.2")
+@Deprecated
+@Experimental
 public record UnreachablePolicy(Optional<Duration> timeout, boolean retry) {
     public static final UnreachablePolicy DEFAULT = new UnreachablePolicy(Optional.empty(), false);
     public static final int TIMEOUT_SECONDS_MAX = 365 * 24 * 3600;

@@ -16,8 +16,8 @@ import java.util.function.BiConsumer;
  *
  * @deprecated Only Moorage and its bundled frameworks need this type. Keep records in a {@link StateStore}.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.1")
+@Deprecated
+@Experimental
 public final class StateReader {
     static final String VERSION = "v";
 

@@ -11,12 +11,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * A scheduler's durable state, as tables of Java records. Keys outside its tables are left alone.
- *
- * @since 0.2
- */
-@Stable(since = "0.5")
+/** A scheduler's durable state, as tables of Java records. Keys outside its tables are left alone. */
+@Stable
 public final class StateStore {
     private final SortedMap<String, Blob> unopened;
     private final Set<String> names = new HashSet<>();

@@ -13,12 +13,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * A durable map of immutable records, sorted by key. Reads come from memory and see all earlier writes.
- *
- * @since 0.2
- */
-@Stable(since = "0.5")
+/** A durable map of immutable records, sorted by key. Reads come from memory and see all earlier writes. */
+@Stable
 public final class StateTable<T extends Record> {
     private static final System.Logger LOG = System.getLogger(StateTable.class.getName());
     private static final String FIELDS = "fields";

@@ -18,8 +18,8 @@ import java.util.function.Supplier;
  *
  * @deprecated Only Moorage and its bundled frameworks need this type. Keep records in a {@link StateStore}.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.1")
+@Deprecated
+@Experimental
 public final class StateWriter {
     private Map<String, Optional<Supplier<Blob>>> unflushed = new LinkedHashMap<>();
 

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The clients of a scheduler's event stream. Each receives the events that it may see and has asked for. */
-@Experimental(since = "0.2")
+@Experimental
 public final class EventSubscribers {
     private static final Map<String, String> HEADERS =
             Map.of("Content-Type", "text/event-stream", "Cache-Control", "no-cache");

@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
  * @param role the role that the event concerns; callers confined to other roles do not receive it
  * @param id the value that a reconnecting client sends as {@code Last-Event-ID}, or an empty string
  */
-@Experimental(since = "0.2")
+@Experimental
 public record ServerSentEvent(Role role, String type, String id, String data) {
     public ServerSentEvent {
         if (hasControl(type) || hasControl(id)) {

@@ -50,10 +50,8 @@ import java.util.stream.Stream;
  * Keeps one task running for each member of each workload. All missing members start together, and if one fails to
  * start, the others are killed. The first member is the head: when its task terminates, the whole workload restarts. An
  * unreachable member is replaced unless it has volumes.
- *
- * @since 0.2
  */
-@Stable(since = "0.5")
+@Stable
 public final class GangSupervisor {
     private static final int FAILED_AFTER = 3;
 
@@ -93,19 +91,13 @@ public final class GangSupervisor {
     /**
      * Reports missing members to the master, which then holds resources and makes room for them. Call it before the
      * first event.
-     *
-     * @since 0.3
      */
     public void reportDemand() {
         reporter = Optional.of(new DemandReporter());
         reporter.ifPresent(placer::reportTo);
     }
 
-    /**
-     * Sets which ends count as failures, which are reported and delay the replacement. By default, all but preemptions do.
-     *
-     * @since 0.5
-     */
+    /** Sets which ends count as failures, which are reported and delay the replacement. By default, all but preemptions do. */
     public void failWhen(BiPredicate<MemberTask, TaskEnd> policy) {
         tasks.failWhen(policy);
     }
@@ -182,11 +174,7 @@ public final class GangSupervisor {
         return report;
     }
 
-    /**
-     * Responds to a request of {@link io.moorage.workload.TurnScheduler#answerVolumes}.
-     *
-     * @since 0.3
-     */
+    /** Responds to a request of {@link io.moorage.workload.TurnScheduler#answerVolumes}. */
     public Response answerVolumes(Turn turn, Request request) {
         return new VolumeRoutes(volumes, new Owner()).answer(turn, request);
     }

@@ -19,9 +19,8 @@ import java.util.Map;
  * @param address see {@link Assignment#address}
  * @param bound whether the member has volumes
  * @param state TASK_KILLING from the moment that the scheduler decides to stop the task
- * @since 0.2
  */
-@Stable(since = "0.5")
+@Stable
 public record MemberTask(
         TaskId taskId,
         AgentId agentId,

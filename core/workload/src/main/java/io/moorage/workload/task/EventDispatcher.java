@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A dispatcher that routes every scheduler event except HTTP requests to its handler. */
-@Experimental(since = "0.1")
+@Experimental
 public final class EventDispatcher<I extends LaunchedTask> {
     private static final Filters STAYS = new Filters(Duration.ofMinutes(5));
 

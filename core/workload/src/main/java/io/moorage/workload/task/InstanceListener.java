@@ -9,23 +9,15 @@ import io.moorage.workload.Turn;
  * A framework's callbacks for task status changes. Updates may arrive late or more than once. Store their consequences
  * in the same turn, because that turn's batch acknowledges the update.
  */
-@Experimental(since = "0.1")
+@Experimental
 public interface InstanceListener<I extends LaunchedTask> {
     /** Called when the agent reports the task as staging, starting or running. */
     void reached(Turn turn, I instance, TaskStatus status);
 
-    /**
-     * Called when the task is being killed for a preemption. Tasks that depend on it may fail before it has terminated.
-     *
-     * @since 0.3
-     */
+    /** Called when the task is being killed for a preemption. Tasks that depend on it may fail before it has terminated. */
     default void preempting(Turn turn, I instance) {}
 
-    /**
-     * Called when a drain of the agent has begun to kill the task. A terminal update follows.
-     *
-     * @since 0.3
-     */
+    /** Called when a drain of the agent has begun to kill the task. A terminal update follows. */
     default void draining(Turn turn, I instance) {}
 
     /** Called when the task's agent is unreachable. The task may still be running. */
@@ -48,8 +40,6 @@ public interface InstanceListener<I extends LaunchedTask> {
     /**
      * Called when another agent holds one of the task's named volumes, and the task's own agent has not reported its end. The
      * status is that of a drained task. The framework must remove the task from the tracker.
-     *
-     * @since 0.5
      */
     default void displaced(Turn turn, I instance, TaskStatus status) {
         ended(turn, instance, status);

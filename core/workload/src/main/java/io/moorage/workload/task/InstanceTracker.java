@@ -20,7 +20,7 @@ import java.util.function.Function;
  *
  * @param <G> the owner of a task, such as an app or a job
  */
-@Experimental(since = "0.1")
+@Experimental
 public final class InstanceTracker<G, I extends LaunchedTask> {
     private final Function<I, G> owner;
     private final Map<TaskId, I> instances = new LinkedHashMap<>();

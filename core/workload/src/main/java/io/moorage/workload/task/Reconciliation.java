@@ -21,7 +21,7 @@ import java.util.Set;
  * Task reconciliation, both after a scheduler restart and periodically. Tasks on an agent that has not reported in this
  * incarnation are neither replaced nor removed, because they may still be running.
  */
-@Experimental(since = "0.1")
+@Experimental
 public final class Reconciliation<I extends LaunchedTask> {
     public static final Duration EVERY = Duration.ofMinutes(10);
     /**

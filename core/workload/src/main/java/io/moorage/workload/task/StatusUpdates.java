@@ -15,7 +15,7 @@ import java.util.Optional;
  * A handler of task status updates. Late and duplicate updates have no effect. Each update is acknowledged in the batch
  * that stores its consequences. A custom executor with the same ID as its task is shut down when that task terminates.
  */
-@Experimental(since = "0.1")
+@Experimental
 public final class StatusUpdates<I extends LaunchedTask> {
     private final InstanceTracker<?, I> tracker;
     private final Reconciliation<I> reconciliation;

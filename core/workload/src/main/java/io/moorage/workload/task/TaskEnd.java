@@ -8,10 +8,8 @@ import java.util.Map;
 /**
  * The classification of a task's end, which a framework maps to its own retry policy. The result and the cause are
  * independent: a server that exits with 0 when a drain signals it has the result SUCCEEDED and the cause DRAIN.
- *
- * @since 0.5
  */
-@Stable(since = "0.5")
+@Stable
 public record TaskEnd(Result result, Cause cause) {
     /** What happened to the task. */
     public enum Result {

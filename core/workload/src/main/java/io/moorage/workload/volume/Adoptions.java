@@ -30,8 +30,8 @@ import java.util.stream.Stream;
  * @deprecated Only Moorage and its bundled frameworks need this type. Use named volumes, which
  *     {@link io.moorage.workload.spec.TaskFields} provides, or {@link io.moorage.workload.gang.Member#withVolumes}.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.5")
+@Deprecated
+@Experimental
 public final class Adoptions {
     private static final Duration RETRY = Duration.ofMillis(500);
 

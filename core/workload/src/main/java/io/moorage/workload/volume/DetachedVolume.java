@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param expiry the reading of the retention clock at which its data is deleted; empty for never
  * @param adoptable whether the next instance with this key and role takes it instead of starting empty
  */
-@Experimental(since = "0.3")
+@Experimental
 public record DetachedVolume(
         String id, String key, Cause cause, Instant since, Optional<Duration> expiry, boolean adoptable) {
     /** Why the binding has no instance. */

@@ -15,7 +15,7 @@ import java.util.Optional;
  * The volumes that belong to no instance, such as those of a removed workload. They hold only disk, and are deleted when
  * their retention period is over. A scheduler that calls {@link #keep} must run a turn at {@link #wakeAt}.
  */
-@Experimental(since = "0.3")
+@Experimental
 public final class DetachedVolumes {
     public static final Duration RETENTION_DEFAULT = Duration.ofHours(24);
 

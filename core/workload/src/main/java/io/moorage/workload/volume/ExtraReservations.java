@@ -36,8 +36,8 @@ import java.util.stream.Stream;
  * @deprecated Only Moorage and its bundled frameworks need this type. Use named volumes, which
  *     {@link io.moorage.workload.spec.TaskFields} provides, or {@link io.moorage.workload.gang.Member#withVolumes}.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.3")
+@Deprecated
+@Experimental
 public final class ExtraReservations {
     /** An offer that arrives within this time after a RESERVE may have been made before it. */
     private static final Duration OFFER_AGE_MAX = Duration.ofMinutes(1);

@@ -47,7 +47,7 @@ import java.util.stream.Stream;
  * <p>A volume without a stored binding is never deleted. If the plugin is removed, the master unreserves only CPUs and
  * memory; after a new installation, the volumes go to the instances with the same key and role.
  */
-@Experimental(since = "0.2")
+@Experimental
 public final class PersistentVolumes {
     /** The role for workloads that have volumes but no role, because nothing can be reserved for {@code *}. */
     public static final Role DEFAULT_ROLE = new Role("stateful");
@@ -76,38 +76,22 @@ public final class PersistentVolumes {
         adoptions = new Adoptions(bindings, store, roles);
     }
 
-    /**
-     * Returns the volumes that are becoming named ones.
-     *
-     * @since 0.5
-     */
+    /** Returns the volumes that are becoming named ones. */
     public Adoptions adoptions() {
         return adoptions;
     }
 
-    /**
-     * Returns the reservations for instances that are about to grow.
-     *
-     * @since 0.3
-     */
+    /** Returns the reservations for instances that are about to grow. */
     public ExtraReservations extra() {
         return extra;
     }
 
-    /**
-     * Returns the volumes that belong to no instance.
-     *
-     * @since 0.3
-     */
+    /** Returns the volumes that belong to no instance. */
     public DetachedVolumes detached() {
         return detached;
     }
 
-    /**
-     * Returns the order in which interchangeable instances should reuse volumes: those with the newest data first.
-     *
-     * @since 0.3
-     */
+    /** Returns the order in which interchangeable instances should reuse volumes: those with the newest data first. */
     public Comparator<VolumeBinding> mostRecentFirst() {
         return Comparator.<VolumeBinding>comparingLong(
                         binding -> binding.state() == State.KEPT || binding.state() == State.RELEASING
@@ -116,11 +100,7 @@ public final class PersistentVolumes {
                 .reversed();
     }
 
-    /**
-     * Puts a binding that is not in use first in {@link #mostRecentFirst}.
-     *
-     * @since 0.3
-     */
+    /** Puts a binding that is not in use first in {@link #mostRecentFirst}. */
     public void prefer(String id) {
         bindings.markUsed(id);
     }
@@ -349,30 +329,18 @@ public final class PersistentVolumes {
                                         binding.key()));
     }
 
-    /**
-     * Returns whether the offer has a suitable disk for each new volume.
-     *
-     * @since 0.3
-     */
+    /** Returns whether the offer has a suitable disk for each new volume. */
     public static boolean hasDisks(VolumeRequest request, AgentOffer offer) {
         return Reservations.chooseDisks(request, offer).size()
                 == request.volumes().size();
     }
 
-    /**
-     * Returns the amounts among the resources that are reserved for an instance's task, without its volumes.
-     *
-     * @since 0.3
-     */
+    /** Returns the amounts among the resources that are reserved for an instance's task, without its volumes. */
     public Resources reservedFor(VolumeBinding binding, Resources resources) {
         return reservations.reservedFor(binding.id()::equals, resources).flattened();
     }
 
-    /**
-     * Returns why no task can start on the volumes, if their agent is known to be gone or out of service.
-     *
-     * @since 0.5
-     */
+    /** Returns why no task can start on the volumes, if their agent is known to be gone or out of service. */
     public Optional<String> obstacle(VolumeBinding binding) {
         return binding.state() == State.LOST
                         || agents.outOfService(binding.agentId()).isPresent()

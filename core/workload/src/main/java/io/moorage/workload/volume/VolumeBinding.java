@@ -16,7 +16,7 @@ import java.util.Map;
  * @param key the {@link VolumeRequest#key} of the instance
  * @param location the hostname and attributes of the agent, for placement constraints
  */
-@Experimental(since = "0.2")
+@Experimental
 public record VolumeBinding(
         String id,
         String key,

@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
  * @deprecated Only Moorage and its bundled frameworks need this type. Use named volumes, which
  *     {@link io.moorage.workload.spec.TaskFields} provides, or {@link io.moorage.workload.gang.Member#withVolumes}.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.3")
+@Deprecated
+@Experimental
 public record VolumeInventory(
         boolean restoring, boolean complete, Set<String> missing, Set<String> active, List<Found> found) {
     /**

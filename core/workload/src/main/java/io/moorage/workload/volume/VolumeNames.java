@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
  * @deprecated Only Moorage and its bundled frameworks need this type. Use named volumes, which
  *     {@link io.moorage.workload.spec.TaskFields} provides, or {@link io.moorage.workload.gang.Member#withVolumes}.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.3")
+@Deprecated
+@Experimental
 public final class VolumeNames {
     /** The label with the name of the framework that made a reservation. */
     public static final String FRAMEWORK_LABEL = "moorage.framework";

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A scheduler's workloads, as {@link VolumeRoutes} needs them for {@code moor volume} and for restoring a backup. */
-@Experimental(since = "0.3")
+@Experimental
 public interface VolumeOwner {
     /** Returns the ID of the workload that an instance key belongs to. By default, it ends at the first slash. */
     default Optional<String> workloadOf(String key) {

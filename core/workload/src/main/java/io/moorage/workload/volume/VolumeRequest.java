@@ -12,7 +12,7 @@ import java.util.List;
  * @param claim the claim of its tasks, whose role cannot be {@code *}; see {@link PersistentVolumes#roleFor}
  * @param resizable whether a launch resizes existing volumes whose size differs; since 0.3
  */
-@Experimental(since = "0.2")
+@Experimental
 public record VolumeRequest(String key, RoleClaim claim, List<VolumeSpec> volumes, boolean resizable) {
     public VolumeRequest {
         volumes = List.copyOf(volumes);

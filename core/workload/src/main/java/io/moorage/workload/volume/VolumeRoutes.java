@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Serves the master's requests below {@link TurnScheduler#VOLUMES_PATH}. Clients cannot reach these paths. */
-@Experimental(since = "0.3")
+@Experimental
 public final class VolumeRoutes {
     private final PersistentVolumes volumes;
     private final VolumeOwner owner;

@@ -20,9 +20,8 @@ import java.util.Optional;
  * @param sizeMaxMib the size of the largest acceptable MOUNT disk
  * @param profile the profile that the disk must have
  * @param constraints LIKE and UNLIKE constraints on the root path of the disk
- * @since 0.2
  */
-@Stable(since = "0.5")
+@Stable
 public record VolumeSpec(
         String containerPath,
         int sizeMib,
@@ -52,11 +51,7 @@ public record VolumeSpec(
         this(containerPath, sizeMib, DiskType.ROOT, Optional.empty(), Optional.empty(), List.of());
     }
 
-    /**
-     * Returns whether resizing can turn one list of volumes into the other. A MOUNT disk cannot be resized.
-     *
-     * @since 0.3
-     */
+    /** Returns whether resizing can turn one list of volumes into the other. A MOUNT disk cannot be resized. */
     public static boolean differOnlyInSize(List<VolumeSpec> some, List<VolumeSpec> others) {
         return some.stream()
                 .map(VolumeSpec::fixedPart)
@@ -64,11 +59,7 @@ public record VolumeSpec(
                 .equals(others.stream().map(VolumeSpec::fixedPart).toList());
     }
 
-    /**
-     * Returns the role, or {@code stateful} in place of {@code *}, which cannot have persistent volumes.
-     *
-     * @since 0.5
-     */
+    /** Returns the role, or {@code stateful} in place of {@code *}, which cannot have persistent volumes. */
     public static Role roleFor(Role role) {
         return PersistentVolumes.roleFor(role);
     }

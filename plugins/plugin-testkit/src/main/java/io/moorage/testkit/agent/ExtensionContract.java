@@ -42,10 +42,9 @@ import org.junit.jupiter.api.io.TempDir;
  * runs on this host, but its results are only inspected: nothing is mounted and Docker is not needed.
  *
  * @param <E> the extension point
- * @since 0.2
  */
 @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Stable(since = "0.5")
+@Stable
 public abstract class ExtensionContract<E extends AgentExtension> {
     private final List<E> opened = new ArrayList<>();
     private Path directory = Path.of("");
@@ -138,8 +137,6 @@ public abstract class ExtensionContract<E extends AgentExtension> {
     /**
      * Checks that the writable mounts of a launch, such as a scratch directory, are the task's alone: its user owns
      * them, and their parent directory keeps out other tasks, also of that user.
-     *
-     * @since 0.3
      */
     protected final void assertPrivateMounts(Launch launch, Preparation preparation) {
         var sources = accepted(preparation).mounts().stream()

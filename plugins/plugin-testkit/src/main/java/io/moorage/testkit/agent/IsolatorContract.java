@@ -21,12 +21,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/**
- * The contract tests that every isolator must pass. Extend this class in the isolator's tests.
- *
- * @since 0.2
- */
-@Stable(since = "0.5")
+/** The contract tests that every isolator must pass. Extend this class in the isolator's tests. */
+@Stable
 public abstract class IsolatorContract extends ExtensionContract<Isolator> {
     private static final int CONCURRENT_CONTAINERS = 16;
 

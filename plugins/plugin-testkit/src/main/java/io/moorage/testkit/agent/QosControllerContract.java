@@ -18,10 +18,8 @@ import org.junit.jupiter.api.Test;
 /**
  * The contract tests that every QoS controller must pass. While a controller is active, the agent leaves it to the
  * controller to keep memory from running out.
- *
- * @since 0.3
  */
-@Stable(since = "0.5")
+@Stable
 public abstract class QosControllerContract extends ExtensionContract<QosController> {
     private static final int MEM_MIB = (int) RandomSamples.CAPACITY.units(Resources.MEM);
 

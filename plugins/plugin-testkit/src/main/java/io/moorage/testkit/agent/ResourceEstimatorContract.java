@@ -7,12 +7,8 @@ import io.moorage.api.Stable;
 import io.moorage.api.reclaim.ResourceEstimator;
 import org.junit.jupiter.api.Test;
 
-/**
- * The contract tests that every resource estimator must pass. An agent turns reclaim off for a result that they reject.
- *
- * @since 0.3
- */
-@Stable(since = "0.5")
+/** The contract tests that every resource estimator must pass. An agent turns reclaim off for a result that they reject. */
+@Stable
 public abstract class ResourceEstimatorContract extends ExtensionContract<ResourceEstimator> {
     /** Creates the contract. */
     protected ResourceEstimatorContract() {}

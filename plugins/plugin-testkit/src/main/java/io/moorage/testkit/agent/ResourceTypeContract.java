@@ -24,10 +24,8 @@ import org.junit.jupiter.api.Test;
 /**
  * The contract tests that every resource type must pass. Extend this class in the type's tests, with {@link #settings}
  * under which it detects some of its resource.
- *
- * @since 0.2
  */
-@Stable(since = "0.5")
+@Stable
 public abstract class ResourceTypeContract extends ExtensionContract<ResourceType> {
     private static final int SEEDS = 50;
 

@@ -2,12 +2,8 @@ package io.moorage.testkit.agent;
 
 import io.moorage.api.Stable;
 
-/**
- * The runtimes in which an agent extension must work.
- *
- * @since 0.2
- */
-@Stable(since = "0.5")
+/** The runtimes in which an agent extension must work. */
+@Stable
 public enum TaskRuntime {
     PROCESS,
     DOCKER

@@ -8,10 +8,8 @@ import org.junit.jupiter.api.Test;
 /**
  * The contract tests that every allocator must pass. Extend this class in the allocator's tests. The seeds are the same
  * on every machine, and a failure reports the rule, the seed and the plan row.
- *
- * @since 0.1
  */
-@Stable(since = "0.5")
+@Stable
 public abstract class AllocatorContract {
     private final AllocatorChecks checks = new AllocatorChecks(this::allocator);
 

@@ -6,12 +6,8 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.moorage.api.Stable;
 import io.moorage.api.scheduler.Response;
 
-/**
- * An HTTP response from the scheduler, or from the master on its behalf.
- *
- * @since 0.1
- */
-@Stable(since = "0.5")
+/** An HTTP response from the scheduler, or from the master on its behalf. */
+@Stable
 public record Answer(int status, String body) {
     private static final JsonMapper MAPPER = new JsonMapper();
 

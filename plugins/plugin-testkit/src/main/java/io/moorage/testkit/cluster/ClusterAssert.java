@@ -8,12 +8,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.assertj.core.api.AbstractAssert;
 
-/**
- * AssertJ assertions for a simulated cluster, such as {@code assertThat(cluster).runsOnEachAgent(1)}.
- *
- * @since 0.1
- */
-@Stable(since = "0.5")
+/** AssertJ assertions for a simulated cluster, such as {@code assertThat(cluster).runsOnEachAgent(1)}. */
+@Stable
 public final class ClusterAssert extends AbstractAssert<ClusterAssert, SimulatedCluster> {
     private ClusterAssert(SimulatedCluster cluster) {
         super(cluster, ClusterAssert.class);

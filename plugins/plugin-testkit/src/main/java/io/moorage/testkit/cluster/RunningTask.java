@@ -4,12 +4,8 @@ import io.moorage.api.ContainerId;
 import io.moorage.api.Stable;
 import io.moorage.api.TaskInfo;
 
-/**
- * A task that is actually running on a host, whether or not the master and scheduler know it.
- *
- * @since 0.1
- */
-@Stable(since = "0.5")
+/** A task that is actually running on a host, whether or not the master and scheduler know it. */
+@Stable
 public record RunningTask(SimulatedAgent agent, TaskInfo info, ContainerId container) {
     public String id() {
         return info.taskId().value();

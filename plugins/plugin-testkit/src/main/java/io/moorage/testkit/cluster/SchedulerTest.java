@@ -12,14 +12,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /**
  * Injects a new {@link SimulatedCluster} hosting the given scheduler into each test that declares such a parameter. A
  * failing test reports its seed, the command to reproduce it and the cluster's last events.
- *
- * @since 0.1
  */
 @Documented
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(ClusterExtension.class)
-@Stable(since = "0.5")
+@Stable
 public @interface SchedulerTest {
     /** The factory under test. As in a master, it is instantiated with its no-argument constructor. */
     Class<? extends SchedulerFactory> value();

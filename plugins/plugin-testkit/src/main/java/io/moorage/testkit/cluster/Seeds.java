@@ -12,15 +12,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /**
  * Runs a test once for each seed from 1 to the given value, each time in a new cluster. Results are the same on every
  * machine. With {@code -Dmoorage.seed=N}, the test runs only with that seed.
- *
- * @since 0.1
  */
 @Documented
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
 @TestTemplate
 @ExtendWith(ClusterExtension.class)
-@Stable(since = "0.5")
+@Stable
 public @interface Seeds {
     int value();
 }

@@ -7,12 +7,8 @@ import io.moorage.simulation.SimAgent;
 import java.util.List;
 import java.util.Set;
 
-/**
- * A simulated host and its agent, with methods to inject faults.
- *
- * @since 0.1
- */
-@Stable(since = "0.5")
+/** A simulated host and its agent, with methods to inject faults. */
+@Stable
 public final class SimulatedAgent {
     private final SimulatedCluster cluster;
     private final SimAgent agent;

@@ -37,10 +37,8 @@ import java.util.function.BooleanSupplier;
  *
  * <p>Nothing happens until the test advances time. Cluster invariants and the rules that every scheduler must follow
  * ({@link SchedulerWatch}) are checked on each event. Not thread-safe.
- *
- * @since 0.1
  */
-@Stable(since = "0.5")
+@Stable
 public final class SimulatedCluster {
     private static final PluginId PLUGIN = new PluginId("plugin");
     private static final Duration STEP = Duration.ofSeconds(1);

@@ -47,11 +47,7 @@ public final class FakeIo {
         return exchanges.stream().map(Exchange::request).toList();
     }
 
-    /**
-     * Responds to all pending notifications, and to those that follow at once, and returns their bodies.
-     *
-     * @since 0.4
-     */
+    /** Responds to all pending notifications, and to those that follow at once, and returns their bodies. */
     public List<JsonNode> receiveNotifications(int status) {
         var bodies = new ArrayList<JsonNode>();
         for (var next = nextNotification(); next.isPresent(); next = nextNotification()) {
@@ -88,20 +84,12 @@ public final class FakeIo {
         usage.put(measured.task().taskId(), measured);
     }
 
-    /**
-     * Returns the scheduler's calls to node providers.
-     *
-     * @since 0.3
-     */
+    /** Returns the scheduler's calls to node providers. */
     public FakeProviders providers() {
         return providers;
     }
 
-    /**
-     * Confirms the withdrawals that the scheduler awaits, and returns them.
-     *
-     * @since 0.4
-     */
+    /** Confirms the withdrawals that the scheduler awaits, and returns them. */
     public List<IoCall.AwaitWithdrawal> confirmWithdrawals() {
         var awaited = new LinkedHashMap<>(withdrawals);
         withdrawals.clear();
@@ -109,11 +97,7 @@ public final class FakeIo {
         return List.copyOf(awaited.keySet());
     }
 
-    /**
-     * Responds to each {@link IoCall.CallKind} from now on. Without a response, the call fails.
-     *
-     * @since 0.5
-     */
+    /** Responds to each {@link IoCall.CallKind} from now on. Without a response, the call fails. */
     public void serveKinds(Function<Request, Optional<Response>> server) {
         kinds = server;
     }

@@ -8,11 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/**
- * The calls to node providers of a scheduler under test. Each is pending until the test responds or the scheduler restarts.
- *
- * @since 0.3
- */
+/** The calls to node providers of a scheduler under test. Each is pending until the test responds or the scheduler restarts. */
 public final class FakeProviders {
     private record Pending(IoCall.CallProvider call, Consumer<IoEvent> results) {}
 

@@ -22,9 +22,8 @@ import org.junit.jupiter.api.Test;
  * machine IDs, and deletes the machines that it created.
  *
  * @see ProviderFaultContract
- * @since 0.3
  */
-@Stable(since = "0.5")
+@Stable
 public abstract class NodeProviderContract {
     final String unique = UUID.randomUUID().toString().substring(0, 8);
     final String first = "first-" + unique;

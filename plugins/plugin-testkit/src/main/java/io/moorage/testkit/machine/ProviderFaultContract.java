@@ -18,8 +18,6 @@ import org.junit.jupiter.api.TestFactory;
 /**
  * The {@link NodeProviderContract}, and what a provider must do when its cloud misbehaves. It needs a fake cloud that can
  * {@link #inject} the faults.
- *
- * @since 0.5
  */
 public abstract class ProviderFaultContract extends NodeProviderContract {
     /** What the fake cloud does from {@link #inject} until {@link #heal}. */

@@ -21,12 +21,8 @@ import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/**
- * The contract tests that every object store must pass. Each test uses a new directory, and leaves its objects there.
- *
- * @since 0.4
- */
-@Stable(since = "0.5")
+/** The contract tests that every object store must pass. Each test uses a new directory, and leaves its objects there. */
+@Stable
 public abstract class ObjectStoreContract {
     private static final int LARGE_BYTES = 1_000_003;
 

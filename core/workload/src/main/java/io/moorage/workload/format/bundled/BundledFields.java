@@ -10,11 +10,10 @@ import java.util.Optional;
 /**
  * The field tables of the bundled kinds.
  *
- * @since 0.5
  * @deprecated Only Moorage and its bundled frameworks need this type. Declare your kind's own {@link FieldTable}.
  */
-@Deprecated(since = "0.5")
-@Experimental(since = "0.5")
+@Deprecated
+@Experimental
 public final class BundledFields {
     private BundledFields() {}
 
