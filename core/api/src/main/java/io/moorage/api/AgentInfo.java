@@ -1,6 +1,5 @@
 package io.moorage.api;
 
-import io.moorage.api.format.Compatible;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -36,15 +35,12 @@ public record AgentInfo(
         String version,
         Optional<FaultDomain> domain,
 
-        @Compatible("An older master sends nothing that needs a capability.")
         SortedSet<String> capabilities,
 
-        @Compatible("An older master offers the agent for every runtime.")
         List<RuntimeStatus> runtimes,
 
-        @Compatible("Only shown to operators.") List<AgentPluginStatus> plugins,
+        List<AgentPluginStatus> plugins,
 
-        @Compatible("An older master places tasks by totals, and the agent rejects those that do not fit.")
         SortedMap<String, UnitLayout> units) {
     public AgentInfo {
         units = units == null ? Collections.emptySortedMap() : SortedArrayMap.copyOf(units);

@@ -1,6 +1,5 @@
 package io.moorage.api;
 
-import io.moorage.api.format.Compatible;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -22,16 +21,12 @@ public record CheckInfo(
         Duration interval,
         Duration timeout,
 
-        @Compatible("An older agent reports only the status.")
         List<Integer> reportBodyUntil,
 
-        @Compatible("An older agent probes at the normal interval from the start.")
         Boolean quickStart,
 
-        @Compatible("An older agent reports the first failure.")
         Optional<FailureThreshold> failureThreshold,
 
-        @Compatible("An older agent notices the first pass later.")
         Optional<Duration> startInterval) {
     /**
      * The number of failures in a row that is reported after a pass.
@@ -39,7 +34,6 @@ public record CheckInfo(
      * @param passingStatuses the HTTP statuses that pass; empty for 200 to 399
      */
     @Experimental
-    @Compatible("Only in a field that an older agent ignores.")
     public record FailureThreshold(int failures, List<Integer> passingStatuses) {
         public FailureThreshold {
             passingStatuses = List.copyOf(passingStatuses);

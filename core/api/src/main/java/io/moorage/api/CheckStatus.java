@@ -1,6 +1,5 @@
 package io.moorage.api;
 
-import io.moorage.api.format.Compatible;
 import io.moorage.api.format.TypeName;
 import java.util.Optional;
 
@@ -16,9 +15,7 @@ public sealed interface CheckStatus {
 
     /** The response to an HTTP check. See {@link CheckInfo#reportBodyUntil} for its body. */
     @TypeName("Http")
-    record Http(
-            Optional<Integer> statusCode,
-            @Compatible("Only shown to users.") Optional<Body> body) implements CheckStatus {
+    record Http(Optional<Integer> statusCode, Optional<Body> body) implements CheckStatus {
         public Http {
             body = body == null ? Optional.empty() : body;
         }

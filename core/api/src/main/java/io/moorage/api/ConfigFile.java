@@ -1,6 +1,5 @@
 package io.moorage.api;
 
-import io.moorage.api.format.Requires;
 import io.moorage.api.format.TypeName;
 import java.util.Collections;
 import java.util.List;
@@ -21,8 +20,8 @@ public record ConfigFile(
         String text,
         boolean template,
         SortedMap<String, SecretReference> secrets,
-        @Requires(UPDATES_CAPABILITY) List<String> services,
-        @Requires(UPDATES_CAPABILITY) Optional<OnChange> onChange) {
+        List<String> services,
+        Optional<OnChange> onChange) {
     public static final String UPDATES_CAPABILITY = "file-updates";
     public static final int FILES_MAX = 32;
 
@@ -43,7 +42,6 @@ public record ConfigFile(
 
     /** The agent only rewrites the files. */
     @TypeName("Nothing")
-    @Requires(SecretReference.UPDATES_CAPABILITY)
     public record Nothing() implements OnChange {}
 
     /** The agent signals the task's main process. */

@@ -1,6 +1,5 @@
 package io.moorage.api;
 
-import io.moorage.api.format.Requires;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,9 +23,9 @@ public record ContainerInfo(
         List<Parameter> parameters,
         boolean forcePullImage,
         boolean privileged,
-        @Experimental @Requires("networks") List<NamedNetwork> networks,
-        @Requires("mesos-images") Boolean mesosImage,
-        @Requires(ContainerInfo.IMAGE_USERS_CAPABILITY) Optional<String> imageUser) {
+        @Experimental List<NamedNetwork> networks,
+        Boolean mesosImage,
+        Optional<String> imageUser) {
     /** The capability of agents that confine a container with an {@link #imageUser}; since 0.5. */
     public static final String IMAGE_USERS_CAPABILITY = "image-users";
 
@@ -198,8 +197,7 @@ public record ContainerInfo(
             String containerPath,
             boolean readOnly,
 
-            @Experimental @Requires(TemporaryMount.CAPABILITY)
-            Optional<TemporaryMount> temporary) {
+            @Experimental Optional<TemporaryMount> temporary) {
         public Volume {
             temporary = temporary == null ? Optional.empty() : temporary;
         }

@@ -20,12 +20,11 @@ public record ContainerStatus(
         ContainerId containerId,
         String ip,
         long pid,
-        @Compatible("Only reported to frameworks.") Optional<ContainerId> parent,
+        Optional<ContainerId> parent,
 
-        @Compatible("Only tasks that need 'file-updates' or 'secret-updates' have any.")
         List<String> staleFiles,
 
-        @Compatible("Only shown to users.") Optional<Restarts> restarts,
+        Optional<Restarts> restarts,
 
         @Compatible("Without it, the next task resolves the tag again.")
         Optional<StartReport> start) {
@@ -37,7 +36,6 @@ public record ContainerStatus(
      * @param cause of the latest exit
      */
     @Experimental
-    @Compatible("Only in a field that an older peer ignores.")
     public record Restarts(int count, boolean waiting, String cause) {}
 
     public ContainerStatus {

@@ -1,6 +1,5 @@
 package io.moorage.api;
 
-import io.moorage.api.format.Compatible;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -15,14 +14,8 @@ import java.util.regex.Pattern;
  * @param cache whether the agent may keep the file for other tasks of the same role and user; since 0.3
  */
 @Stable
-public record FetchUri(
-        String value,
-        boolean executable,
-        boolean extract,
-        Optional<String> outputFile,
+public record FetchUri(String value, boolean executable, boolean extract, Optional<String> outputFile, Boolean cache) {
 
-        @Compatible("An older agent downloads the file for every task.")
-        Boolean cache) {
     private static final Pattern HADOOP = Pattern.compile("(?i)(?!(?:file|https?|ftps?):)[a-z][a-z0-9+.-]*://");
 
     private static final String BUNDLE = "bundle:";

@@ -1,6 +1,5 @@
 package io.moorage.api;
 
-import io.moorage.api.format.Compatible;
 import io.moorage.api.format.TypeName;
 import java.time.Duration;
 import java.util.Optional;
@@ -25,16 +24,12 @@ public record HealthCheck(
         Duration gracePeriod,
         int maxConsecutiveFailures,
 
-        @Compatible("An older agent probes over IPv4, as it always did for such a definition.")
         Boolean ipv6,
 
-        @Compatible("An older agent counts the attempt as a failure, as it always did for such a definition.")
         Boolean ignoreHttp1xx,
 
-        @Compatible("An older agent probes at the normal interval from the start.")
         Boolean quickStart,
 
-        @Compatible("An older agent notices the first pass later.")
         Optional<Duration> startInterval) {
     public HealthCheck {
         // Records of the first release lack these fields.

@@ -1,6 +1,5 @@
 package io.moorage.api;
 
-import io.moorage.api.format.Compatible;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -21,10 +20,8 @@ public record InverseOffer(
         AgentId agentId,
         Unavailability unavailability,
 
-        @Compatible("An older plugin host treats the drain as maintenance.")
         Optional<Instant> drainDeadline,
 
-        @Compatible("An older plugin does not wait for the machine.")
         Optional<Instant> awaitMachineUntil) {
     public InverseOffer {
         drainDeadline = drainDeadline == null ? Optional.empty() : drainDeadline;

@@ -1,6 +1,5 @@
 package io.moorage.api;
 
-import io.moorage.api.format.Compatible;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -34,28 +33,20 @@ public record Offer(
         @Experimental Optional<FaultDomain> domain,
         @Experimental Optional<Unavailability> unavailability,
 
-        @Compatible("Without it, a scheduler assumes that the agent has every runtime.")
         List<String> missingRuntimes,
 
-        @Experimental @Compatible("Empty unless the scheduler launches executors.")
-        List<ExecutorId> executorIds,
+        @Experimental List<ExecutorId> executorIds,
 
-        @Compatible("Without it, a scheduler estimates the agent's size from its offers.")
         Optional<Resources> agentResources,
 
-        @Compatible("Without it, a scheduler assumes that the role has no limits.")
         SortedMap<String, Value.Scalar> quotaLimits,
 
-        @Compatible("Only set for frameworks that report demand.")
         Optional<String> heldFor,
 
-        @Experimental @Compatible("Without it, a scheduler places tasks by totals.")
-        Devices devices,
+        @Experimental Devices devices,
 
-        @Experimental @Compatible("Only used by schedulers that mount named volumes.")
-        VolumeSupport volumeSupport,
+        @Experimental VolumeSupport volumeSupport,
 
-        @Compatible("Without it, a scheduler prefers no agent.")
         List<String> cachedModels) {
     public Offer {
         cachedModels = cachedModels == null ? List.of() : List.copyOf(cachedModels);

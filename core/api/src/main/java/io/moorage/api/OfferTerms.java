@@ -1,6 +1,5 @@
 package io.moorage.api;
 
-import io.moorage.api.format.Compatible;
 import java.util.Optional;
 
 /**
@@ -19,7 +18,7 @@ public record OfferTerms(
         Optional<OfferSlice> slice,
         Optional<MinAllocatable> minAllocatable,
         Holding holding,
-        @Compatible("An older master makes no such offers.") Optional<Revocable> revocable) {
+        Optional<Revocable> revocable) {
     public static final OfferTerms NONE =
             new OfferTerms(OfferConstraints.NONE, Optional.empty(), Optional.empty(), Holding.EXCLUSIVE);
 

@@ -1,6 +1,5 @@
 package io.moorage.api;
 
-import io.moorage.api.format.Requires;
 import java.util.Optional;
 
 /**
@@ -14,9 +13,9 @@ import java.util.Optional;
 public record SecretReference(
         String name,
         Optional<String> key,
-        @Requires("secrets") Optional<Blob> inline,
-        @Requires(UPDATES_CAPABILITY) Optional<ConfigFile.OnChange> onChange,
-        @Requires(TokenScope.CAPABILITY) Optional<TokenScope> token) {
+        Optional<Blob> inline,
+        Optional<ConfigFile.OnChange> onChange,
+        Optional<TokenScope> token) {
     /** The capability of masters and agents that give new values to running tasks; since 0.3. */
     public static final String UPDATES_CAPABILITY = "secret-updates";
 

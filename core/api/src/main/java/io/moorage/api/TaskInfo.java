@@ -1,6 +1,5 @@
 package io.moorage.api;
 
-import io.moorage.api.format.Compatible;
 import io.moorage.api.format.Requires;
 import java.time.Duration;
 import java.util.Collections;
@@ -40,36 +39,33 @@ public record TaskInfo(
         Optional<Duration> maxCompletionTime,
         @Experimental Optional<CheckInfo> check,
         @Experimental TaskLimits limits,
-        @Experimental @Requires("executors") Optional<ExecutorInfo> executor,
-        @Compatible("Only a custom executor reads it.") Blob data,
-        @Experimental @Requires("health-checks") List<HealthCheck> additionalHealthChecks,
+        @Experimental Optional<ExecutorInfo> executor,
+        Blob data,
+        @Experimental List<HealthCheck> additionalHealthChecks,
 
-        @Experimental @Requires("secrets") SortedMap<String, SecretReference> secrets,
+        @Experimental SortedMap<String, SecretReference> secrets,
 
-        @Requires("task-groups") List<TaskId> group,
-        @Experimental @Requires("task-groups") List<SharedDirectory> sharedDirectories,
-        @Experimental @Requires("exec") Optional<TerminalSize> terminal,
-        @Experimental @Requires("secrets") SortedMap<String, SecretReference> secretFiles,
-        @Experimental @Requires("secrets") Optional<SecretReference> pullSecret,
-        @Experimental @Requires("task-files") Optional<TaskFiles> files,
+        List<TaskId> group,
+        @Experimental List<SharedDirectory> sharedDirectories,
+        @Experimental Optional<TerminalSize> terminal,
+        @Experimental SortedMap<String, SecretReference> secretFiles,
+        @Experimental Optional<SecretReference> pullSecret,
+        @Experimental Optional<TaskFiles> files,
 
-        @Compatible("Only set for agents that describe devices. An older master counts the totals.")
         SortedMap<String, String> devices,
 
-        @Experimental @Requires("config-files") SortedMap<String, ConfigFile> configFiles,
+        @Experimental SortedMap<String, ConfigFile> configFiles,
 
-        @Experimental @Compatible("Only the task history reads it.")
-        Optional<TaskSubmission> submission,
+        @Experimental Optional<TaskSubmission> submission,
 
-        @Compatible("An older agent stops the group when the sidecar fails, and the scheduler replaces the group.")
         Boolean restartsAlone,
 
-        @Experimental @Requires(VolumeMount.CAPABILITY) List<VolumeMount> volumes,
+        @Experimental List<VolumeMount> volumes,
 
         @Experimental @Requires(PythonEnvironment.CAPABILITY)
         Optional<PythonEnvironment> python,
 
-        @Experimental @Requires(TaskModel.CAPABILITY) List<TaskModel> models) {
+        @Experimental List<TaskModel> models) {
     private static final CommandInfo NO_COMMAND = new CommandInfo(false, "", List.of(), new TreeMap<>());
 
     public TaskInfo {

@@ -1,7 +1,5 @@
 package io.moorage.api;
 
-import io.moorage.api.format.Compatible;
-import io.moorage.api.format.Requires;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -32,10 +30,9 @@ public record TaskStatus(
         Optional<ExitStatus> exit,
         @Experimental Optional<ContainerStatus> container,
         @Experimental Optional<CheckStatus> check,
-        @Experimental @Requires("executors") Optional<ExecutorReport> executor,
+        @Experimental Optional<ExecutorReport> executor,
 
-        @Experimental @Compatible("Only adds detail to 'healthy'.")
-        List<HealthResult> healthResults) {
+        @Experimental List<HealthResult> healthResults) {
     public TaskStatus {
         // What was written before statuses told of containers and checks leaves them out, and a codec then gives null.
         container = container == null ? Optional.empty() : container;

@@ -27,7 +27,6 @@ public record DiskAccount(
         List<FileSystem> fileSystems,
         SortedMap<String, Long> usedBytes,
 
-        @Compatible("Without it, placement prefers no agent.")
         List<String> models,
 
         @Compatible("Only shown to users.") List<LeftData> leftData) {

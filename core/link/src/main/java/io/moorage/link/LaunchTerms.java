@@ -4,7 +4,6 @@ import io.moorage.api.FrameworkCapability;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.FrameworkProfile;
 import io.moorage.api.Role;
-import io.moorage.api.format.Compatible;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -19,12 +18,8 @@ import java.util.TreeMap;
  * @param startingState whether TASK_STARTING always precedes TASK_RUNNING, as Mesos frameworks expect
  */
 public record LaunchTerms(
-        Optional<Role> role,
-        boolean killingState,
-        Optional<FrameworkInfo> framework,
+        Optional<Role> role, boolean killingState, Optional<FrameworkInfo> framework, Boolean startingState) {
 
-        @Compatible("An older agent reports TASK_RUNNING first.")
-        Boolean startingState) {
     /** Of a launch by a master that did not state them. */
     public static final LaunchTerms UNSTATED = new LaunchTerms(Optional.empty(), false);
 

@@ -1,7 +1,6 @@
 package io.moorage.link;
 
 import io.moorage.api.Resources;
-import io.moorage.api.format.Compatible;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -17,13 +16,8 @@ import java.util.Optional;
  * @param paused whether the agent takes no new revocable tasks, because it has just had to evict one
  */
 public record ReclaimEstimate(
-        Resources requested,
-        Resources reclaimed,
-        Optional<String> offReason,
-        @Compatible("Only shown in explanations.") List<Withheld> withheld,
+        Resources requested, Resources reclaimed, Optional<String> offReason, List<Withheld> withheld, Boolean paused) {
 
-        @Compatible("An older master keeps offering the agent's idle resources.")
-        Boolean paused) {
     /** The estimate of an agent that has not sent one since it registered. */
     public static final ReclaimEstimate UNREPORTED = off("the agent has not reported an estimate");
 

@@ -8,15 +8,11 @@ import io.moorage.api.ExecutorKey;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
-import io.moorage.api.SecretReference;
 import io.moorage.api.StatusUuid;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskKey;
-import io.moorage.api.VolumeMount;
-import io.moorage.api.bundle.StoredImage;
 import io.moorage.api.containerizer.ExecRequest;
-import io.moorage.api.format.Compatible;
 import io.moorage.api.format.Requires;
 import io.moorage.api.format.TypeName;
 import io.moorage.api.mesh.MeshPeer;
@@ -39,19 +35,14 @@ public sealed interface ToAgent extends LinkMessage {
     record Leading(
             String masterVersion,
 
-            @Compatible("An older agent sends nothing that needs a capability.")
             SortedSet<String> capabilities,
 
-            @Compatible("An older agent does not check the registry.")
             Optional<RegistryPosition> start,
 
-            @Compatible("An older agent keeps the behavior of its own release.")
             String defaults,
 
-            @Compatible("An older agent trims logs without archiving them.")
             Boolean archives,
 
-            @Compatible("An older agent reads 'defaults', which names at most release 0.4.")
             String clusterDefaults)
             implements ToAgent {
         public Leading(
@@ -135,7 +126,7 @@ public sealed interface ToAgent extends LinkMessage {
             long agentVersion,
             List<TaskInfo> tasks,
             LaunchTerms terms,
-            @Requires("executors") List<ExecutorId> newExecutors)
+            List<ExecutorId> newExecutors)
             implements ToAgent {
         /** Creates a launch that allocates resources to no new executor, so the agent must start none. */
         public Launch(FrameworkId frameworkId, long agentVersion, List<TaskInfo> tasks, LaunchTerms terms) {
@@ -180,15 +171,8 @@ public sealed interface ToAgent extends LinkMessage {
     /** Asks for a sign of life. {@code masters} lists all masters as {@code HOST:PORT}, the sender first; it is empty
      * if they are unchanged. */
     @TypeName("Ping")
-    record Ping(
-            long number,
+    record Ping(long number, List<String> masters, Optional<RegistryPosition> position) implements ToAgent {
 
-            @Compatible("An older agent keeps using its configured masters.")
-            List<String> masters,
-
-            @Compatible("An older agent does not check the registry.")
-            Optional<RegistryPosition> position)
-            implements ToAgent {
         public Ping(long number, List<String> masters) {
             this(number, masters, Optional.empty());
         }
@@ -217,10 +201,8 @@ public sealed interface ToAgent extends LinkMessage {
             long offset,
             int length,
 
-            @Compatible("An older agent also serves a file with several hard links.")
             Boolean forArchive,
 
-            @Compatible("An older agent sends only the requested piece, on the link.")
             Optional<Upload> upload)
             implements ToAgent {
         /** Lets the agent send the file up to {@code end} on a connection of its own, with this ticket, instead of a response. */
@@ -253,17 +235,14 @@ public sealed interface ToAgent extends LinkMessage {
 
     /** Shuts down an executor and its tasks. */
     @TypeName("ShutdownExecutor")
-    @Requires("executors")
     record ShutdownExecutor(ExecutorKey executor) implements ToAgent {}
 
     /** Bytes from a scheduler for its executor. */
     @TypeName("MessageExecutor")
-    @Requires("executors")
     record MessageExecutor(ExecutorKey executor, Blob data) implements ToAgent {}
 
     /** Asks the agent to connect to {@link ExecFrame#PATH} with the ticket and run an authorized command in a task. */
     @TypeName("OpenExec")
-    @Requires("exec")
     record OpenExec(String ticket, TaskKey task, ExecRequest request) implements ToAgent {}
 
     /**
@@ -273,17 +252,14 @@ public sealed interface ToAgent extends LinkMessage {
      * @param hostPort the allocated port of the host, if there is one
      */
     @TypeName("OpenPort")
-    @Requires(Capabilities.PORT_FORWARD)
     record OpenPort(String ticket, TaskKey task, int port, Optional<Integer> hostPort) implements ToAgent {}
 
     /** Signals a task's main process. It is not idempotent, so it is sent once and is lost if the link breaks. */
     @TypeName("SignalTask")
-    @Requires(Capabilities.SIGNAL)
     record SignalTask(TaskKey task, int signal) implements ToAgent {}
 
     /** The response to {@link ToMaster.ResolveSecrets}: all values in order, or else the reason to wait. */
     @TypeName("SecretValues")
-    @Requires("secrets")
     record SecretValues(long requestId, List<Blob> values, String problem) implements ToAgent {
         public SecretValues {
             values = List.copyOf(values);
@@ -292,7 +268,6 @@ public sealed interface ToAgent extends LinkMessage {
 
     /** The response to {@link ToMaster.CheckSecrets}. */
     @TypeName("SecretVersions")
-    @Requires(SecretReference.UPDATES_CAPABILITY)
     record SecretVersions(long requestId, List<OfTask> tasks) implements ToAgent {
         public SecretVersions {
             tasks = List.copyOf(tasks);
@@ -321,7 +296,6 @@ public sealed interface ToAgent extends LinkMessage {
 
     /** Requests the agent's Prometheus metrics. The response is a {@link ToMaster.FileContent} with the gzipped text. */
     @TypeName("ReadMetrics")
-    @Requires("metrics")
     record ReadMetrics(long requestId) implements ToAgent {}
 
     /**
@@ -331,7 +305,6 @@ public sealed interface ToAgent extends LinkMessage {
      * @param awaited if present, the agent now has all that the leader knows, which lacks only the services of these frameworks
      */
     @TypeName("Addresses")
-    @Requires(Capabilities.ADDRESSES)
     record Addresses(
             boolean first,
             List<PublishedService> changed,
@@ -349,14 +322,7 @@ public sealed interface ToAgent extends LinkMessage {
 
     /** The response to {@link ToMaster.ReadInput} or {@link ToMaster.ReadBundle}. The data is empty at the end of the input. */
     @TypeName("InputData")
-    @Requires("task-files")
-    record InputData(
-            long requestId,
-            Availability availability,
-            Blob data,
-
-            @Compatible("Only an agent that asks for a download gets one.")
-            Optional<Download> download)
+    record InputData(long requestId, Availability availability, Blob data, Optional<Download> download)
             implements ToAgent {
         /** A path on the master's port that has all remaining bytes, in place of the data. The grant is empty if the path has a ticket. */
         public record Download(String path, String grant) {}
@@ -390,7 +356,6 @@ public sealed interface ToAgent extends LinkMessage {
 
     /** Asks which of the withdrawn addresses the agent still uses. The response is {@link ToMaster.WithdrawalsInUse}. */
     @TypeName("CheckWithdrawals")
-    @Requires(Capabilities.WITHDRAWALS)
     record CheckWithdrawals(List<Withdrawal> withdrawals) implements ToAgent {
         public CheckWithdrawals {
             withdrawals = List.copyOf(withdrawals);
@@ -404,12 +369,10 @@ public sealed interface ToAgent extends LinkMessage {
 
     /** The response to {@link ToMaster.ArchiveLog}: the log may be trimmed up to the offset, which is 0 if the upload failed. */
     @TypeName("LogArchived")
-    @Requires(Capabilities.ARCHIVE)
     record LogArchived(long requestId, long offset) implements ToAgent {}
 
     /** The response to {@link ToMaster.StoreImage}: the digests of the parts to upload with the grant, or else an error. */
     @TypeName("MissingParts")
-    @Requires(StoredImage.CAPABILITY)
     record MissingParts(long requestId, List<String> digests, String grant, String error, boolean retry)
             implements ToAgent {
         public MissingParts {
@@ -434,7 +397,6 @@ public sealed interface ToAgent extends LinkMessage {
 
     /** The response to {@link ToMaster.OpenRepository}: a grant and restic's password, or else an error. */
     @TypeName("RepositoryAccess")
-    @Requires(VolumeMount.CAPABILITY)
     record RepositoryAccess(long requestId, String grant, String password, String error, boolean retry)
             implements ToAgent {
         @Override
@@ -450,7 +412,6 @@ public sealed interface ToAgent extends LinkMessage {
      * @param complete false while a new leader waits for agents, whose tasks' users it does not know
      */
     @TypeName("Protection")
-    @Requires(ServiceProtection.CAPABILITY)
     record Protection(Optional<ServiceProtection> setting, List<Member> members, boolean complete) implements ToAgent {
         public Protection {
             members = List.copyOf(members);
@@ -473,7 +434,6 @@ public sealed interface ToAgent extends LinkMessage {
      * @param report the number of the report that this responds to, or 0. Leases count from the time when that was sent.
      */
     @TypeName("VolumeOrders")
-    @Requires(VolumeMount.CAPABILITY)
     record VolumeOrders(long report, List<NamedVolume> volumes) implements ToAgent {
         public VolumeOrders {
             volumes = List.copyOf(volumes);
@@ -492,7 +452,6 @@ public sealed interface ToAgent extends LinkMessage {
      * @param removed mesh addresses, which are removed before the changes apply
      */
     @TypeName("MeshPeers")
-    @Requires(Capabilities.MESH)
     record MeshPeers(boolean complete, List<MeshPeer> changed, List<String> removed) implements ToAgent {
         public MeshPeers {
             changed = List.copyOf(changed);

@@ -17,10 +17,7 @@ import io.moorage.api.TaskKey;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.TaskUsage;
-import io.moorage.api.VolumeMount;
-import io.moorage.api.bundle.StoredImage;
 import io.moorage.api.discovery.ServiceConnections;
-import io.moorage.api.format.Compatible;
 import io.moorage.api.format.Requires;
 import io.moorage.api.format.TypeName;
 import io.moorage.api.mesh.MeshPeer;
@@ -61,9 +58,8 @@ public sealed interface ToMaster extends LinkMessage {
             Resources converted,
             Optional<DrainConfig> drain,
             List<ReportedTask> tasks,
-            @Requires("executors") List<RunningExecutor> executors,
+            List<RunningExecutor> executors,
 
-            @Compatible("An older master assigns a new ID at each attempt.")
             Optional<Long> nonce)
             implements ToMaster {
         /** Creates the registration of an agent without custom executors. */
@@ -113,7 +109,6 @@ public sealed interface ToMaster extends LinkMessage {
             Optional<Role> role,
             Optional<TaskStatus> status,
 
-            @Compatible("Only orders the victims of preemption.")
             Optional<Instant> runningSince) {
         public ReportedTask(
                 FrameworkId frameworkId,
@@ -166,21 +161,16 @@ public sealed interface ToMaster extends LinkMessage {
 
     /** Asks to leave the cluster permanently; answered by {@link ToAgent.MarkedGone}. */
     @TypeName("Unregister")
-    @Requires("agent-unregister")
     record Unregister() implements ToMaster {}
 
     /** Replaces the registration of an agent that has seen a later term or a later position than this leader has. */
     @TypeName("RegistryBehind")
-    @Requires(Capabilities.REGISTRY_POSITION)
     record RegistryBehind(AgentId agentId) implements ToMaster {}
 
     /** Answers {@link ToAgent.Ping}. {@code clockMillis} is the agent's system time, which agents before 0.5 omit. */
     @TypeName("Pong")
-    record Pong(
-            long number,
+    record Pong(long number, Optional<Long> clockMillis) implements ToMaster {
 
-            @Compatible("Without it, the agent's clock is not checked.")
-            Optional<Long> clockMillis) implements ToMaster {
         public Pong {
             clockMillis = clockMillis == null ? Optional.empty() : clockMillis;
         }
@@ -231,12 +221,10 @@ public sealed interface ToMaster extends LinkMessage {
 
     /** An executor has exited or was never started; its resources are free. */
     @TypeName("ExecutorExited")
-    @Requires("executors")
     record ExecutorExited(ExecutorKey executor, ExitStatus exit) implements ToMaster {}
 
     /** Bytes from an executor for its scheduler. */
     @TypeName("ExecutorMessage")
-    @Requires("executors")
     record ExecutorMessage(ExecutorKey executor, Blob data) implements ToMaster {}
 
     /** Asks the leader to confirm that it hears this agent. Unlike a ping, the response proves both directions. */
@@ -246,7 +234,6 @@ public sealed interface ToMaster extends LinkMessage {
 
     /** Requests the versions of the secrets that the agent's tasks follow. */
     @TypeName("CheckSecrets")
-    @Requires(SecretReference.UPDATES_CAPABILITY)
     record CheckSecrets(long requestId) implements ToMaster {}
 
     /**
@@ -254,7 +241,6 @@ public sealed interface ToMaster extends LinkMessage {
      * a custom executor.
      */
     @TypeName("ResolveSecrets")
-    @Requires("secrets")
     record ResolveSecrets(long requestId, TaskKey task, boolean executor, List<SecretReference> references)
             implements ToMaster {
         public ResolveSecrets {
@@ -264,16 +250,8 @@ public sealed interface ToMaster extends LinkMessage {
 
     /** Requests a part of an input of a starting task. {@code input} is a position in the task's list of inputs. */
     @TypeName("ReadInput")
-    @Requires("task-files")
-    record ReadInput(
-            long requestId,
-            TaskKey task,
-            int input,
-            long offset,
+    record ReadInput(long requestId, TaskKey task, int input, long offset, Boolean download) implements ToMaster {
 
-            @Compatible("An older master responds with a piece of the input.")
-            Boolean download)
-            implements ToMaster {
         public ReadInput {
             download = Boolean.TRUE.equals(download);
         }
@@ -288,16 +266,7 @@ public sealed interface ToMaster extends LinkMessage {
      * {@link ToAgent.InputData}, whose data is the cause if it cannot be read.
      */
     @TypeName("ReadBundle")
-    @Requires(Capabilities.BUNDLES)
-    record ReadBundle(
-            long requestId,
-            Role role,
-            boolean manifest,
-            String sha256,
-            long offset,
-
-            @Compatible("An older master responds with a piece of the object.")
-            Boolean download)
+    record ReadBundle(long requestId, Role role, boolean manifest, String sha256, long offset, Boolean download)
             implements ToMaster {
         public ReadBundle {
             download = Boolean.TRUE.equals(download);
@@ -310,7 +279,6 @@ public sealed interface ToMaster extends LinkMessage {
 
     /** The usage of the tasks that ran throughout the last interval. A lost report is not sent again. */
     @TypeName("UsageReport")
-    @Requires("task-usage")
     record UsageReport(Duration interval, List<TaskUsage> tasks) implements ToMaster {
         public UsageReport {
             tasks = List.copyOf(tasks);
@@ -319,12 +287,10 @@ public sealed interface ToMaster extends LinkMessage {
 
     /** The agent's newest estimate. It is sent after each registration and then only when it changes significantly. */
     @TypeName("ReclaimReport")
-    @Requires(Capabilities.RECLAIM)
     record ReclaimReport(ReclaimEstimate estimate) implements ToMaster {}
 
     /** The agent's disk account. It is sent after each registration, periodically, and when a status changes. */
     @TypeName("DiskReport")
-    @Requires(Capabilities.DISK_ACCOUNT)
     record DiskReport(DiskAccount account) implements ToMaster {
         public DiskReport {
             Objects.requireNonNull(account);
@@ -333,7 +299,6 @@ public sealed interface ToMaster extends LinkMessage {
 
     /** The connections to services with a queue; see {@link SchedulerEvent.ConnectionsCounted}. A lost report is not sent again. */
     @TypeName("ConnectionReport")
-    @Requires(Capabilities.CONNECTION_COUNTS)
     record ConnectionReport(List<ServiceConnections> services) implements ToMaster {
         public ConnectionReport {
             services = List.copyOf(services);
@@ -342,7 +307,6 @@ public sealed interface ToMaster extends LinkMessage {
 
     /** The response to {@link ToAgent.CheckWithdrawals}. */
     @TypeName("WithdrawalsInUse")
-    @Requires(Capabilities.WITHDRAWALS)
     record WithdrawalsInUse(List<Long> ids) implements ToMaster {
         public WithdrawalsInUse {
             ids = List.copyOf(ids);
@@ -351,12 +315,10 @@ public sealed interface ToMaster extends LinkMessage {
 
     /** Asks the master to copy a task's {@code stdout} or {@code stderr} to the archive, because the agent wants to trim it. */
     @TypeName("ArchiveLog")
-    @Requires(Capabilities.ARCHIVE)
     record ArchiveLog(long requestId, TaskKey task, String log) implements ToMaster {}
 
     /** Requests access to write the requested snapshot of a volume, or else to read the snapshot that is its source. */
     @TypeName("OpenRepository")
-    @Requires(VolumeMount.CAPABILITY)
     record OpenRepository(long requestId, String volumeId, long generation, boolean write) implements ToMaster {
         public OpenRepository {
             Objects.requireNonNull(volumeId);
@@ -369,7 +331,6 @@ public sealed interface ToMaster extends LinkMessage {
      * @param manifest an encoded {@link io.moorage.api.bundle.BundleManifest}
      */
     @TypeName("StoreImage")
-    @Requires(StoredImage.CAPABILITY)
     record StoreImage(long requestId, Blob manifest) implements ToMaster {
         public StoreImage {
             Objects.requireNonNull(manifest);
@@ -382,7 +343,6 @@ public sealed interface ToMaster extends LinkMessage {
      * @param number rises with each report
      */
     @TypeName("VolumeReport")
-    @Requires(VolumeMount.CAPABILITY)
     record VolumeReport(long number, AgentVolumes volumes) implements ToMaster {
         public VolumeReport {
             Objects.requireNonNull(volumes);
@@ -395,7 +355,6 @@ public sealed interface ToMaster extends LinkMessage {
      * @param digest of the members that the agent knows; see {@link MeshRoster#digest}
      */
     @TypeName("MeshReport")
-    @Requires(Capabilities.MESH)
     record MeshReport(MeshPeer self, String digest, MeshStatus status) implements ToMaster {
         public MeshReport {
             Objects.requireNonNull(self);

@@ -3,7 +3,6 @@ package io.moorage.api.demand;
 import io.moorage.api.Experimental;
 import io.moorage.api.Role;
 import io.moorage.api.TaskId;
-import io.moorage.api.format.Compatible;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -36,7 +35,6 @@ public record Demand(
         Optional<Duration> timeLimit,
         List<TaskId> replaces,
 
-        @Compatible("An older master makes room and rents machines for a gang in one region only.")
         Boolean spanRegions) {
     /** The number of demands that the master keeps for one framework. It ignores further ones. */
     public static final int PER_FRAMEWORK_MAX = 10_000;

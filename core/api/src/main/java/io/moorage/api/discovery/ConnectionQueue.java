@@ -1,7 +1,6 @@
 package io.moorage.api.discovery;
 
 import io.moorage.api.Experimental;
-import io.moorage.api.format.Compatible;
 
 /**
  * The limits for connections that wait for an instance of a service. A connection beyond them is reset.
@@ -10,7 +9,6 @@ import io.moorage.api.format.Compatible;
  * @param lengthMax how many connections to the service may wait on one agent
  */
 @Experimental
-@Compatible("Only in a field that an older agent ignores.")
 public record ConnectionQueue(int waitSeconds, int lengthMax) {
     public ConnectionQueue {
         if (waitSeconds < 0 || lengthMax < 0) {

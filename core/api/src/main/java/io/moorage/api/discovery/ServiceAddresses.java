@@ -3,7 +3,6 @@ package io.moorage.api.discovery;
 import io.moorage.api.Experimental;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Role;
-import io.moorage.api.format.Compatible;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -126,16 +125,12 @@ public record ServiceAddresses(String name, Role role, List<Role> visibleTo, Lis
             List<Integer> stablePorts,
             List<Address> addresses,
 
-            @Compatible("An older agent protects no service.")
             List<String> ingressVariables,
 
-            @Compatible("An older agent forwards only the stable ports.")
             Boolean otherPorts,
 
-            @Compatible("An older agent refuses connections while there is no instance, and counts none.")
             Optional<ConnectionQueue> queue,
 
-            @Compatible("An older agent uses all instances alike.")
             Map<String, List<String>> hostsByRegion) {
         /** Creates a port whose callers use all addresses alike. */
         public Port(

@@ -1,7 +1,6 @@
 package io.moorage.api.discovery;
 
 import io.moorage.api.Experimental;
-import io.moorage.api.format.Compatible;
 import java.util.List;
 import java.util.Objects;
 
@@ -15,7 +14,6 @@ import java.util.Objects;
  * @param inUse the addresses with an open connection, withdrawn ones too
  */
 @Experimental
-@Compatible("Only in messages that need a capability or an opt-in.")
 public record ServiceConnections(
         String service, int open, int waiting, int peak, long opened, List<ServiceAddresses.Address> inUse) {
     /** The limit of each count and list. It is above what an agent allows, and keeps sums over agents from overflowing. */

@@ -2,7 +2,6 @@ package io.moorage.api.machine;
 
 import io.moorage.api.Experimental;
 import io.moorage.api.Resources;
-import io.moorage.api.format.Compatible;
 import java.util.List;
 import java.util.Map;
 
@@ -18,12 +17,8 @@ import java.util.Map;
  */
 @Experimental
 public record CapacitySurvey(
-        boolean complete,
-        List<Shortage> shortages,
-        List<RentedAgent> agents,
+        boolean complete, List<Shortage> shortages, List<RentedAgent> agents, Map<String, Resources> overhead) {
 
-        @Compatible("Without it, a pool counts on whole machines.")
-        Map<String, Resources> overhead) {
     /** The master reports only this many shortages. */
     public static final int SHORTAGES_MAX = 10_000;
 

@@ -1,7 +1,6 @@
 package io.moorage.api.machine;
 
 import io.moorage.api.Stable;
-import io.moorage.api.format.Compatible;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
@@ -13,11 +12,7 @@ import java.util.regex.Pattern;
  * @param reason why the provider has ended or stopped the machine, which is shown to operators; empty if unknown. Since 0.4.
  */
 @Stable
-public record Machine(
-        String id,
-        String providerId,
-        State state,
-        @Compatible("Only shown to operators.") String reason) {
+public record Machine(String id, String providerId, State state, String reason) {
     private static final Pattern ID = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
 
     public Machine {

@@ -1,7 +1,6 @@
 package io.moorage.api.machine;
 
 import io.moorage.api.Experimental;
-import io.moorage.api.format.Compatible;
 
 /** How a rented agent leaves the cluster. Unless that is cancelled, it ends up marked gone. */
 @Experimental
@@ -13,9 +12,7 @@ public enum Retirement {
     /** Marks the agent gone at once. Use it only if the machine no longer exists. */
     GONE,
     /** Deactivates the agent, and otherwise acts as {@link #IF_IDLE}. Repeat it after each survey, until the agent is retiring. */
-    @Compatible("Only sent by plugins that are built for it.")
     WHEN_IDLE,
     /** Undoes {@link #WHEN_IDLE} by reactivating the agent, unless a drain has started. */
-    @Compatible("Only sent by plugins that are built for it.")
     CANCEL
 }

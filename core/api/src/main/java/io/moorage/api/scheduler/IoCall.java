@@ -5,7 +5,6 @@ import io.moorage.api.Experimental;
 import io.moorage.api.Stable;
 import io.moorage.api.TaskId;
 import io.moorage.api.discovery.ServiceAddresses;
-import io.moorage.api.format.Compatible;
 import io.moorage.api.format.TypeName;
 import io.moorage.api.machine.ProviderAccount;
 import io.moorage.api.machine.ProviderCall;
@@ -113,9 +112,7 @@ public sealed interface IoCall {
             Blob body,
             Duration timeout,
 
-            @Experimental
-            @Compatible("An older master applies --allow-http instead, and rejects the empty URL of a secret.")
-            Optional<WebhookGrant> webhook)
+            @Experimental Optional<WebhookGrant> webhook)
             implements IoCall {
 
         /** The key of {@link Start#config} whose value lists the plugin's {@code --allow-http} patterns, separated by spaces; since 0.4. */
@@ -176,7 +173,6 @@ public sealed interface IoCall {
      */
     @Experimental
     @TypeName("CallProvider")
-    @Compatible("Only sent by plugins that are built for this call.")
     record CallProvider(String id, ProviderAccount account, ProviderCall call) implements IoCall {
         /** The unfinished calls of one plugin. Further ones fail as throttled. */
         public static final int IN_FLIGHT_MAX = 64;
@@ -191,7 +187,6 @@ public sealed interface IoCall {
      * @param id any text; the result repeats it
      */
     @TypeName("CallKind")
-    @Compatible("Only sent by plugins that are built for this call.")
     record CallKind(String id, Request request) implements IoCall {
         public CallKind {
             Objects.requireNonNull(id);
@@ -256,7 +251,6 @@ public sealed interface IoCall {
      */
     @Experimental
     @TypeName("AwaitWithdrawal")
-    @Compatible("Only sent to masters that announce it in the plugin's configuration.")
     record AwaitWithdrawal(String id, String service, List<ServiceAddresses.Address> addresses) implements IoCall {
         public static final String CONFIG_KEY = "awaits_withdrawals";
         public static final Duration TIMEOUT = Duration.ofSeconds(10);

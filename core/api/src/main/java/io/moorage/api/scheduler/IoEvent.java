@@ -3,7 +3,6 @@ package io.moorage.api.scheduler;
 import io.moorage.api.Experimental;
 import io.moorage.api.Stable;
 import io.moorage.api.TaskUsage;
-import io.moorage.api.format.Compatible;
 import io.moorage.api.format.TypeName;
 import io.moorage.api.machine.Machine;
 import io.moorage.api.machine.ProviderException;
@@ -35,7 +34,6 @@ public sealed interface IoEvent {
 
     /** The result of {@link IoCall.CallProvider}. */
     @TypeName("ProviderResponded")
-    @Compatible("Only sent in response to a request.")
     record ProviderResponded(String id, List<Machine> machines) implements IoEvent {
         public ProviderResponded {
             machines = List.copyOf(machines);
@@ -44,7 +42,6 @@ public sealed interface IoEvent {
 
     /** An {@link IoCall.CallProvider} failed. */
     @TypeName("ProviderFailed")
-    @Compatible("Only sent in response to a request.")
     record ProviderFailed(String id, ProviderException.Kind kind, String message) implements IoEvent {}
 
     /**
@@ -53,7 +50,6 @@ public sealed interface IoEvent {
      * @param confirmed false if the wait timed out
      */
     @TypeName("Withdrawn")
-    @Compatible("Only sent in response to a request.")
     record Withdrawn(String id, boolean confirmed) implements IoEvent {}
 
     /** Why a stream ended. */

@@ -2,7 +2,6 @@ package io.moorage.api.scheduler;
 
 import io.moorage.api.Blob;
 import io.moorage.api.Stable;
-import io.moorage.api.format.Compatible;
 import io.moorage.api.tenancy.Requester;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -27,7 +26,6 @@ public record Request(
         Map<String, String> headers,
         Blob body,
 
-        @Compatible("An older plugin host cannot load a plugin that declares tenancy.")
         Requester caller) {
     public static final int BODY_BYTES_MAX = 8 * 1024 * 1024;
 

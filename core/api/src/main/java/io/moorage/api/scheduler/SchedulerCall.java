@@ -194,7 +194,6 @@ public sealed interface SchedulerCall {
      * @param access the results of {@link io.moorage.api.tenancy.HostAccess#of}
      */
     @TypeName("DeclareStored")
-    @Compatible("Only sent by plugins that are built for this call.")
     record DeclareStored(List<String> access) implements SchedulerCall {
         public static final int ACCESS_MAX = 10_000;
 
@@ -217,7 +216,6 @@ public sealed interface SchedulerCall {
      */
     @Experimental
     @TypeName("ReportDemand")
-    @Compatible("Only sent by plugins that are built for this call.")
     record ReportDemand(List<Demand> changed, List<String> ended, boolean complete) implements SchedulerCall {
         public ReportDemand {
             changed = List.copyOf(changed);
@@ -231,7 +229,6 @@ public sealed interface SchedulerCall {
      */
     @Experimental
     @TypeName("ReportElastic")
-    @Compatible("Only sent by plugins that are built for this call.")
     record ReportElastic(ElasticTasks workload) implements SchedulerCall {
         public ReportElastic {
             Objects.requireNonNull(workload);
@@ -253,7 +250,6 @@ public sealed interface SchedulerCall {
      */
     @Experimental
     @TypeName("PublishAddresses")
-    @Compatible("Only sent by plugins that are built for this call.")
     record PublishAddresses(List<ServiceAddresses> changed, List<String> removed, boolean complete)
             implements SchedulerCall {
         public PublishAddresses {
@@ -270,7 +266,6 @@ public sealed interface SchedulerCall {
      */
     @Experimental
     @TypeName("SurveyCapacity")
-    @Compatible("Only sent by plugins that are built for this call.")
     record SurveyCapacity(List<MachineTemplate> templates) implements SchedulerCall {
         public static final int TEMPLATES_MAX = 2_000;
 
@@ -291,12 +286,8 @@ public sealed interface SchedulerCall {
      */
     @Experimental
     @TypeName("RetireAgent")
-    @Compatible("Only sent by plugins that are built for this call.")
     record RetireAgent(
-            AgentId agentId,
-            Retirement retirement,
-            Optional<Duration> maxGracePeriod,
-            @Compatible("An older master kills at once.") Optional<Duration> timeToMove)
+            AgentId agentId, Retirement retirement, Optional<Duration> maxGracePeriod, Optional<Duration> timeToMove)
             implements SchedulerCall {
         public RetireAgent {
             timeToMove = timeToMove == null ? Optional.empty() : timeToMove;
@@ -311,7 +302,6 @@ public sealed interface SchedulerCall {
     /** Replaces this framework's notes on shortages. The master forgets them when the subscription ends. */
     @Experimental
     @TypeName("ReportSupply")
-    @Compatible("Only sent by plugins that are built for this call.")
     record ReportSupply(List<SupplyNote> notes) implements SchedulerCall {
         public ReportSupply {
             notes = List.copyOf(notes);
@@ -325,7 +315,6 @@ public sealed interface SchedulerCall {
      */
     @Experimental
     @TypeName("ReportEveryAgent")
-    @Compatible("Only sent by plugins that are built for this call.")
     record ReportEveryAgent(List<Demand> workloads) implements SchedulerCall {
         /** The master ignores further workloads. */
         public static final int WORKLOADS_MAX = Demand.PER_FRAMEWORK_MAX;
@@ -358,7 +347,6 @@ public sealed interface SchedulerCall {
      */
     @Experimental
     @TypeName("AdoptVolume")
-    @Compatible("Only sent by plugins that are built for this call.")
     record AdoptVolume(Role role, AgentId agentId, String persistenceId, String name, VolumeSettings settings)
             implements SchedulerCall {
         /** Returns the {@link ClusterVolume#id} of the result, which tells it from another volume that has taken the name. */
@@ -376,7 +364,6 @@ public sealed interface SchedulerCall {
      */
     @Experimental
     @TypeName("KeepAgents")
-    @Compatible("Only sent by plugins that are built for this call.")
     record KeepAgents(List<KeptAgent> agents) implements SchedulerCall {
         public KeepAgents {
             agents = List.copyOf(agents);
@@ -388,7 +375,6 @@ public sealed interface SchedulerCall {
      * their {@link Accept} calls in a batch, it keeps tasks on several agents from being launched only in part.
      */
     @TypeName("RequireOffers")
-    @Compatible("Only sent by plugins that are built for this call.")
     record RequireOffers(List<OfferId> offerIds) implements SchedulerCall {
         public RequireOffers {
             offerIds = List.copyOf(offerIds);
@@ -397,7 +383,6 @@ public sealed interface SchedulerCall {
 
     /** Wraps a call that the master performs outside the cluster state. */
     @TypeName("Io")
-    @Compatible("Only sent by plugins that are built for this call.")
     record Io(IoCall call) implements SchedulerCall {
         public Io {
             Objects.requireNonNull(call);
@@ -435,13 +420,11 @@ public sealed interface SchedulerCall {
     /** Shuts down an executor and its tasks. Ignored if the executor is unknown or its agent is disconnected. */
     @Experimental
     @TypeName("ShutdownExecutor")
-    @Compatible("Only used by schedulers that launch executors.")
     record ShutdownExecutor(AgentId agentId, ExecutorId executorId) implements SchedulerCall {}
 
     /** Sends bytes to an executor. Delivery is not guaranteed. */
     @Experimental
     @TypeName("MessageExecutor")
-    @Compatible("Only used by schedulers that launch executors.")
     record MessageExecutor(AgentId agentId, ExecutorId executorId, Blob data) implements SchedulerCall {
         public MessageExecutor {
             if (data.length() > ExecutorInfo.MESSAGE_BYTES_MAX) {
@@ -454,7 +437,6 @@ public sealed interface SchedulerCall {
     /** Launches all tasks or none. The built-in executor kills the whole group when one task fails or is killed. */
     @Experimental
     @TypeName("LaunchGroup")
-    @Compatible("Only used by schedulers that launch task groups.")
     record LaunchGroup(ExecutorInfo executor, List<TaskInfo> tasks) implements Operation {
         public static final int TASKS_MAX = 128;
 

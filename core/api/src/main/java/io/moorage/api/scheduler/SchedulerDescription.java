@@ -3,7 +3,6 @@ package io.moorage.api.scheduler;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Stable;
 import io.moorage.api.demand.SharingLabels;
-import io.moorage.api.format.Compatible;
 import io.moorage.api.tenancy.Tenancy;
 import java.util.List;
 import java.util.Optional;
@@ -21,13 +20,8 @@ import java.util.stream.Stream;
  */
 @Stable
 public record SchedulerDescription(
-        FrameworkInfo framework,
-        List<String> pathPrefixes,
+        FrameworkInfo framework, List<String> pathPrefixes, List<String> kinds, Optional<Page> page) {
 
-        @Compatible("An older master does not route the kinds.")
-        List<String> kinds,
-
-        @Compatible("Only shown in the web UI.") Optional<Page> page) {
     public static final String WORKLOADS_PATH = "/moorage/v1/workloads";
 
     public SchedulerDescription {

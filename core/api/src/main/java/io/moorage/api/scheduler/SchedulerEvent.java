@@ -14,7 +14,6 @@ import io.moorage.api.Stable;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.demand.ReleaseRequest;
 import io.moorage.api.discovery.ServiceConnections;
-import io.moorage.api.format.Compatible;
 import io.moorage.api.format.TypeName;
 import io.moorage.api.machine.CapacitySurvey;
 import java.util.List;
@@ -70,7 +69,6 @@ public sealed interface SchedulerEvent {
      */
     @Experimental
     @TypeName("ReleaseRequested")
-    @Compatible("Only sent to frameworks that have declared elastic tasks.")
     record ReleaseRequested(List<ReleaseRequest> requests) implements SchedulerEvent {
         public ReleaseRequested {
             requests = List.copyOf(requests);
@@ -122,7 +120,6 @@ public sealed interface SchedulerEvent {
      */
     @Experimental
     @TypeName("AgentsChanged")
-    @Compatible("Only sent to frameworks that opt in with a label.")
     record AgentsChanged(List<ClusterAgent> agents, List<AgentId> removed, boolean complete) implements SchedulerEvent {
         /** The most agents that the master names in one event. */
         public static final int AGENTS_MAX = 100;
@@ -142,7 +139,6 @@ public sealed interface SchedulerEvent {
      */
     @Experimental
     @TypeName("VolumesChanged")
-    @Compatible("Only sent to frameworks that opt in with a label.")
     record VolumesChanged(List<ClusterVolume> volumes, List<String> removed) implements SchedulerEvent {
         /** The most volumes that the master names in one event. */
         public static final int VOLUMES_MAX = 50;
@@ -160,7 +156,6 @@ public sealed interface SchedulerEvent {
      */
     @Experimental
     @TypeName("ConnectionsCounted")
-    @Compatible("Only sent to frameworks that publish a port with a queue.")
     record ConnectionsCounted(AgentId agentId, List<ServiceConnections> services) implements SchedulerEvent {
         /** The most services in one event. */
         public static final int SERVICES_MAX = 500;
@@ -173,7 +168,6 @@ public sealed interface SchedulerEvent {
     /** The response to {@link SchedulerCall.SurveyCapacity}. */
     @Experimental
     @TypeName("CapacitySurveyed")
-    @Compatible("Only sent in response to a request.")
     record CapacitySurveyed(CapacitySurvey survey) implements SchedulerEvent {}
 
     /** A timer set by this incarnation has expired. */
@@ -192,12 +186,10 @@ public sealed interface SchedulerEvent {
     /** Bytes from a custom executor that this scheduler launched. Delivery is not guaranteed. */
     @Experimental
     @TypeName("ExecutorMessage")
-    @Compatible("Only used by schedulers that launch executors.")
     record ExecutorMessage(AgentId agentId, ExecutorId executorId, Blob data) implements SchedulerEvent {}
 
     /** A custom executor that this scheduler launched has exited. Delivery is not guaranteed. */
     @Experimental
     @TypeName("ExecutorExited")
-    @Compatible("Only used by schedulers that launch executors.")
     record ExecutorExited(AgentId agentId, ExecutorId executorId, ExitStatus exit) implements SchedulerEvent {}
 }

@@ -1,11 +1,8 @@
 package io.moorage.api.tenancy;
 
-import io.moorage.api.ContainerInfo;
 import io.moorage.api.Experimental;
 import io.moorage.api.Role;
 import io.moorage.api.TokenScope;
-import io.moorage.api.format.Compatible;
-import io.moorage.api.format.Requires;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -29,12 +26,11 @@ public record LaunchPolicy(
         Optional<LaunchRules> fallback,
         boolean enforceStored,
 
-        @Compatible("An older plugin host does not check IDs, which no stored state depends on.")
         List<IdPrefix> idPrefixes,
 
-        @Requires(LaunchPolicy.NOTIFY_CAPABILITY) Map<Role, List<String>> notifyUrls,
-        @Requires(ServiceProtection.CAPABILITY) Optional<ServiceProtection> serviceProtection,
-        @Requires(ContainerInfo.IMAGE_USERS_CAPABILITY) List<Role> imageUsers) {
+        Map<Role, List<String>> notifyUrls,
+        Optional<ServiceProtection> serviceProtection,
+        List<Role> imageUsers) {
 
     /** The capability of masters that store {@link #notifyUrls}; since 0.4. */
     public static final String NOTIFY_CAPABILITY = "notify";

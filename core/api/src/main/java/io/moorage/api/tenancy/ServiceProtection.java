@@ -3,7 +3,6 @@ package io.moorage.api.tenancy;
 import io.moorage.api.Experimental;
 import io.moorage.api.Role;
 import io.moorage.api.TaskInfo;
-import io.moorage.api.format.Requires;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -20,8 +19,8 @@ import java.util.stream.Stream;
 public record ServiceProtection(
         List<Role> ingressRoles,
         List<String> ingressAddresses,
-        @Requires(ServiceProtection.MONITORING_CAPABILITY) List<Role> monitoringRoles,
-        @Requires(ServiceProtection.MONITORING_CAPABILITY) List<String> monitoringAddresses) {
+        List<Role> monitoringRoles,
+        List<String> monitoringAddresses) {
     /** The capability of masters that store the setting, and of agents that receive it. */
     public static final String CAPABILITY = "protect-services";
 

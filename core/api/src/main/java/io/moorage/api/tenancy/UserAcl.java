@@ -1,7 +1,6 @@
 package io.moorage.api.tenancy;
 
 import io.moorage.api.Experimental;
-import io.moorage.api.format.Compatible;
 import java.util.Map;
 import java.util.Optional;
 
@@ -13,13 +12,8 @@ import java.util.Optional;
  * @param taskTokensDenied whether the ACLs would allow a task's token more than the caller; since 0.5
  */
 @Experimental
-public record UserAcl(
-        boolean root,
-        Map<String, Boolean> named,
-        boolean others,
+public record UserAcl(boolean root, Map<String, Boolean> named, boolean others, Boolean taskTokensDenied) {
 
-        @Compatible("An older plugin host cannot request tokens.")
-        Boolean taskTokensDenied) {
     public static final UserAcl ANY = new UserAcl(true, Map.of(), true);
 
     public UserAcl {

@@ -15,12 +15,8 @@ import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.RolePriority;
 import io.moorage.api.TaskKey;
-import io.moorage.api.VolumeMount;
-import io.moorage.api.format.Compatible;
-import io.moorage.api.format.Requires;
 import io.moorage.api.format.TypeName;
 import io.moorage.api.mesh.MeshPeer;
-import io.moorage.link.Capabilities;
 import io.moorage.link.volume.NamedVolume;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,12 +38,10 @@ public sealed interface DurableChange extends Change {
             int slot,
             String hostname,
             Instant at,
-            @Compatible("Only shown to operators.") Resources resources,
+            Resources resources,
 
-            @Compatible("An older master assigns a new ID at each attempt.")
             Optional<Long> nonce,
 
-            @Compatible("An older master retires no agents, and a newer one also reads the agent's attributes.")
             Optional<RentedMachine> machine)
             implements DurableChange {
         /** Admits an agent that is not rented. */
@@ -65,13 +59,8 @@ public sealed interface DurableChange extends Change {
 
     /** @param hostname present if the agent has returned with another name */
     @TypeName("AgentReadmitted")
-    record AgentReadmitted(
-            AgentId agentId,
-            Instant at,
+    record AgentReadmitted(AgentId agentId, Instant at, Optional<String> hostname) implements DurableChange {
 
-            @Compatible("An older master keeps the old name, and a newer leader corrects it at the next registration.")
-            Optional<String> hostname)
-            implements DurableChange {
         public AgentReadmitted {
             hostname = hostname == null ? Optional.empty() : hostname;
         }
@@ -87,7 +76,6 @@ public sealed interface DurableChange extends Change {
 
     /** The agent has joined the mesh or changed its description. Without a peer, it has left. */
     @TypeName("AgentMeshChanged")
-    @Requires(Capabilities.MESH)
     record AgentMeshChanged(AgentId agentId, Optional<MeshPeer> peer) implements DurableChange {}
 
     @TypeName("AgentMarkedUnreachable")
@@ -99,11 +87,8 @@ public sealed interface DurableChange extends Change {
 
     /** An operator wants the agent's tasks ended; nothing of it is offered any more. */
     @TypeName("AgentDrainStarted")
-    record AgentDrainStarted(
-            AgentId agentId,
-            DrainConfig config,
-            Instant at,
-            @Requires("drain-moves") Optional<Instant> moveUntil) implements DurableChange {
+    record AgentDrainStarted(AgentId agentId, DrainConfig config, Instant at, Optional<Instant> moveUntil)
+            implements DurableChange {
         public AgentDrainStarted {
             moveUntil = moveUntil == null ? Optional.empty() : moveUntil;
         }
@@ -120,14 +105,7 @@ public sealed interface DurableChange extends Change {
 
     /** The agent never comes back. Releases before 0.3 stored no cause. */
     @TypeName("AgentMarkedGone")
-    record AgentMarkedGone(
-            AgentId agentId,
-            Instant at,
-
-            @Compatible("An older master treats every gone agent as marked gone.")
-            Optional<GoneCause> cause,
-
-            @Compatible("Only shown in events.") Optional<Integer> lostVolumes)
+    record AgentMarkedGone(AgentId agentId, Instant at, Optional<GoneCause> cause, Optional<Integer> lostVolumes)
             implements DurableChange {
         public AgentMarkedGone {
             cause = cause == null ? Optional.empty() : cause;
@@ -233,12 +211,10 @@ public sealed interface DurableChange extends Change {
 
     /** Replaces a plugin's exemption from the launch policy. */
     @TypeName("PluginExempted")
-    @Requires("plugin-settings")
     record PluginExempted(PluginId pluginId, PolicyExemption exemption) implements DurableChange {}
 
     /** Replaces the stored settings of a plugin. */
     @TypeName("PluginConfigured")
-    @Requires("plugin-settings")
     record PluginConfigured(PluginId pluginId, Map<String, String> settings) implements DurableChange {
         public PluginConfigured {
             settings = Collections.unmodifiableSortedMap(new TreeMap<>(settings));
@@ -298,27 +274,22 @@ public sealed interface DurableChange extends Change {
 
     /** A secret was created, replaced or encrypted with another key. */
     @TypeName("SecretSet")
-    @Requires("secrets")
     record SecretSet(StoredSecret secret) implements DurableChange {}
 
     /** A secret was removed. */
     @TypeName("SecretRemoved")
-    @Requires("secrets")
     record SecretRemoved(SecretId id) implements DurableChange {}
 
     /** The launch policy, ACLs or credentials were replaced. */
     @TypeName("RulesChanged")
-    @Requires("rules")
     record RulesChanged(ClusterRules rules) implements DurableChange {}
 
     /** Secrets are encrypted with another key from now on. */
     @TypeName("SecretKeyRotated")
-    @Requires(RotatedKey.CAPABILITY)
     record SecretKeyRotated(RotatedKey key) implements DurableChange {}
 
     /** Starts the hold of a restored cluster. {@code tasks} has a hash of each task that existed at the backup. */
     @TypeName("RestoreStarted")
-    @Requires("restore")
     record RestoreStarted(Instant backupTakenAt, List<Long> tasks) implements DurableChange {
         public RestoreStarted {
             tasks = List.copyOf(tasks);
@@ -327,26 +298,21 @@ public sealed interface DurableChange extends Change {
 
     /** An agent of a restored cluster reported state that differs from the backup. */
     @TypeName("RestoreDifferenceFound")
-    @Requires("restore")
     record RestoreDifferenceFound(AgentId agentId, String description) implements DurableChange {}
 
     /** Workload definitions may be changed during the hold. */
     @TypeName("RestoreEditsAllowed")
-    @Requires("restore")
     record RestoreEditsAllowed(Instant at) implements DurableChange {}
 
     /** Ends the hold. */
     @TypeName("RestoreConfirmed")
-    @Requires("restore")
     record RestoreConfirmed(Instant at) implements DurableChange {}
 
     /** A named volume was created or changed. */
     @TypeName("VolumeSet")
-    @Requires(VolumeMount.CAPABILITY)
     record VolumeSet(NamedVolume volume) implements DurableChange {}
 
     /** The record of a destroyed volume was removed. */
     @TypeName("VolumeForgotten")
-    @Requires(VolumeMount.CAPABILITY)
     record VolumeForgotten(String volumeId) implements DurableChange {}
 }

@@ -2,7 +2,6 @@ package io.moorage.engine.change;
 
 import io.moorage.api.Role;
 import io.moorage.api.TokenScope;
-import io.moorage.api.format.Requires;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +22,7 @@ public record IssuedToken(
         boolean readOnly,
         Instant issuedAt,
         Instant expiresAt,
-        @Requires(TokenScope.CAPABILITY) Optional<TokenScope> renews) {
+        Optional<TokenScope> renews) {
     /** The expiry of renewing credentials and their sessions. */
     public static final Instant NEVER = Instant.parse("9999-01-01T00:00:00Z");
 

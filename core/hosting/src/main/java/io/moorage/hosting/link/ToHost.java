@@ -1,7 +1,6 @@
 package io.moorage.hosting.link;
 
 import io.moorage.api.Blob;
-import io.moorage.api.format.Compatible;
 import io.moorage.api.format.TypeName;
 import io.moorage.api.scheduler.Delivery;
 import io.moorage.api.scheduler.IoDelivery;
@@ -42,6 +41,5 @@ public sealed interface ToHost {
 
     /** The result of a call that the current scheduler made. */
     @TypeName("DeliverIo")
-    @Compatible("Only sent to a host whose plugin has made an IoCall.")
     record DeliverIo(long call, IoDelivery delivery) implements ToHost {}
 }

@@ -1,6 +1,5 @@
 package io.moorage.master.taskhistory;
 
-import io.moorage.api.format.Compatible;
 import io.moorage.api.format.TypeName;
 import io.moorage.master.usage.UsageOwner;
 import io.moorage.protocol.api.HistoryApi.CapacityChange;
@@ -17,14 +16,7 @@ public sealed interface HistoryEntry {
      * @param revision grows with each change of the record
      */
     @TypeName("Task")
-    record Task(
-            UsageOwner owner,
-            TaskRun run,
-            boolean terminal,
-            long revision,
-
-            @Compatible("An older master has no quota for the archive.")
-            Optional<Long> archivedBytes)
+    record Task(UsageOwner owner, TaskRun run, boolean terminal, long revision, Optional<Long> archivedBytes)
             implements HistoryEntry {
         public Task {
             archivedBytes = archivedBytes == null ? Optional.empty() : archivedBytes;

@@ -1,0 +1,50 @@
+package io.moorage.link.previous;
+
+import io.moorage.link.Capabilities;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.stream.Stream;
+
+/** What this version sends, and how it recognizes older peers, so that a cluster can roll from release 0.5. */
+public final class PreviousRelease {
+    /** The oldest release that works beside this version. */
+    public static final String VERSION = "0.5";
+
+    /** The cluster's defaults, as 0.5 reads them. Without this value it assumes older ones, which do not separate teams. */
+    public static final String DEFAULTS = "0.5";
+
+    /** The capabilities that every master and every agent of 0.5 has. It sends nothing that needs one to a peer without it. */
+    private static final String SERVER_CAPABILITIES = """
+            archive bundles capabilities config-files devices exec executors file-updates health-checks
+            image-users mesh mesos-images models named-volumes networks port-forward protect-monitoring
+            protect-services reclaim renewed-tokens secret-updates secrets stored-images task-files task-groups
+            temporary-mounts withdrawals
+            """;
+
+    private static final String MASTER_CAPABILITIES = """
+            agent-unregister connection-counts disk-account drain-moves key-rotation membership notify
+            plugin-settings registry-position restore rules task-usage unmasked-frames
+            """;
+
+    private static final String AGENT_CAPABILITIES = """
+            addresses first-sidecars group-lifecycle image-builds metrics process-volumes signal task-mailbox
+            volume-paths
+            """;
+
+    private PreviousRelease() {}
+
+    /** Returns a master's capabilities together with those that 0.5 expects of a master. */
+    public static SortedSet<String> advertisedByMaster(Set<String> own) {
+        return union(own, SERVER_CAPABILITIES + MASTER_CAPABILITIES);
+    }
+
+    /** Returns an agent's capabilities together with those that 0.5 expects of an agent. */
+    public static SortedSet<String> advertisedByAgent(Set<String> own) {
+        return union(own, SERVER_CAPABILITIES + AGENT_CAPABILITIES);
+    }
+
+    private static SortedSet<String> union(Set<String> own, String names) {
+        return Capabilities.sorted(
+                Stream.concat(own.stream(), Stream.of(names.split("\\s+", 0))).toList());
+    }
+}
