@@ -3,7 +3,6 @@ package io.moorage.engines;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.VolumeUse;
 import io.moorage.api.scheduler.Batch;
-import io.moorage.api.scheduler.ReleaseDefaults;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerEvent;
@@ -41,7 +40,7 @@ final class EnginesScheduler extends BundledScheduler {
     EnginesScheduler(Start start, FrameworkInfo framework) {
         super("engines");
         clusters = new Clusters(correctedState(start, Clusters.TIMES));
-        controller = new Controller(clusters, framework, HomeRegion.of(start), ReleaseDefaults.of(start));
+        controller = new Controller(clusters, framework, HomeRegion.of(start));
         kind = new EngineKind(clusters, controller, new Notifier(), new ArrayList<>());
         addParticipant(kind.notifier().start(start, kind::observe));
     }

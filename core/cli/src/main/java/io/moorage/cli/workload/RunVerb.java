@@ -12,7 +12,6 @@ import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Words;
 import io.moorage.cli.workload.batch.PreparationJobs;
 import io.moorage.cli.workload.compose.ComposeRun;
-import io.moorage.cli.workload.compose.OlderRun;
 import io.moorage.cli.workload.definition.Definition;
 import io.moorage.cli.workload.definition.DefinitionDirectory;
 import io.moorage.cli.workload.definition.DefinitionFile;
@@ -117,9 +116,6 @@ public final class RunVerb extends AskingVerb {
         }
         var compose = new ComposeRun(this, file, values.orElse(Map.of()), takeOver);
         var definitions = UserFile.read(file, text -> DefinitionFile.parse(file, text, values, this::warn, compose));
-        if (compose.older().isPresent()) {
-            return runOlderCompose(compose.older().orElseThrow(), definitions);
-        }
         if (options.force()
                 && definitions.stream().allMatch(definition -> definition.kind() == Definition.Kind.BATCH)) {
             throw FailedException.usage(
@@ -221,28 +217,6 @@ public final class RunVerb extends AskingVerb {
                     "'onVolumeLoss' is ignored by masters before release 0.5, so '%s' starts empty if its volume is lost. Upgrade the masters and run the file again."
                             .formatted(definition.id()));
         }
-    }
-
-    /** A Compose file describes its services completely, so it replaces them. */
-    private ExitCode runOlderCompose(OlderRun compose, List<Definition> definitions) throws InterruptedException {
-        if (check) {
-            throw FailedException.usage(
-                    "Cannot use '--check' with '%s'.".formatted(file),
-                    "It is a Compose file with the behavior of release 0.4.",
-                    "Use --dry-run.");
-        }
-        replace = true;
-        if (dryRun) {
-            compose.preview(definitions);
-            return ExitCode.OK;
-        }
-        var results = Json.object().arrayNode();
-        for (var stage : compose.prepare(definitions, options.detach())) {
-            results.addAll(submissions(stage).apply());
-        }
-        compose.printAddresses();
-        answer(results);
-        return ExitCode.OK;
     }
 
     private Outage outage() {

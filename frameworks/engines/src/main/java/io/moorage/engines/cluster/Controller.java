@@ -4,7 +4,6 @@ import io.moorage.api.FrameworkInfo;
 import io.moorage.api.InverseOffer;
 import io.moorage.api.Offer;
 import io.moorage.api.TaskInfo;
-import io.moorage.api.scheduler.ReleaseDefaults;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.engines.model.Component;
@@ -51,9 +50,9 @@ public final class Controller implements EventDispatcher.Planner, GangLauncher {
     private final Map<String, List<String>> waiting = new HashMap<>();
     private long launchChars;
 
-    public Controller(Clusters clusters, FrameworkInfo framework, HomeRegion home, ReleaseDefaults defaults) {
+    public Controller(Clusters clusters, FrameworkInfo framework, HomeRegion home) {
         this.clusters = clusters;
-        handOvers = new HandOvers(clusters, defaults != ReleaseDefaults.V0_2);
+        handOvers = new HandOvers(clusters);
         departures = new Departures(clusters);
         regions = new ClusterRegions(clusters, home);
         spread = new HostSpread(clusters, home);

@@ -33,14 +33,12 @@ final class HandOvers {
             .thenComparing(task -> task.taskId().value());
 
     private final Clusters clusters;
-    private final boolean byDefault;
     private final Map<String, List<ElasticTasks>> reported = new HashMap<>();
 
     /** The deadlines of requests for idle workers, so that a worker that becomes idle need not wait for the next one. */
     private final Map<TaskId, Instant> wantedIfIdle = new HashMap<>();
 
-    HandOvers(Clusters clusters, boolean byDefault) {
-        this.byDefault = byDefault;
+    HandOvers(Clusters clusters) {
         this.clusters = clusters;
     }
 
@@ -149,9 +147,7 @@ final class HandOvers {
 
     /** Returns the added workers that can leave, cheapest first. Revocable ones are evicted instead. */
     private List<Instance> candidates(Cluster cluster, Component component) {
-        if (!component.handsOver()
-                || !(byDefault
-                        || cluster.definition().findValuesAsText("handOver").contains("true"))) {
+        if (!component.handsOver()) {
             return List.of();
         }
         var permanent =

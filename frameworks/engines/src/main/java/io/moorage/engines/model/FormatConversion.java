@@ -46,16 +46,6 @@ public final class FormatConversion {
             definition.put("highAvailability", false);
         }
         conversion.spec.protect().ifPresent(protect -> definition.put("protected", protect));
-        if (older.findValuesAsText("handOver").contains("true")) {
-            // Only an explicit value overrides the default of a cluster that was upgraded.
-            conversion.spec.components().values().stream()
-                    .filter(component -> component.scaling().scalable()
-                            && component.scaling().handOver())
-                    .forEach(component -> definition
-                            .withObjectProperty(ClusterReader.COMPONENTS)
-                            .withObjectProperty(component.name())
-                            .put("handOver", true));
-        }
         return new KindFormat.Described(definition, true, conversion.lost);
     }
 

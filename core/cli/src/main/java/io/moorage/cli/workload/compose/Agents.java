@@ -36,10 +36,6 @@ record Agents(List<JsonNode> all) {
                 .map(agent -> agent.path("hostname").asText());
     }
 
-    boolean includeOlderThan05() {
-        return all.stream().anyMatch(agent -> agent.path("version").asText().matches("0\\.[0-4]\\..*"));
-    }
-
     private static double freeMemory(JsonNode agent) {
         return agent.at("/resources/mem").asDouble() - agent.at("/used/mem").asDouble();
     }

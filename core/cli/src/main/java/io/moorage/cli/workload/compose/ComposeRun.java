@@ -25,7 +25,6 @@ public final class ComposeRun implements DefinitionFile.Translator {
     private final boolean takeOver;
     private final Optional<Instant> now;
     private final Set<String> warned = new HashSet<>();
-    private Optional<Project> project = Optional.empty();
 
     /** The {@code variables} override the environment. With {@code takeOver}, the file may replace services from another source. */
     public ComposeRun(AskingVerb verb, String file, Map<String, String> variables, boolean takeOver) {
@@ -42,7 +41,7 @@ public final class ComposeRun implements DefinitionFile.Translator {
         environment.putAll(variables);
     }
 
-    /** Returns the definitions of a Compose file in the format {@code moorage: 1}, or empty if the text is something else. */
+    /** Returns the definitions of a Compose file, or empty if the text is something else. */
     public static Optional<List<JsonNode>> convert(
             AskingVerb verb, String file, String text, Map<String, String> variables) {
         var source = new SourceMap();
@@ -64,18 +63,10 @@ public final class ComposeRun implements DefinitionFile.Translator {
         var local = new LocalFiles(directory, verb.surroundings().home());
         var inputs = new Project.Inputs(file, local, environment, now, new Master(verb.master()), this::warn);
         var translated = new Project(documents.getFirst(), source, inputs);
-        project = Optional.of(translated);
-        if (translated.older()) {
-            older().orElseThrow().claim(origin());
-        } else if (now.isPresent()) {
+        if (now.isPresent()) {
             claim(translated);
         }
         return Optional.of(translated.json());
-    }
-
-    /** Returns the rest of the command if the file was translated into the older syntax. */
-    public Optional<OlderRun> older() {
-        return project.filter(Project::older).map(found -> new OlderRun(verb, file, found, takeOver, this::warn));
     }
 
     /** A pipe, as in {@code <(docker compose config)}, has another path in each process, so it counts as a file of the working directory. */

@@ -1,8 +1,5 @@
 package io.moorage.cli.workload.compose;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.LongNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.moorage.workload.format.Units;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +39,6 @@ final class ContainerSettings {
             "security_opt",
             "shm_size",
             "stop_signal",
-            "tmpfs",
             "userns_mode=userns",
             "uts",
             "working_dir=workdir");
@@ -50,9 +46,6 @@ final class ContainerSettings {
     private ContainerSettings() {}
 
     static void translate(Service service) {
-        if (service.older()) {
-            image(service);
-        }
         command(service);
         resources(service);
         parameters(service);
@@ -82,28 +75,6 @@ final class ContainerSettings {
         setting.warn("is ignored, because the service runs once, as a batch job");
     }
 
-    private static void image(Service service) {
-        var build = service.get("build");
-        build.skip();
-        var image = imageName(service);
-        if (image.isEmpty()) {
-            throw build.present()
-                    ? build.invalid(
-                            "needs an 'image', because the project has the behavior of release 0.4; to build it on the cluster, add '%s' to the top of the file"
-                                    .formatted(StoredProject.OPT_IN))
-                    : service.setting().invalid("needs an 'image'");
-        } else if (build.present()) {
-            build.warn(
-                    "is ignored, and agents pull '%s'; publish each build under a new tag with 'docker compose build --push'"
-                            .formatted(image.get()));
-        }
-        service.json().putObject("container").put("type", "DOCKER");
-        service.docker().put("image", image.get());
-        if (alwaysPulls(service)) {
-            service.docker().put("forcePullImage", true);
-        }
-    }
-
     static Optional<String> imageName(Service service) {
         return service.get("image").optional().filter(name -> !name.isBlank());
     }
@@ -123,24 +94,15 @@ final class ContainerSettings {
         var words = new ArrayList<>(ShellWords.of(entrypoint));
         words.removeIf(word -> word.isEmpty() && entrypoint.list().size() == 1);
         words.addAll(ShellWords.of(command));
-        boolean shell = service.job() && service.older();
-        if (words.isEmpty() && (entrypoint.present() || shell)) {
+        if (words.isEmpty() && entrypoint.present()) {
             throw service.setting().invalid("needs a 'command', because it runs without the image's entrypoint");
-        } else if (shell) {
-            if (!entrypoint.present()) {
-                command.warn(
-                        "runs once, as a batch job, without the image's entrypoint; repeat that in 'entrypoint' if the command needs it");
-            }
-            service.json().put("command", "exec " + ShellWords.join(words));
-            return;
         } else if (entrypoint.present()) {
             service.parameter("entrypoint", words.removeFirst());
         } else if (command.present() && words.isEmpty()) {
             command.warn("is empty, so the image's command runs; to run only the entrypoint, name it in 'entrypoint'");
         }
-        var field = service.older() ? "args" : "command";
-        words.forEach(word -> service.json().withArrayProperty(field).add(word));
-        service.trace(field, command);
+        words.forEach(word -> service.json().withArrayProperty("command").add(word));
+        service.trace("command", command);
     }
 
     /** As in Compose, a container has no limit unless the file sets one. */
@@ -160,7 +122,7 @@ final class ContainerSettings {
                 .put("cpus", either(reserved.get("cpus").number(), cpusMax).orElse(CPUS));
         if (service.job()) {
             long mib = memMax.orElse(Math.max(JOB_MEM_MIB, mem.orElse(0L)));
-            json.set("mem", size(service, mib));
+            json.put("mem", size(mib));
             if (memMax.isEmpty()) {
                 service.setting()
                         .warn(
@@ -168,12 +130,10 @@ final class ContainerSettings {
                                         .formatted(mib));
             }
         } else {
-            json.set("mem", size(service, either(mem, memMax).orElse(MEM_MIB)));
-            var max = json.putObject(service.older() ? "resourceLimits" : "limits")
-                    .put("cpus", "unlimited")
-                    .put("mem", "unlimited");
+            json.put("mem", size(either(mem, memMax).orElse(MEM_MIB)));
+            var max = json.putObject("limits").put("cpus", "unlimited").put("mem", "unlimited");
             cpusMax.ifPresent(cpus -> max.put("cpus", cpus));
-            memMax.ifPresent(mib -> max.set("mem", size(service, mib)));
+            memMax.ifPresent(mib -> max.put("mem", size(mib)));
         }
         limits.get("pids").optional().ifPresent(pids -> service.parameter("pids-limit", pids));
         for (var device : reserved.get("devices").list()) {
@@ -185,8 +145,8 @@ final class ContainerSettings {
         service.get("gpus").list().forEach(device -> addGpus(service, device));
     }
 
-    private static JsonNode size(Service service, long mib) {
-        return service.older() ? LongNode.valueOf(mib) : TextNode.valueOf(Units.size((double) mib));
+    private static String size(long mib) {
+        return Units.size((double) mib);
     }
 
     private static void addGpus(Service service, Setting device) {
@@ -216,10 +176,7 @@ final class ContainerSettings {
                 throw setting.invalid(
                         "cannot refer to another service, which can run on another agent; use a pod (docs/workloads/services.md)");
             }
-            if (service.older() || !entry.equals("tmpfs")) {
-                setting.texts()
-                        .forEach(value -> service.parameter(names.getLast().replace('_', '-'), value));
-            }
+            setting.texts().forEach(value -> service.parameter(names.getLast().replace('_', '-'), value));
         }
         Stream.of("init", "oom_kill_disable", "read_only")
                 .filter(key -> service.get(key).flag(false))
@@ -279,10 +236,8 @@ final class ContainerSettings {
             json.put("instances", replicas.orElse(1));
         }
         Lifecycle.translate(service);
-        if (!service.older()) {
-            // Many images take PORT as the port to listen on, and have their own default.
-            service.label("MOORAGE_ADDRESS_VARIABLES", "false");
-        }
+        // Many images take PORT as the port to listen on, and have their own default.
+        service.label("MOORAGE_ADDRESS_VARIABLES", "false");
         if (service.get("tty").flag(false)) {
             service.get("tty").warn("is ignored; use 'moor exec -it'");
         }

@@ -27,32 +27,11 @@ final class Dependencies {
 
     private final Map<String, Service> services;
     private final List<Need> needs = new ArrayList<>();
-    private final Map<String, Integer> stages = new HashMap<>();
+    private final Set<String> visited = new HashSet<>();
 
     Dependencies(Map<String, Service> services) {
         this.services = services;
         services.values().forEach(service -> visit(service, new ArrayList<>()));
-    }
-
-    /** Returns the step in which a service of the older syntax is submitted. The master orders services, but not jobs. */
-    int stage(Service service) {
-        return stages.getOrDefault(service.name(), 0);
-    }
-
-    void writeOlderSyntax() {
-        for (var need : needs) {
-            if (!need.service().job() && !need.other().job()) {
-                need.service()
-                        .json()
-                        .withArrayProperty("dependencies")
-                        .add(need.other().id());
-            }
-            if (!need.healthy() && need.other().json().has("healthChecks")) {
-                need.from()
-                        .warn("waits until '%s' is healthy, and not only started"
-                                .formatted(need.other().name()));
-            }
-        }
     }
 
     /** Writes {@code after}, and returns the services that have a definition, each behind those that it waits for. */
@@ -102,28 +81,23 @@ final class Dependencies {
             throw service.get("depends_on")
                     .invalid("forms the cycle %s -> %s; remove one dependency"
                             .formatted(String.join(" -> ", path), service.name()));
-        } else if (stages.containsKey(service.name())) {
+        } else if (visited.contains(service.name())) {
             return;
         }
         path.add(service.name());
         var wanted = new LinkedHashMap<>(service.get("depends_on").entries());
         Stream.of("links", "volumes_from")
-                .filter(key -> key.equals("links") || !service.older())
                 .flatMap(key -> service.get(key).list().stream())
                 .forEach(link -> wanted.putIfAbsent(link.text().split(":", 2)[0], link.option("")));
-        int stage = 0;
         for (var entry : wanted.entrySet()) {
             var other = find(entry.getKey(), entry.getValue());
             if (other.isPresent()) {
                 visit(other.get(), path);
-                stage = Math.max(
-                        stage,
-                        stage(other.get()) + (service.job() || other.get().job() ? 1 : 0));
                 needs.add(new Need(service, other.get(), entry.getValue()));
             }
         }
         path.removeLast();
-        stages.put(service.name(), stage);
+        visited.add(service.name());
     }
 
     private Optional<Service> find(String key, Setting need) {

@@ -26,7 +26,7 @@ record FileMount(Setting from, Setting declared, String key, String target, bool
     }
 
     /** Returns the name of the stored secret, if the declaration is external. Warns of a secret that is not. */
-    Optional<String> storedSecret() {
+    private Optional<String> storedSecret() {
         var name = Mount.givenName(declared).orElse(key);
         if (!Mount.isExternal(declared) && secret) {
             declared.warn(
@@ -36,13 +36,13 @@ record FileMount(Setting from, Setting declared, String key, String target, bool
         return Optional.of(name).filter(any -> Mount.isExternal(declared));
     }
 
-    Optional<Path> file() {
+    private Optional<Path> file() {
         var file = declared.get("file");
         return file.optional().map(file::localPath);
     }
 
     /** Returns the content of a declaration without a file. */
-    String text() {
+    private String text() {
         var variable = declared.get("environment");
         return variable.present()
                 ? variable.variable(variable.text())
@@ -51,7 +51,7 @@ record FileMount(Setting from, Setting declared, String key, String target, bool
                 : declared.get("content").text();
     }
 
-    /** Adds the file to a definition in the format {@code moorage: 1}. It replaces an earlier one at its path. */
+    /** Adds the file to a definition. It replaces an earlier one at its path. */
     void addTo(Service service, LocalFiles project) {
         var json = service.json();
         var path = Mount.clean(target);

@@ -18,9 +18,7 @@ final class HealthChecks {
     static void translate(Service service) {
         var check = service.get("healthcheck");
         var test = check.get("test");
-        if (!service.older()) {
-            service.json().put("health", "none");
-        }
+        service.json().put("health", "none");
         var words = test.json().isArray()
                 ? test.texts()
                 : test.optional().map(line -> List.of("CMD-SHELL", line)).orElse(List.of());
@@ -32,25 +30,18 @@ final class HealthChecks {
             add(service, words.getFirst().equals("CMD") ? ShellWords.join(rest) : String.join(" ", rest));
         } else if (!words.isEmpty()) {
             throw test.invalid("must be NONE, or CMD or CMD-SHELL followed by a command");
-        } else if (check.present() && !service.older()) {
-            add(service, DockerVariables.IMAGE_HEALTHCHECK);
         } else if (check.present()) {
-            check.warn("is ignored, because it has no 'test' and the image's HEALTHCHECK is not used; add the test");
-            check.skip();
+            add(service, DockerVariables.IMAGE_HEALTHCHECK);
         }
     }
 
     /** Returns whether a service has a check to wait for. In Compose, only such a wait depends on the image's HEALTHCHECK. */
     static boolean require(Service service) {
-        var field = service.older() ? "healthChecks" : "health";
-        boolean own = service.get(Project.EXTENSION).json().has(field);
-        if (!service.older()
-                && !service.job()
-                && !own
-                && !service.get("healthcheck").present()) {
+        boolean own = service.get(Project.EXTENSION).json().has("health");
+        if (!service.job() && !own && !service.get("healthcheck").present()) {
             add(service, DockerVariables.IMAGE_HEALTHCHECK);
         }
-        return own || service.json().path(field).isContainerNode();
+        return own || service.json().path("health").isContainerNode();
     }
 
     private static void add(Service service, String command) {
@@ -58,22 +49,12 @@ final class HealthChecks {
         long interval = positive(
                 check.get("interval"),
                 command.equals(DockerVariables.IMAGE_HEALTHCHECK) ? IMAGE_INTERVAL_SECONDS : INTERVAL_SECONDS);
-        int retries = check.get("retries").count().filter(count -> count > 0).orElse(3);
+        // Both are validated, but the check has no use for them.
+        var unusedRetries = check.get("retries").count();
+        var unusedStartInterval = check.get("start_interval").seconds();
         long grace =
                 Math.max(GRACE_SECONDS_MIN, check.get("start_period").seconds().orElse(0L));
-        long delay = Math.min(interval, check.get("start_interval").seconds().orElse(5L));
         long timeout = positive(check.get("timeout"), 30);
-        if (service.older()) {
-            var json = service.json().putArray("healthChecks").addObject().put("protocol", "COMMAND");
-            json.putObject("command").put("value", command);
-            json.put("delaySeconds", delay)
-                    .put("intervalSeconds", interval)
-                    .put("timeoutSeconds", timeout)
-                    .put("gracePeriodSeconds", grace)
-                    .put("maxConsecutiveFailures", retries);
-            service.trace("healthChecks", check);
-            return;
-        }
         // As in Compose, an unhealthy container keeps running.
         service.json()
                 .putObject("health")

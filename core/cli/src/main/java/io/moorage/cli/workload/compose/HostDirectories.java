@@ -23,16 +23,12 @@ final class HostDirectories {
 
     private final List<Use> uses = new ArrayList<>();
 
-    /** Completes the entry of a definition in the format {@code moorage: 1}. */
+    /** Completes the entry in a definition's {@code volumes}. */
     void mount(Service service, Mount mount, String path, ObjectNode json) {
         json.put("host", path);
         if (mount.createsSource() && !path.matches(NO_DATA)) {
             service.addPath(DockerVariables.CREATE_DIRECTORIES, Mount.clean(mount.target()));
         }
-        add(service, mount, path);
-    }
-
-    void add(Service service, Mount mount, String path) {
         mount.from().warn("mounts '%s' of the agent; to send a local file, use a relative path".formatted(path));
         var clean = Mount.clean(path);
         uses.add(new Use(service, mount.from(), clean, !mount.readOnly() && !clean.matches(NO_DATA)));
@@ -81,9 +77,7 @@ final class HostDirectories {
     /** Warns of the services that can still start without their data. */
     void warnOfMoves() {
         for (var use : usesOfData()) {
-            var service = use.service();
-            boolean resident = service.all("/container/volumes").stream().anyMatch(volume -> volume.has("persistent"));
-            if (!isPlaced(service) && !(resident && isOnlyUser(use))) {
+            if (!isPlaced(use.service())) {
                 use.from()
                         .warn(
                                 "leaves its data behind if the service starts on another agent; unless all agents share the directory, add "
@@ -110,12 +104,6 @@ final class HostDirectories {
                 .filter(use -> !isGlobal(use.service())
                         && uses.stream().anyMatch(writer -> writer.writesData() && writer.overlaps(use)))
                 .toList();
-    }
-
-    private boolean isOnlyUser(Use use) {
-        return uses.stream()
-                .filter(use::overlaps)
-                .allMatch(other -> other.service().name().equals(use.service().name()));
     }
 
     private static boolean isGlobal(Service service) {

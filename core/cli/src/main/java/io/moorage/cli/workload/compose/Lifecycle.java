@@ -10,34 +10,19 @@ final class Lifecycle {
     private Lifecycle() {}
 
     static void translate(Service service) {
-        var grace = service.get("stop_grace_period").seconds();
-        if (!service.older() || service.get("stop_signal").present()) {
-            service.correct("/env/" + DockerVariables.USE_STOP_SIGNAL, "true");
-        }
-        if (!service.older()) {
-            service.json().put("stopTimeout", grace.orElse(STOP_GRACE_SECONDS) + "s");
-            restart(service);
-            update(service);
-            return;
-        }
-        grace.ifPresent(seconds -> service.json().put("taskKillGracePeriodSeconds", seconds));
-        if (!service.get("restart").optional().orElse("always").matches("always|unless-stopped")) {
-            service.get("restart")
-                    .warn("is ignored, because a service always restarts; run one-time work with 'moor batch run'");
-        }
+        service.json().withObjectProperty("env").put(DockerVariables.USE_STOP_SIGNAL, "true");
+        service.json()
+                .put("stopTimeout", service.get("stop_grace_period").seconds().orElse(STOP_GRACE_SECONDS) + "s");
+        restart(service);
+        update(service);
     }
 
     /** Stops old containers before new ones start, while a percentage of them keeps running. */
     static void stopFirst(Service service, int keepPercent) {
-        if (service.older()) {
-            service.correct("/upgradeStrategy/minimumHealthCapacity", keepPercent / 100.0);
-            service.correct("/upgradeStrategy/maximumOverCapacity", 0);
-        } else {
-            service.json()
-                    .withObjectProperty("update")
-                    .put("keep", keepPercent + "%")
-                    .put("surge", "0%");
-        }
+        service.json()
+                .withObjectProperty("update")
+                .put("keep", keepPercent + "%")
+                .put("surge", "0%");
     }
 
     private static void restart(Service service) {

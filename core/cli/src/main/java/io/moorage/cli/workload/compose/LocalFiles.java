@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -99,7 +98,7 @@ record LocalFiles(Path directory, Path home) {
     }
 
     /** Returns the exact content of a file, unless it is binary or too large for a definition. */
-    static Optional<String> text(Setting from, Path file) {
+    private static Optional<String> text(Setting from, Path file) {
         try {
             return Files.size(file) > 4L * ConfigFile.LENGTH_MAX || !Files.isRegularFile(file)
                     ? Optional.empty()
@@ -108,30 +107,6 @@ record LocalFiles(Path directory, Path home) {
             return Optional.empty();
         } catch (IOException e) {
             throw unreadable(from, file);
-        }
-    }
-
-    /**
-     * Returns the files below a directory by their relative paths, if there are only a few and all are text. Like an upload, it obeys
-     * the ignore files. A file that only keeps the directory in git does not count.
-     */
-    static Optional<Map<String, String>> texts(Setting from, Path directory) {
-        try {
-            var root = directory.toRealPath();
-            var names = LocalBundle.files(root).stream()
-                    .filter(name -> !PLACEHOLDERS.contains(name))
-                    .toList();
-            if (names.size() > ConfigFile.FILES_MAX) {
-                return Optional.empty();
-            }
-            var texts = new TreeMap<String, String>();
-            names.stream()
-                    .filter(name -> !Files.isSymbolicLink(root.resolve(name)))
-                    .forEach(name -> text(from, root.resolve(name)).ifPresent(text -> texts.put(name, text)));
-            warnOfOmitted(from, root, names, List.of());
-            return texts.size() == names.size() ? Optional.of(texts) : Optional.empty();
-        } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
-            throw unreadable(from, directory);
         }
     }
 

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Connects the services of a project in the format {@code moorage: 1}: their networks, ports, routes and short names. */
+/** Connects the services of a project: their networks, ports, routes and short names. */
 final class Networking {
     /** Lists NETWORK/NAME for the networks that other projects can join by name. */
     static final String NAMES_LABEL = "MOORAGE_COMPOSE_NAMES";
@@ -57,10 +57,6 @@ final class Networking {
         }
         var external = externalNames();
         services.forEach(service -> giveNames(service, external));
-        if (services.stream().anyMatch(service -> service.json().path("env").has(ServiceHostName.HIDDEN_VARIABLE))
-                && cluster.agents().includeOlderThan05()) {
-            networks.warn("do not separate services on agents before release 0.5; upgrade them");
-        }
     }
 
     /** Returns the group in which a service may reach only the services on its networks, unless that changes nothing. */

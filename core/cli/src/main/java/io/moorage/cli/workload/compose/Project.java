@@ -9,9 +9,7 @@ import io.moorage.codec.text.SourceMap;
 import io.moorage.workload.format.FieldTable;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -65,8 +63,7 @@ final class Project {
     /**
      * What a translation depends on besides the file.
      *
-     * @param now makes the IDs of batch jobs unique, because Compose runs such a service every time. It is absent for a conversion,
-     *     which is always in the format {@code moorage: 1}.
+     * @param now makes the IDs of batch jobs unique, because Compose runs such a service every time. It is absent for a conversion.
      */
     record Inputs(
             String file,
@@ -84,10 +81,6 @@ final class Project {
     private final Setting root;
     private final String name;
     private final StoredProject stored;
-    private final boolean older;
-    private final boolean namedByDirectory;
-    private final OlderMounts olderMounts;
-    private final Dependencies dependencies;
     private final List<Service> definitions;
     private Optional<Agents> agents = Optional.empty();
 
@@ -105,35 +98,20 @@ final class Project {
         var overrides = ComposeFiles.overrides(
                 inputs.local().directory().resolve(Path.of(inputs.file()).getFileName()),
                 main.variable("COMPOSE_FILE"));
-        var first = readName(main, named);
-        var found = inputs.cluster().project("/" + Service.label(first));
-        older = inputs.now().isPresent()
-                && found.needsOlderSyntax(
-                        main.get(EXTENSION).option("defaults"),
-                        main.get("services").entries().keySet());
+        var unused = readName(main, named); // The other files may use the name as a variable.
         overrides.forEach(file -> inputs.warnings()
-                .accept((older
-                                ? "'%s' is not read, because the project has the behavior of release 0.4."
-                                : "'%s' overrides the file. To leave it out, set COMPOSE_FILE to the file's name.")
+                .accept("'%s' overrides the file. To leave it out, set COMPOSE_FILE to the file's name."
                         .formatted(file)));
-        root = new Setting(origin, new ComposeFiles(origin).read(document, older ? List.of() : overrides), "", 1);
+        root = new Setting(origin, new ComposeFiles(origin).read(document, overrides), "", 1);
         name = readName(root, named);
-        namedByDirectory = !named && !root.get("name").present();
-        stored = name.equals(first) ? found : inputs.cluster().project(group());
+        stored = inputs.cluster().project(group());
         selectServices();
-        olderMounts = new OlderMounts(root, hosts);
         for (var service : services.values()) {
-            if (!older) {
-                Builds.translate(root, service, services.values());
-            }
+            Builds.translate(root, service, services.values());
             ContainerSettings.translate(service);
             environment(service);
-            if (older) {
-                olderMounts.translate(service);
-            }
         }
-        dependencies = new Dependencies(services);
-        definitions = older ? translateOlderSyntax() : translateFormat();
+        definitions = connectServices();
         reportUnused();
     }
 
@@ -166,26 +144,12 @@ final class Project {
         return stored;
     }
 
-    /** Returns whether the definitions are in the older syntax, and behave as in release 0.4. */
-    boolean older() {
-        return older;
-    }
-
-    boolean choosesDefaults() {
-        return root.get(EXTENSION).option("defaults").present();
-    }
-
-    /** Returns whether the name is only that of the file's directory. */
-    boolean namedByDirectory() {
-        return namedByDirectory;
-    }
-
     /** Returns the ID of the group that has the services. */
-    String group() {
+    private String group() {
         return "/" + Service.label(name);
     }
 
-    /** Returns the services that have a definition. In the format {@code moorage: 1}, each follows those that it waits for. */
+    /** Returns the services that have a definition. Each follows those that it waits for. */
     List<Service> services() {
         return definitions;
     }
@@ -196,25 +160,8 @@ final class Project {
                 .addAll(definitions.stream().map(Service::json).toList());
     }
 
-    OlderMounts olderMounts() {
-        return olderMounts;
-    }
-
-    int stage(Service service) {
-        return dependencies.stage(service);
-    }
-
-    private List<Service> translateOlderSyntax() {
-        var all = List.copyOf(services.values());
-        hosts.stopWritersFirst();
-        hosts.warnOfMoves();
-        OlderNetworking.translate(root.get("networks"), all);
-        dependencies.writeOlderSyntax();
-        all.forEach(Project::addExtension);
-        return all;
-    }
-
-    private List<Service> translateFormat() {
+    private List<Service> connectServices() {
+        var dependencies = new Dependencies(services);
         var all = List.copyOf(services.values());
         new Volumes(root, name.toLowerCase(Locale.ROOT).replaceAll("^[_-]+|[^\\w-]", ""), services, hosts).translate();
         all.forEach(service -> FileMount.all(root, service).forEach(file -> file.addTo(service, inputs.local())));
@@ -296,16 +243,15 @@ final class Project {
                 ? Service.label(name) + "-" + Service.label(key)
                         + inputs.now().map(now -> "-" + now.getEpochSecond()).orElse("")
                 : group() + "/" + Service.label(key);
-        var json =
-                older ? Json.object() : Json.object().put(FieldTable.MARKER, 1).put("kind", job ? "job" : "service");
-        json.put("id", id);
-        if (job && older) {
-            json.put("array", 1).put("forgetAfterSeconds", Duration.ofDays(1).toSeconds());
-        } else if (job && inputs.now().isPresent()) {
+        var json = Json.object()
+                .put(FieldTable.MARKER, 1)
+                .put("kind", job ? "job" : "service")
+                .put("id", id);
+        if (job && inputs.now().isPresent()) {
             json.put("forgetAfter", "1d");
         }
-        var old = job ? MissingNode.getInstance() : older ? stored.app(id) : stored.definition(id);
-        var service = new Service(key, setting, job, older, old, json, json.arrayNode(), new ArrayList<>());
+        var old = job ? MissingNode.getInstance() : stored.definition(id);
+        var service = new Service(key, setting, job, old, json, json.arrayNode());
         service.trace("id", setting);
         return service;
     }
@@ -339,7 +285,7 @@ final class Project {
         extension
                 .get("id")
                 .matching("(?!)", "absent, because the ID follows from the names of the project and the service");
-        if (!service.older() && extension.json().has("scale")) {
+        if (extension.json().has("scale")) {
             service.json().remove("instances");
         }
         merge(service.json(), extension.tree(), service.setting().origin().source());
@@ -353,9 +299,10 @@ final class Project {
                         .filter(Setting::untouched)
                         .forEach(Setting::skip));
         var extension = root.get(EXTENSION);
+        extension.option("defaults").matching("0\\.5", "absent, because all projects have the same behavior");
         extension.skip();
         if (extension.json().propertyStream().anyMatch(key -> !key.getKey().equals("defaults"))) {
-            extension.warn("takes only 'defaults' at the top level, and its other keys are ignored");
+            extension.warn("is ignored at the top level; move its keys to a service or volume");
         }
         UnusedKeys.report(root);
     }

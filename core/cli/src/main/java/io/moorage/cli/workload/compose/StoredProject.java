@@ -2,11 +2,10 @@ package io.moorage.cli.workload.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.moorage.api.scheduler.ClusterDefaults;
+import io.moorage.api.OwnVolumes;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
-import io.moorage.cli.client.MasterDefaults;
 import io.moorage.cli.workload.kind.KindClient;
 import io.moorage.workload.json.Cursor;
 import java.nio.charset.StandardCharsets;
@@ -14,30 +13,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /**
- * What a cluster already has of a project. It decides the project's syntax, and whether a file may replace its services.
+ * What a cluster already has of a project. It decides whether a file may replace the project's services.
  *
  * @param apps the apps in the project's group in Marathon's syntax, by ID
  * @param definitions returns a service that is stored in the format {@code moorage: 1}, or else a missing node
- * @param supportsFormat whether the master is of release 0.5 or later
  */
-record StoredProject(
-        String group,
-        Map<String, JsonNode> apps,
-        Function<String, JsonNode> definitions,
-        ClusterDefaults defaults,
-        boolean supportsFormat) {
+record StoredProject(Map<String, JsonNode> apps, Function<String, JsonNode> definitions) {
+    /** Has the source of a project that is stored as Marathon apps. */
     static final String SOURCE_LABEL = "MOORAGE_COMPOSE_SOURCE";
-    static final String OPT_IN = "x-moorage: {defaults: 0.5}";
-    static final String TAKE_OVER =
-            "For another project, set another 'name' at the top of the file. For the same project, retry with --take-over.";
 
     /** Keeps 'moor run DIR --prune' in the same directory from removing the project. */
     private static final String SOURCE_PREFIX = "compose:";
@@ -47,13 +37,11 @@ record StoredProject(
         apps(master, "?embed=apps.tasks&id=" + MasterClient.query(group + "/")).stream()
                 .filter(app -> app.path("id").asText().startsWith(group + "/"))
                 .forEach(app -> apps.put(app.path("id").asText(), app));
-        boolean supportsFormat = MasterDefaults.hasRelease05(master);
-        var kind =
-                Optional.of(master).filter(any -> supportsFormat).map(any -> KindClient.forFormat(master, "service"));
+        var kind = KindClient.forFormat(master, "service");
         var known = new HashMap<String, JsonNode>();
         Function<String, JsonNode> definitions = id -> known.computeIfAbsent(
                 id,
-                any -> kind.map(client -> client.view(id, "definition"))
+                any -> Optional.of(kind.view(id, "definition"))
                         .filter(answer -> !answer.notFound())
                         .map(answer -> answer.orFail(
                                         "Cannot read '%s'.".formatted(id), "Fix the error above and retry.")
@@ -61,7 +49,7 @@ record StoredProject(
                         .filter(view -> !view.path("converted").asBoolean())
                         .map(view -> view.path("complete"))
                         .orElse(MissingNode.getInstance()));
-        return new StoredProject(group, apps, definitions, MasterDefaults.read(master), supportsFormat);
+        return new StoredProject(apps, definitions);
     }
 
     static List<JsonNode> apps(MasterClient master, String query) {
@@ -79,31 +67,12 @@ record StoredProject(
                 : SOURCE_PREFIX + UUID.nameUUIDFromBytes(origin.getBytes(StandardCharsets.UTF_8));
     }
 
-    JsonNode app(String id) {
+    private JsonNode app(String id) {
         return apps.getOrDefault(id, MissingNode.getInstance());
     }
 
     JsonNode definition(String id) {
         return definitions.apply(id);
-    }
-
-    /** The file's choice comes first. Otherwise a stored project keeps its syntax, and a new one follows the cluster's defaults. */
-    boolean needsOlderSyntax(Setting chosen, Set<String> services) {
-        var release = chosen.matching("0\\.[45]", "0.4 or 0.5");
-        if (release.isPresent()) {
-            if (release.get().equals("0.5") && !supportsFormat) {
-                throw chosen.invalid("needs masters of release 0.5; upgrade them, or remove the key");
-            }
-            return release.get().equals("0.4");
-        }
-        var ids =
-                services.stream().map(name -> group + "/" + Service.label(name)).toList();
-        if (ids.stream().anyMatch(id -> isFromCompose(app(id)) && definition(id).isMissingNode())) {
-            return ids.stream().allMatch(id -> definition(id).isMissingNode());
-        }
-        return !defaults.atLeast(5)
-                && Stream.concat(ids.stream(), apps.keySet().stream())
-                        .allMatch(id -> definition(id).isMissingNode());
     }
 
     /** Returns the agent to which a service is bound, or on which it runs. */
@@ -116,12 +85,12 @@ record StoredProject(
                         .findFirst());
     }
 
-    /** Every translation into the older syntax has these fields, and few other definitions do. */
-    static boolean isFromCompose(JsonNode app) {
+    /** Every Compose service that is stored as a Marathon app has these fields, and few other apps do. */
+    private static boolean isFromCompose(JsonNode app) {
         return app.at("/resourceLimits").size() == 2 && app.path("container").has("docker");
     }
 
-    /** Rejects a definition in the format {@code moorage: 1} that would replace another project's service, or leave data behind. */
+    /** Rejects a definition that would replace another project's service, or leave data behind. */
     void checkReplacement(Service service, String source, boolean takeOver) {
         var stored = service.stored();
         var app = app(service.id());
@@ -141,12 +110,23 @@ record StoredProject(
                                             old.substring(SOURCE_PREFIX.length()),
                                             source.substring(SOURCE_PREFIX.length()))
                             : "It does not come from a Compose file.",
-                    TAKE_OVER);
+                    "For another project, set another 'name' at the top of the file. For the same project, retry with --take-over.");
         } else if (app.has("residency")) {
             throw FailedException.refused(
                     what,
                     "It has persistent volumes, whose data the file's named volumes would lack.",
-                    "Run 'moor volume adopt %s', and then this command with --take-over.".formatted(service.id()));
+                    adoptionSteps(service.id(), app));
+        } else if (stored.isMissingNode() && isFromCompose(app) && !takeOver) {
+            service.json().path("volumes").forEachEntry((path, volume) -> {
+                if (volume.has("name")) {
+                    throw FailedException.refused(
+                            what,
+                            "What it has written to '%s' is only in its container, and the volume '%s' would lack that."
+                                    .formatted(path, firstVolume(volume)),
+                            "To save the data, run 'moor exec %s -- tar -cC %s . > data.tar'. Then retry with --take-over."
+                                    .formatted(service.id(), path));
+                }
+            });
         } else if (!stored.path("source").asText().startsWith(SOURCE_PREFIX)) {
             stored.path("volumes").forEachEntry((path, volume) -> {
                 var name = firstVolume(volume);
@@ -164,6 +144,18 @@ record StoredProject(
         }
     }
 
+    private static String adoptionSteps(String id, JsonNode app) {
+        var mounts = app.at("/container/volumes")
+                .valueStream()
+                .filter(volume -> volume.has("persistent"))
+                .map(volume -> volume.path("containerPath").asText())
+                .map(path -> "the volume at '%s' as {name: %s-0, external: true}"
+                        .formatted(path, new OwnVolumes(id).name(path)))
+                .collect(Collectors.joining(", and "));
+        return "Run 'moor volume adopt %s', which restarts it with its data. In the file's top-level 'volumes', declare %s. Then retry with --take-over."
+                .formatted(id, mounts);
+    }
+
     private static String firstVolume(JsonNode volume) {
         return volume.path("name").asText() + (volume.path("perInstance").asBoolean() ? "-0" : "");
     }
@@ -174,45 +166,5 @@ record StoredProject(
                 .forEach(id -> warnings.accept(
                         "'%1$s' is not among the file's services and keeps running. Remove it with 'moor rm %1$s'."
                                 .formatted(id)));
-    }
-
-    /** Rejects an update that would give a volume the data of another. A local directory may become a named volume. */
-    static void checkVolumes(Service service) {
-        for (var volume : service.all("/container/volumes")) {
-            var target = volume.path("containerPath").asText();
-            var name = volume.at("/persistent/name").asText();
-            var old = Service.persistent(service.stored(), target).path("name").asText(name);
-            if (!name.isEmpty() && !old.equals(name) && !(isDirectory(old) && !isDirectory(name))) {
-                throw FailedException.refused(
-                        "Cannot replace '%s'.".formatted(service.id()),
-                        "Its volume at '%s' has the data of '%s', but the file mounts '%s' there."
-                                .formatted(target, old, name),
-                        "For another project, set 'name' at the top of the file. To keep the data, give the volume 'name: %s'. To start empty, run 'moor rm %s' first."
-                                .formatted(old, service.id()));
-            }
-        }
-    }
-
-    private static boolean isDirectory(String volumeName) {
-        return volumeName.matches("(?s)[.~].*");
-    }
-
-    /**
-     * Rejects the replacement of a service from another source. Release 0.4 allowed that, so it is rejected only
-     * where a name that nobody chose puts data at risk.
-     */
-    static void checkSource(Service service, String source, boolean namedByDirectory, Consumer<String> warnings) {
-        var stored = service.stored();
-        var old = stored.path("labels").path(SOURCE_LABEL).asText(isFromCompose(stored) ? source : "");
-        if (stored.isMissingNode() || old.equals(source)) {
-            return;
-        }
-        var cause = old.isEmpty()
-                ? "It does not come from a Compose file."
-                : "It comes from '%s', but this file is in '%s'.".formatted(old, source);
-        if (namedByDirectory && stored.has("residency")) {
-            throw FailedException.refused("Cannot replace '%s'.".formatted(service.id()), cause, TAKE_OVER);
-        }
-        warnings.accept("This file replaces '%s'. %s".formatted(service.id(), cause));
     }
 }

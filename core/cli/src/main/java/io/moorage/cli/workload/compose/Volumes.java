@@ -19,7 +19,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Translates the {@code volumes}, {@code volumes_from} and {@code tmpfs} of a project into the format {@code moorage: 1}. */
+/** Translates the {@code volumes}, {@code volumes_from} and {@code tmpfs} of a project. */
 final class Volumes {
     private static final long SIZE_MIB = 1024;
 

@@ -18,7 +18,7 @@ class ComposeFilesTest {
 
     @BeforeEach
     void create(@TempDir Path directory) throws IOException {
-        translation = new Translation(directory, 5)
+        translation = new Translation(directory)
                 .write("a/f", "")
                 .write("b/f", "")
                 .write("a/env", "A=a")
@@ -112,11 +112,9 @@ class ComposeFilesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"5, '', override", "5, compose.yaml, base", "5, compose.yaml:production.yaml, production", "4, '', base"
-    })
-    void shouldChooseTheOverrides(int release, String composeFile, String user, @TempDir Path directory)
-            throws IOException {
-        var chosen = new Translation(directory, release)
+    @CsvSource({"'', override", "compose.yaml, base", "compose.yaml:production.yaml, production"})
+    void shouldChooseTheOverrides(String composeFile, String user, @TempDir Path directory) throws IOException {
+        var chosen = new Translation(directory)
                 .write("compose.override.yaml", "services: {web: {user: override}}")
                 .write("production.yaml", "services: {web: {user: production}}");
         chosen.environment.put("COMPOSE_FILE", composeFile);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.VolumeMount;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
@@ -18,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The translation of new projects into the format {@code moorage: 1}. A dash stands for an absent field. */
+/** The definitions that a project gets. A dash stands for an absent field. */
 class FormatTranslationTest {
     private static final String VOLUMES = """
             volumes:
@@ -36,7 +35,7 @@ class FormatTranslationTest {
 
     @BeforeEach
     void createFiles(@TempDir Path directory) throws IOException {
-        translation = new Translation(directory, 5).write("app/main.py", "").write("kept/db/.gitkeep", "");
+        translation = new Translation(directory).write("app/main.py", "").write("kept/db/.gitkeep", "");
     }
 
     @ParameterizedTest
@@ -222,11 +221,6 @@ class FormatTranslationTest {
                 .containsExactly("-", "/p/", "/", "/p/", "-");
         assertThat(Stream.of("web", "side").map(name -> translation.field("web", "/containers/" + name + hidden)))
                 .containsOnly("/p/");
-        assertThat(translation.warnings).noneMatch(warning -> warning.contains("separate"));
-
-        translation.agentVersion = "0.4.0";
-        translation.services(file);
-        assertThat(translation.warnings).anyMatch(warning -> warning.contains("do not separate services on agents"));
     }
 
     @Test
@@ -275,38 +269,16 @@ class FormatTranslationTest {
 
     @Test
     void shouldKeepTheUsersOfAHostDirectoryWithTheServiceThatHasItsData() {
-        translation.store(new Translation(Path.of("/p"), 4).web("volumes: ['/srv/a:/d']"));
-        ((ObjectNode) translation.stored.get("/p/web"))
+        translation
+                .storeApp("{'containerPath': '/d', 'hostPath': '/srv/a'}")
                 .putArray("tasks")
                 .addObject()
                 .put("host", "full");
 
-        translation.web(
-                "volumes: ['/srv/a:/d']", "  reader: {image: r, volumes: ['/srv/a/b:/d:ro']}\n" + StoredProject.OPT_IN);
+        translation.web("volumes: ['/srv/a:/d']", "  reader: {image: r, volumes: ['/srv/a/b:/d:ro']}");
 
         assertThat(Stream.of("web", "reader").map(name -> translation.field(name, "/constraints")))
                 .containsOnly("[[hostname,IS,full]]");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"4, 5, '', true", "5, 4, '', false", "4, 4, 0.5, false", "5, 5, 0.4, true"})
-    void shouldKeepTheSyntaxOfAStoredProjectUnlessTheFileChooses(
-            int createdWith, int cluster, String chosen, boolean older) {
-        var later = new Translation(Path.of("/p"), cluster);
-        later.store(new Translation(Path.of("/p"), createdWith).web("init: false"));
-
-        var services = later.services("name: p\nservices: {added: {image: a}, web: {image: w}}\n"
-                + (chosen.isEmpty() ? "" : "x-moorage: {defaults: %s}".formatted(chosen)));
-
-        assertThat(services).map(Service::older).containsExactly(older, older);
-    }
-
-    @Test
-    void shouldNotLeaveThePersistentVolumesOfRelease04Behind() {
-        translation.store(new Translation(Path.of("/p"), 4).web("volumes: ['data:/d']", VOLUMES));
-        var web = translation.web("volumes: ['data:/d']", VOLUMES + StoredProject.OPT_IN);
-
-        assertThat(rejection(web, "/a", true)).contains("persistent volumes");
     }
 
     @ParameterizedTest

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Uses the older syntax, which projects of release 0.4 keep. {@link FormatTranslationTest} has that of new projects. */
+/** How a Compose file is read, and what is reported about it. */
 class ProjectTest {
     private final List<String> warnings = new ArrayList<>();
 
@@ -47,50 +47,42 @@ class ProjectTest {
                 """).getFirst();
 
         assertThat(web.path("id").asText()).isEqualTo("/my-shop/web");
-        assertThat(web.at("/container/docker/image").asText()).isEqualTo("app:1.10");
-        assertThat(web.get("env")).isEqualTo(json("{'A':'first','B':'010','C':'1.10','D':'$x','SHELL_VALUE':'shell'}"));
+        assertThat(web.at("/image/name").asText()).isEqualTo("app:1.10");
+        assertThat(web.get("env"))
+                .isEqualTo(
+                        json(
+                                "{'A':'first','B':'010','C':'1.10','D':'$x','SHELL_VALUE':'shell','MOORAGE_USE_STOP_SIGNAL':'true'}"));
         assertThat(warnings).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            command: a "b c"d \\; ""                      | /args                       | ["a","b cd",";",""]
-            entrypoint: [e, f], command: g                | /args                       | ["f","g"]
-            entrypoint: [""], command: g                  | /container/docker/parameters | [{"key":"entrypoint","value":"g"}]
-            ulimits: {nofile: {soft: 1, hard: 2}}         | /container/docker/parameters | [{"key":"ulimit","value":"nofile=1:2"}]
-            extra_hosts: ["a=[::1]"]                      | /container/docker/parameters | [{"key":"add-host","value":"a:::1"}]
-            healthcheck: {test: [CMD, a, b c]}            | /healthChecks/0/command     | {"value":"a 'b c'"}
-            healthcheck: {test: a, interval: 1m0.5s}      | /healthChecks/0/intervalSeconds | 61
-            deploy: {resources: {limits: {memory: 1.5G}}} | /resourceLimits/mem         | 1536
-            scale: 3                                      | /instances                  | 3
-            ports: ["80-81:90-91"]                        | /container/portMappings/1/servicePort | 81
-            ports: [{target: 90, published: "80"}]        | /container/portMappings/0/servicePort | 80
-            ports: ["127.0.0.1:80:90"]                    | /labels                     | {"HAPROXY_0_ENABLED":"false"}
-            x-moorage: {mem: 64}                          | /mem                        | 64
+            command: a "b c"d \\; ""                      | /command          | ["a","b cd",";",""]
+            entrypoint: [""], command: g                  | /image/options/0  | "entrypoint=g"
+            ulimits: {nofile: {soft: 1, hard: 2}}         | /image/options/0  | "ulimit=nofile=1:2"
+            extra_hosts: ["a=[::1]"]                      | /image/options/0  | "add-host=a:::1"
+            healthcheck: {test: [CMD, a, b c]}            | /health/command   | "a 'b c'"
+            healthcheck: {test: a, interval: 1m0.5s}      | /health/every     | "61s"
+            deploy: {resources: {limits: {memory: 1.5G}}} | /limits/mem       | "1536MiB"
+            scale: 3                                      | /instances        | 3
+            ports: ["80-81:90-91"]                        | /ports/tcp91      | {"port":91,"publish":81}
+            ports: [{target: 90, published: "80"}]        | /ports/tcp90      | {"port":90,"publish":80}
+            x-moorage: {mem: 64MiB}                       | /mem              | "64MiB"
             """)
     void shouldTranslate(String settings, String pointer, String expected) {
         assertThat(Json.compact(web(settings).at(pointer))).isEqualTo(expected);
     }
 
     @Test
-    void shouldLeaveIgnoredFilesOutOfAMountedDirectoryAndSaySo() throws IOException {
+    void shouldWarnOfIgnoredFilesInAMountedDirectory() throws IOException {
         Files.createDirectory(directory.resolve("app"));
         write("app/main.py", "print()");
         write("app/secret.key", "hidden");
         write("app/.moorignore", "*.key");
 
-        assertThat(web("volumes: ['./app:/app:ro']").path("files").fieldNames())
-                .toIterable()
-                .containsExactly("/app/main.py");
+        web("volumes: ['./app:/app:ro']");
+
         assertThat(warnings).singleElement().asString().contains("'secret.key'");
-    }
-
-    @Test
-    void shouldGiveAVolumeToADirectoryThatOnlyGitKeeps() throws IOException {
-        Files.createDirectory(directory.resolve("data"));
-        write("data/.gitkeep", "");
-
-        assertThat(web("volumes: ['./data:/data']").findValues("persistent")).hasSize(1);
     }
 
     @Test
@@ -103,77 +95,33 @@ class ProjectTest {
                   my_cache: {image: "registry:5000/redis:7", networks: {default: {aliases: [kv]}}}
                 """);
 
-        assertThat(apps.get(1).findValuesAsText("containerPort")).containsExactly("80", "81");
-        assertThat(apps.get(2).findValuesAsText("containerPort")).containsExactly("6379", "7000");
+        assertThat(apps.get(1).findValuesAsText("port")).containsExactly("80", "81");
+        assertThat(apps.get(2).findValuesAsText("port")).containsExactly("6379", "7000");
         assertThat(apps.get(0).at("/env/MOORAGE_SERVICE_ALIASES").asText())
                 .isEqualTo("api=/p/api,kv=/p/my-cache,my_cache=/p/my-cache");
-        assertThat(warnings).singleElement().asString().contains("line 3", "'services.web' has no known port");
     }
 
     @Test
-    void shouldSubmitAJobBetweenTheServicesAroundIt() {
-        var apps = translate("""
-                name: p
-                services:
-                  web: {image: w, depends_on: {db: {condition: service_started}, migrate: {condition: service_completed_successfully}}}
-                  migrate: {image: m, entrypoint: [run, a b], depends_on: [db]}
-                  db: {image: postgres}
-                  debug: {image: d, profiles: [debug]}
-                """);
-
-        assertThat(project.services()).map(project::stage).containsExactly(2, 1, 0);
-        assertThat(apps.get(0).get("dependencies")).isEqualTo(json("['/p/db']"));
-        assertThat(apps.get(1).path("command").asText()).isEqualTo("exec run 'a b'");
+    void shouldLeaveOutTheServicesOfInactiveProfiles() {
+        assertThat(translate("services: {web: {image: w}, debug: {image: d, profiles: [debug]}}"))
+                .hasSize(1);
         assertThat(warnings).anyMatch(warning -> warning.contains("COMPOSE_PROFILES=debug"));
-    }
-
-    @Test
-    void shouldCopyTextExactlyAndUploadOtherDirectories() throws IOException {
-        write("conf/sub/a", "{{x}}\r\n");
-        write("assets/logo", "\0");
-
-        var web = translate("""
-                services:
-                  web:
-                    image: w
-                    volumes: [./conf:/conf/:ro, ./assets:/assets:ro, data:/data]
-                    configs: [{source: motd, target: /etc/motd}]
-                    secrets: [key]
-                volumes: {data: {x-moorage: {size: 2g}}, unused: {driver: nfs}}
-                configs: {motd: {content: hello}}
-                secrets: {key: {external: true, name: tls/key}}
-                """).getFirst();
-
-        assertThat(web.get("files"))
-                .isEqualTo(
-                        json(
-                                "{'/etc/motd':{'template':false,'text':'hello'},'/conf/sub/a':{'template':false,'text':'{{x}}\\r\\n'}}"));
-        assertThat(web.at("/container/volumes").findValuesAsText("containerPath"))
-                .containsExactly("/run/secrets/key", "/data", "/assets");
-        assertThat(web.findValuesAsText("size")).containsExactly("2048");
-        assertThat(web.at("/secrets/key/source").asText()).isEqualTo("tls/key");
-        assertThat(project.olderMounts().uploads())
-                .map(OlderMounts.Upload::directory)
-                .containsExactly(directory.resolve("assets"));
-        assertThat(warnings).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            image: , build: .                  | needs an 'image', because the project has the behavior of release 0.4
             enviroment: {}                     | correct it to 'environment'
             healthcheck: {test: a, retry: 1}   | 'services.web.healthcheck.retry' is not a key
             command: a && b                    | write sh -c
             ports: ["80:70000"]                | a port from 1 to 65535
             mem_limit: lots                    | a size such as
             volumes: [data:/data]              | add it to the top-level 'volumes'
-            volumes: [./absent:/a:ro]          | does not exist
             depends_on: [web]                  | cycle web -> web
             depends_on: [db]                   | which is not a service
             extends: other                     | which is not a service of
             pre_start: [{command: a}]          | run the hook from the image
             ports: ["1-60", "101-160"]         | more than 100 ports
-            volumes_from: [db]                 | in one pod
+            volumes_from: [db]                 | which is not a service
             user: "${NAME:?who}"               | needs the variable 'NAME' (who)
             """)
     void shouldRejectWithTheLineAndTheWayOut(String settings, String message) {
@@ -184,15 +132,7 @@ class ProjectTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {
-                "build: .",
-                "logging: {driver: none}",
-                "deploy: {placement: {}}",
-                "restart: no",
-                "volumes: [/data]",
-                "volumes: [./new:/data]",
-                "ports: [53/udp]"
-            })
+            strings = {"logging: {driver: none}", "deploy: {placement: {}}", "restart: no", "volumes: [./new:/data]"})
     void shouldWarnOfWhatDiffers(String settings) {
         web(settings);
 
@@ -261,7 +201,7 @@ class ProjectTest {
                 new LocalFiles(directory, directory),
                 Map.of("SHELL_VALUE", "shell"),
                 Optional.of(Instant.EPOCH),
-                new Translation(directory, 4),
+                new Translation(directory),
                 warnings::add);
         DefinitionFile.Translator translator = (documents, source) -> {
             if (!Project.isCompose(documents, source)) {

@@ -2,7 +2,7 @@ package io.moorage.cli.workload.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.moorage.api.scheduler.ClusterDefaults;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.workload.definition.DefinitionFile;
 import io.moorage.workload.format.bundled.BundledFields;
@@ -17,20 +17,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Translates Compose files for a cluster of release 0.5 that has the given defaults. */
+/** Translates Compose files for a fake cluster. */
 final class Translation implements Project.Cluster {
     final List<String> warnings = new ArrayList<>();
     final Map<String, JsonNode> stored = new TreeMap<>();
     final Map<String, JsonNode> definitions = new TreeMap<>();
     final Map<String, String> environment = new HashMap<>();
     final List<Project> translated = new ArrayList<>();
-    String agentVersion = "0.5.0";
     private final Path directory;
-    private final ClusterDefaults defaults;
 
-    Translation(Path directory, int release) {
+    Translation(Path directory) {
         this.directory = directory;
-        defaults = new ClusterDefaults(release, false);
     }
 
     /** Translates the project {@code p} with the service {@code web}, followed by further top-level keys. */
@@ -71,7 +68,7 @@ final class Translation implements Project.Cluster {
             return Optional.of(translated.getLast().json());
         });
         var services = translated.getLast().services();
-        services.stream().filter(service -> !service.older()).forEach(Translation::checkFields);
+        services.forEach(Translation::checkFields);
         return services;
     }
 
@@ -90,8 +87,7 @@ final class Translation implements Project.Cluster {
     public StoredProject project(String group) {
         var apps = new TreeMap<>(stored);
         apps.keySet().removeIf(id -> !id.startsWith(group + "/"));
-        return new StoredProject(
-                group, apps, id -> definitions.getOrDefault(id, MissingNode.getInstance()), defaults, true);
+        return new StoredProject(apps, id -> definitions.getOrDefault(id, MissingNode.getInstance()));
     }
 
     StoredProject project() {
@@ -101,9 +97,9 @@ final class Translation implements Project.Cluster {
     @Override
     public Agents agents() {
         return new Agents(Json.elements(Json.read("""
-                [{"hostname": "full", "version": "%s", "resources": {"mem": 9000}, "used": {"mem": 8000}},
+                [{"hostname": "full", "resources": {"mem": 9000}, "used": {"mem": 8000}},
                  {"hostname": "free", "resources": {"mem": 4000}},
-                 {"hostname": "rented", "resources": {"mem": 64000}, "attributes": {"moorage.machine": "m"}}]""".formatted(agentVersion))));
+                 {"hostname": "rented", "resources": {"mem": 64000}, "attributes": {"moorage.machine": "m"}}]""")));
     }
 
     @Override
@@ -114,13 +110,20 @@ final class Translation implements Project.Cluster {
     /** Stores a service as the master would. */
     void store(Service service) {
         var json = service.json().deepCopy();
-        if (json.findValue("persistent") != null) {
-            json.putObject("residency");
-        }
         stored.put(service.id(), json);
-        if (!service.older()) {
-            definitions.put(service.id(), json.put("source", StoredProject.source("/a")));
-        }
+        definitions.put(service.id(), json.put("source", StoredProject.source("/a")));
         warnings.clear();
+    }
+
+    /** Stores the service {@code web} as a Marathon app, as earlier releases did, with these entries of its {@code volumes}. */
+    ObjectNode storeApp(String volumes) {
+        var app = (ObjectNode) Json.read("""
+                {"id": "/p/web", "resourceLimits": {"cpus": "unlimited", "mem": "unlimited"},
+                 "container": {"type": "DOCKER", "docker": {"image": "w"}, "volumes": [%s]}}""".formatted(volumes.replace('\'', '"')));
+        if (app.findValue("persistent") != null) {
+            app.putObject("residency");
+        }
+        stored.put("/p/web", app);
+        return app;
     }
 }

@@ -37,9 +37,7 @@ final class EngineFields {
                                     .formerly("count"),
                             Field.integer("max", 0, 100, "The most instances.").required())
                     .formerly("max", "maxReplicas"),
-            Field.flag(
-                            "handOver",
-                            "Whether added workers leave when other work waits for resources. If omitted, the cluster's default applies.")
+            Field.flag("handOver", "Whether added workers leave when other work waits for resources.")
                     .byDefault(true),
             time("handOverTimeout", "10m", "How long an added worker may take to leave for other work.")
                     .formerly("handOverSeconds"),
