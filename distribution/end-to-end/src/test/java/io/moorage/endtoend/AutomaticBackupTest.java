@@ -10,6 +10,7 @@ import io.moorage.master.backup.BackupRepository;
 import io.moorage.master.stores.StoreZips;
 import io.moorage.testing.Await;
 import io.moorage.testing.MoorProcess;
+import io.moorage.testing.Ports;
 import io.moorage.trust.RecoveryKey;
 import java.io.IOException;
 import java.io.StringReader;
@@ -43,7 +44,7 @@ class AutomaticBackupTest {
 
     @Test
     void shouldReportFailuresAndRestoreOnlyWhatIsIntact() throws Exception {
-        var address = LostLeaderTest.freeAddress();
+        var address = Ports.masterAddress();
         Files.copy(
                 PLUGINS.resolve("stores/directory.zip"),
                 Files.createDirectories(home.resolve("plugins/stores")).resolve("directory.zip"));

@@ -7,6 +7,7 @@ import io.moorage.cli.client.Json;
 import io.moorage.testing.Await;
 import io.moorage.testing.Keepers;
 import io.moorage.testing.MoorProcess;
+import io.moorage.testing.Ports;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -54,7 +55,7 @@ class BackupRestoreTest {
     @Timeout(600)
     void shouldKeepTasksVolumesSecretsAndPluginsAndGrowToThreeMasters() throws Exception {
         // given a backup, and a newer term, agent, volume and app
-        address = LostLeaderTest.freeAddress();
+        address = Ports.masterAddress();
         var lost = startCluster();
         startAgent("east");
         setSecret();
@@ -113,7 +114,7 @@ class BackupRestoreTest {
     @Timeout(600)
     void shouldReattachNewerVolumesAndListWorkThatRepeats() throws Exception {
         // given a backup with a running array, after which one app gets new volumes and two more are created
-        address = LostLeaderTest.freeAddress();
+        address = Ports.masterAddress();
         var lost = startCluster();
         startAgent("east");
         startAgent("west");
@@ -182,7 +183,7 @@ class BackupRestoreTest {
     @Timeout(600)
     void shouldLetATeamRestoreAndDestroyOnlyItsOwnKeptVolumes() throws Exception {
         // given
-        address = LostLeaderTest.freeAddress();
+        address = Ports.masterAddress();
         startCluster();
         startAgent("east");
         startOnVolume("db", "red", "");
@@ -311,7 +312,7 @@ class BackupRestoreTest {
     }
 
     private String addMaster(String name) throws IOException {
-        var http = LostLeaderTest.freeAddress();
+        var http = Ports.masterAddress();
         startMaster(name, http, " --join " + address);
         moor("masters add " + http);
         client().outputOnceReady("token create operator --save --secret ~/secret --master https://" + http);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.testing.Await;
 import io.moorage.testing.Keepers;
 import io.moorage.testing.MoorProcess;
+import io.moorage.testing.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -37,7 +38,7 @@ class DefaultStoreTest {
 
     private final Map<String, MoorProcess> processes = new LinkedHashMap<>();
     private final List<String> addresses =
-            Stream.generate(LostLeaderTest::freeAddress).limit(3).toList();
+            Stream.generate(Ports::masterAddress).limit(3).toList();
     private InProcessMoor moor;
 
     @AfterEach

@@ -202,6 +202,13 @@ final class FaultDriver {
         for (var path : ClientLoad.TASK_PATHS) {
             FaultCluster.await(path + " is served", () -> load.readTasks(client.leader(FaultNetwork.MASTERS), path));
         }
+        FaultCluster.await("both standbys name the leader", () -> {
+            int leader = client.leader(FaultNetwork.MASTERS);
+            return FaultNetwork.others(leader).stream()
+                    .allMatch(master -> client.get(master, "/moorage/v1/ready")
+                            .filter(ready -> ready.path("leader").asText().endsWith(FaultNetwork.address(leader)))
+                            .isPresent());
+        });
         log("  all masters serve");
         FaultCluster.await(
                 "both standbys have a current copy",

@@ -8,6 +8,7 @@ import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.testing.Keepers;
 import io.moorage.testing.MoorProcess;
+import io.moorage.testing.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,8 +77,7 @@ class FollowingTest {
     static void startCluster() throws IOException {
         home = Files.createTempDirectory("moor"); // JUnit's directories are too long for a socket's path.
         Files.writeString(home.resolve("rows.sh"), ROWS);
-        var addresses =
-                List.of(LostLeaderTest.freeAddress(), LostLeaderTest.freeAddress(), LostLeaderTest.freeAddress());
+        var addresses = List.of(Ports.masterAddress(), Ports.masterAddress(), Ports.masterAddress());
         var all = String.join(",", addresses);
         for (var address : addresses) {
             MASTERS.put(address, server("master --http %s --masters %s".formatted(address, all)));

@@ -8,6 +8,7 @@ import io.moorage.codec.DiskFiles;
 import io.moorage.testing.Await;
 import io.moorage.testing.Keepers;
 import io.moorage.testing.MoorProcess;
+import io.moorage.testing.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -139,8 +140,8 @@ class ShortFileTest {
     /** Returns the proxy's port. */
     private int startCluster() throws IOException {
         TestEngine.require();
-        var master = LostLeaderTest.freeAddress();
-        var proxy = LostLeaderTest.freeAddress();
+        var master = Ports.masterAddress();
+        var proxy = Ports.masterAddress();
         var address = Map.of("MOOR_MASTER", "https://" + master);
         operator = new InProcessMoor(home, address);
         operator.output("cluster init");

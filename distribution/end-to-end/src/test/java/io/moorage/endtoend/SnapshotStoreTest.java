@@ -8,6 +8,7 @@ import io.moorage.protocol.api.StoreApi;
 import io.moorage.testing.Await;
 import io.moorage.testing.Keepers;
 import io.moorage.testing.MoorProcess;
+import io.moorage.testing.Ports;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -45,7 +46,7 @@ class SnapshotStoreTest {
     private Path home;
 
     private final List<MoorProcess> processes = new ArrayList<>();
-    private final String address = LostLeaderTest.freeAddress();
+    private final String address = Ports.masterAddress();
     private final byte[] content = new byte[20 << 20];
     private InProcessMoor operator;
     private InProcessMoor team;

@@ -6,6 +6,7 @@ import io.moorage.cli.client.Json;
 import io.moorage.codec.DiskFiles;
 import io.moorage.testing.Keepers;
 import io.moorage.testing.MoorProcess;
+import io.moorage.testing.Ports;
 import io.moorage.testing.SeaweedFs;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -39,7 +40,7 @@ class StoreRestoreTest {
 
     private final List<MoorProcess> processes = new ArrayList<>();
     private final Map<String, String> environment = new HashMap<>();
-    private String address = LostLeaderTest.freeAddress();
+    private String address = Ports.masterAddress();
 
     @AfterEach
     void stop() throws Exception {
@@ -50,7 +51,7 @@ class StoreRestoreTest {
     @Test
     void shouldBringBackThreeDestroyedMastersFromACopyOfTheStore() throws Exception {
         // given three masters, whose schedule survives a failover
-        var addresses = List.of(address, LostLeaderTest.freeAddress(), LostLeaderTest.freeAddress());
+        var addresses = List.of(address, Ports.masterAddress(), Ports.masterAddress());
         createKeys();
         Files.writeString(home.resolve("lost/acls.json"), "{\"permissive\": true}");
         Files.writeString(home.resolve("lost/config"), "history-days=9\nbackup-keep=2\n");

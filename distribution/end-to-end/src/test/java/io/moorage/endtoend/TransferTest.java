@@ -15,6 +15,7 @@ import io.moorage.codec.DiskFiles;
 import io.moorage.protocol.api.StoreApi;
 import io.moorage.testing.Keepers;
 import io.moorage.testing.MoorProcess;
+import io.moorage.testing.Ports;
 import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
@@ -65,7 +66,7 @@ class TransferTest {
     @BeforeAll
     static void startCluster() throws IOException {
         home = Files.createTempDirectory("moor"); // JUnit's directories are too long for a socket's path.
-        var all = List.of(LostLeaderTest.freeAddress(), LostLeaderTest.freeAddress(), LostLeaderTest.freeAddress());
+        var all = List.of(Ports.masterAddress(), Ports.masterAddress(), Ports.masterAddress());
         addresses = String.join(",", all);
         operator = new InProcessMoor(
                 home, Map.of("MOOR_MASTER", "https://" + String.join(",https://", all), "MOOR_WATCH", "0s"));

@@ -9,6 +9,7 @@ import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.testing.Keepers;
 import io.moorage.testing.MoorProcess;
+import io.moorage.testing.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -101,9 +102,9 @@ class ZeroDowntimeTest {
     private void run(String runtime, ObjectNode app) throws Exception {
         // given
         startCluster(runtime);
-        var http = LostLeaderTest.freeAddress();
-        var dns = LostLeaderTest.freeAddress();
-        int servicePort = port(LostLeaderTest.freeAddress());
+        var http = Ports.masterAddress();
+        var dns = Ports.masterAddress();
+        int servicePort = port(Ports.masterAddress());
         deploy(define(app, servicePort));
         var proxy = start("proxy", "proxy", "--master", leader() + "," + all(), "--http", http, "--dns", dns);
         await("the proxy listens", () -> proxy.output().contains("Proxy listening"));
@@ -206,8 +207,7 @@ class ZeroDowntimeTest {
     }
 
     private void startCluster(String runtime) throws IOException {
-        var addresses =
-                List.of(LostLeaderTest.freeAddress(), LostLeaderTest.freeAddress(), LostLeaderTest.freeAddress());
+        var addresses = List.of(Ports.masterAddress(), Ports.masterAddress(), Ports.masterAddress());
         for (var address : addresses) {
             var name = "m" + masters.size();
             masters.put(
