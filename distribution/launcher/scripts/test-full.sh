@@ -73,7 +73,7 @@ run_step_with() {
 # Prints column $1 of the pending classes, separated by commas.
 pending_list() { cut -d ' ' -f "$1" <<<"$pending" | LC_ALL=C sort -u | paste -sd , -; }
 
-# Runs the quick and the system tier in one build, and then the checks.
+# Runs the quick tier and the gate in one build, and then the checks.
 run_default_tiers() {
   if [[ $pending != *" $ANALYSIS "* ]]; then
     run_step_with -T2 -DforkCount=2 "-Dtest=$(pending_list 3)" -Dsurefire.failIfNoSpecifiedTests=false package
@@ -103,11 +103,15 @@ run_suite() {
 
 # Runs the pending classes of suite $1. A suite that lacks a tool stays pending, so that nothing is skipped.
 run_step() {
-  local step=$1 suite=$1 module pending code left_out reasons
+  local step=$1 suite=$1 module='' tier_list='' pending code left_out reasons
   hash_documents
   pending=$(classes_in "$step" pending)
   [ -n "$pending" ] || return 0
-  if [ "$step" = default ]; then module=; else module=$(pending_list 2 | tr , ' '); fi
+  if [ "$step" = default ]; then
+    suite='' tier_list=$(tier_files system && tier_files gate)
+  else
+    module=$(pending_list 2 | tr , ' ')
+  fi
   meet_needs
   if [ -n "$left_out" ]; then
     unmet="$unmet  $step:"$'\n'$reasons

@@ -23,10 +23,10 @@ print_skipped() {
   done
 }
 
-print_slowest() {
+print_class_times() {
   reports_of_this_run | while IFS= read -r report; do
     LC_ALL=C sed -n '/<testsuite /{s/.* name="\([^"]*\)".* time="\([0-9.]*\)".*/\2 \1/p;q;}' "$report"
-  done | LC_ALL=C sort -rn | LC_ALL=C awk 'NR <= 10 { printf "  %6.1f s  %s\n", $1, $2 }'
+  done | LC_ALL=C sort -rn | LC_ALL=C awk '{ printf "  %6.1f s  %s\n", $1, $2 }'
 }
 
 # Maven prints totals only for each module.

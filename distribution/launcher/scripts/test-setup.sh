@@ -22,7 +22,7 @@ python     | python_there     | python3-venv git   | -             | Python with
 tzdata     | tzdata_there     | tzdata             | -             | the time zone database (for the tests that read it)
 root       | is_root          | -                  | -             | root (for tests that use cgroups or network namespaces)
 TABLE
-  [ -n "$full$pattern" ] && [ "$suite" != default ] || return 0
+  [ -n "$full$pattern" ] || [ "$tier" = gate ] || return 0
   [ "${suite:-scenarios}" != scenarios ] || cat <<'TABLE'
 isolation  | isolation_tools_there | bubblewrap containernetworking-plugins iproute2 iptables nftables busybox-static curl | - | bubblewrap with CNI plugins (for the agent plugins)
 postgres   | postgres_there   | postgresql         | -             | PostgreSQL (for the tests of databases)

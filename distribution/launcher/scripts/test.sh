@@ -9,6 +9,8 @@
 . "$root/distribution/launcher/scripts/test-full.sh"
 # shellcheck source=distribution/launcher/scripts/test-tiers.sh
 . "$root/distribution/launcher/scripts/test-tiers.sh"
+# shellcheck source=distribution/launcher/scripts/test-gate.sh
+. "$root/distribution/launcher/scripts/test-gate.sh"
 
 # Each suite is a JUnit tag.
 SUITES="simulation faults soak scenarios console replay packaging upgrade spark engines vm"
@@ -18,9 +20,10 @@ test_usage() {
 Usage: ./moor test [MODULE [TEST]] [flags]
 Run tests in a source checkout (docs/contributing/development.md).
   test                    run the quick tier: the fast tests that start no server process, and one run of the product
-  test --system           run the system tier: the tests with server processes, Docker, a browser or several hosts, and the slow ones
-  test MODULE [TEST]      run one module's tests of both tiers, or one class or Class#method
-  test --full [SUITE...]  run the checks, both tiers and every long suite, or only these; resume an earlier run of the same code
+  test --gate             run the gate: real processes, Docker, a browser, several hosts, and every kind of fault once
+       --ci               with --gate: run only the part that CI runs
+  test MODULE [TEST]      run one module's tests of these two tiers, or one class or Class#method
+  test --full [SUITE...]  run everything, or only these suites of the long tier; resume an earlier run of the same code
        --rerun-failed     with --full: run the failed classes again; the table reports it
        --status           with --full: only print the table
        --no-setup         do not install or start what the tests need
@@ -29,7 +32,7 @@ TEXT
 }
 
 test_usage_error() {
-  fail "$1" "$2" "Use './moor test [MODULE [TEST]]', './moor test --system' or './moor test --full [SUITE...]'."
+  fail "$1" "$2" "Use './moor test [MODULE [TEST]]', './moor test --gate' or './moor test --full [SUITE...]'."
 }
 
 modules() { LC_ALL=C sed -n 's|.*<module>\(.*\)</module>.*|\1|p' "$root/pom.xml"; }
@@ -50,6 +53,7 @@ find_module() {
 # Prints the source files of the selected tests. A pattern that is no plain class name selects the whole module.
 selected_files() {
   local directory name='*'
+  [ -z "$tier_list" ] || { echo "$tier_list" && return; }
   [[ ! ${pattern%%#*} =~ ^[A-Za-z0-9]+$ ]] || name=${pattern%%#*}
   for directory in ${module:-$(modules)}; do
     (cd "$root" && find "$directory/src/test" -name "$name.java" 2>/dev/null) || true
@@ -58,12 +62,13 @@ selected_files() {
 
 selected_files_with_tag() { selected_files | (cd "$root" && xargs grep -l "@Tag(\"$1\")" /dev/null) || true; }
 
-# Sets setup, tier, full, rerun, status_only, seeds, suites, module and pattern.
+# Sets setup, gate, ci_part, full, rerun, status_only, seeds, suites, module and pattern.
 parse_test_arguments() {
   while [ $# -gt 0 ]; do
     case $1 in
       --no-setup) setup=no ;;
-      --system) tier=system ;;
+      --gate) gate=yes ;;
+      --ci) ci_part=yes ;;
       --full) full=yes ;;
       --rerun-failed) rerun=yes ;;
       --status) status_only=yes ;;
@@ -74,7 +79,7 @@ parse_test_arguments() {
         seeds=$2
         shift
         ;;
-      -*) test_usage_error "Unknown option '$1'." "The options are --system, --full, --rerun-failed, --status, --no-setup and --seeds." ;;
+      -*) test_usage_error "Unknown option '$1'." "The options are --gate, --ci, --full, --rerun-failed, --status, --no-setup and --seeds." ;;
       *)
         if [ -n "$pattern" ]; then
           test_usage_error "Unexpected argument '$1'." "A run takes one module and one test pattern."
@@ -91,8 +96,9 @@ parse_test_arguments() {
     esac
     shift
   done
-  [ -z "$tier" ] || [ -z "$full$pattern" ] ||
-    test_usage_error "Cannot use --system with --full or with a test name." "Both select their tests from every tier."
+  [ -z "$gate" ] || [ -z "$full$module" ] ||
+    test_usage_error "Cannot use --gate with --full or with a module." "Both select their tests from every tier."
+  [ -n "$gate" ] || [ -z "$ci_part" ] || test_usage_error "Cannot use --ci without --gate." "It selects a part of the gate."
   [ -n "$full" ] || [ -z "$rerun$status_only" ] ||
     test_usage_error "Cannot use --rerun-failed or --status without --full." "Only that command keeps its results."
 }
@@ -132,8 +138,8 @@ fork_count() {
 }
 
 run_tests() {
-  local setup=yes tier='' full='' rerun='' status_only='' seeds='' suites='' suite='' module='' pattern=''
-  local options=(-Dmoorage.skipAnalysis) code=0 left_out='' reasons='' skipped
+  local setup=yes gate='' ci_part='' tier='' tier_list='' full='' rerun='' status_only='' seeds='' suites='' suite='' module=''
+  local pattern='' options=(-Dmoorage.skipAnalysis) code=0 left_out='' reasons=''
   parse_test_arguments "$@"
   mkdir -p "$root/.build"
   if [ "$setup" = no ]; then export MOOR_NO_SETUP=1; fi
@@ -141,8 +147,16 @@ run_tests() {
   if [ -n "$full" ] && [ -z "$module" ]; then
     suites=${suites:-default $SUITES}
     run_full
-    return
+  elif [ -n "$gate" ]; then
+    run_gate
+  else
+    run_selection
   fi
+}
+
+# Runs the selected module, or else the selected tier, in one build.
+run_selection() {
+  local skipped
   if [ -n "$module" ]; then select_module; else tier=${tier:-quick} && select_tier; fi
   need_maven
   want_npm
@@ -159,7 +173,8 @@ run_tests() {
   rm -rf "$root"/*/*/target/surefire-reports
   say "moor: running Maven with the JDK in $java_home (log: .build/test.log)."
   maven_incrementally "${options[@]}" 2>&1 | tee "$root/.build/test.log" || code=$?
-  print_section "slowest test classes:" "$(print_slowest)"
+  print_class_times >"$root/.build/${tier:-module}-times.txt"
+  print_section "slowest test classes (all are in .build/${tier:-module}-times.txt):" "$(head -n 10 "$root/.build/${tier:-module}-times.txt")"
   skipped=$(print_skipped)
   print_section "skipped tests:" "$reasons$skipped"
   if [ -n "$skipped" ] && { is_ci || [ -n "$full" ]; }; then

@@ -30,7 +30,7 @@ final class TestEngine {
     static void require() {
         assumeTrue(
                 DockerClientFactory.instance().isDockerAvailable(),
-                "No Docker engine answers; './moor test --system' as root on Debian or Ubuntu installs and starts one.");
+                "No Docker engine answers; './moor test --gate' as root on Debian or Ubuntu installs and starts one.");
     }
 
     static DockerClient client() {

@@ -53,13 +53,7 @@ class FullTestCommandTest {
         addClass("core/cli", "SecondTest", "faults");
         addClass("core/engine", "SoakTest", "soak");
         addClass("agent/engine", "GuestTest", "vm");
-        var git = new ProcessBuilder(
-                        "sh",
-                        "-c",
-                        "git init -q && git add . && git -c user.name=a -c user.email=a@example.org"
-                                + " -c commit.gpgSign=false commit -qm first")
-                .directory(moor.root().toFile());
-        assertThat(git.start().waitFor()).isZero();
+        moor.commitAll();
     }
 
     @Test

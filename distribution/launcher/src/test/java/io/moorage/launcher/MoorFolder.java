@@ -1,5 +1,7 @@
 package io.moorage.launcher;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -125,6 +127,17 @@ final class MoorFolder {
         Files.createDirectories(file.getParent());
         Files.writeString(file, content);
         return this;
+    }
+
+    /** Makes the folder a git repository with one commit. */
+    void commitAll() throws IOException, InterruptedException {
+        var git = new ProcessBuilder(
+                        "sh",
+                        "-c",
+                        "git init -q && git add . && git -c user.name=a -c user.email=a@example.org"
+                                + " -c commit.gpgSign=false commit -qm first")
+                .directory(root.toFile());
+        assertThat(git.start().waitFor()).isZero();
     }
 
     void delete(String name) throws IOException {

@@ -30,6 +30,16 @@ class SuiteTagsTest {
                 .isEmpty();
     }
 
+    /** The runner selects whole classes by this tag, and would leave out a class that also has "full". */
+    @Test
+    void shouldPutTheGateTagOnlyOnClassesOutsideTheLongTier() throws IOException {
+        assertThat(tags())
+                .filteredOn(tags -> tags.names().contains("gate"))
+                .allSatisfy(tags -> assertThat(tags.file())
+                        .content()
+                        .doesNotContainPattern("(?m)^ +@Tag\\(\"gate\"\\)|^@Tag\\(\"full\"\\)"));
+    }
+
     @Test
     void shouldHaveTestsInEverySuite() throws IOException {
         assertThat(tags().stream().flatMap(tags -> tags.names().stream()).distinct())

@@ -27,7 +27,7 @@ class TestCommandTest {
         moor.write("core/cli/src/test/java/DockerTest.java", "@Tag(\"docker\") class DockerTest {}\n");
 
         // when
-        var run = moor.run(NOTHING, "test", "--system", "--no-setup", "--seeds", "12");
+        var run = moor.run(NOTHING, "test", "--gate", "--ci", "--no-setup", "--seeds", "12");
 
         // then
         assertThat(moor.callsOfMaven())
@@ -36,7 +36,7 @@ class TestCommandTest {
                 .contains("-Dmoorage.simulation.seeds=12 ", "-Dmoorage.test.excludedGroups=full,docker ");
         assertThat(run.errors()).contains("1 test file(s) tagged \"docker\"", "--no-setup was given");
         assertThat(run.exitCode()).isZero();
-        var underCi = moor.run(CI, "test", "--system", "--no-setup");
+        var underCi = moor.run(CI, "test", "--gate", "--ci", "--no-setup");
         assertThat(underCi.exitCode()).isEqualTo(1);
         assertThat(underCi.errors()).contains("no test may be skipped", "tagged \"docker\"");
     }
@@ -149,8 +149,9 @@ class TestCommandTest {
         "test --full nothing, Unknown suite 'nothing'",
         "test --status, without --full",
         "test --full, is not a git repository",
-        "test --system, The system tier has no test class",
-        "test --system cli MoorTest, Cannot use --system",
+        "test --gate --ci, No test class belongs to",
+        "test --gate cli MoorTest, Cannot use --gate",
+        "test --ci, Cannot use --ci without --gate",
         "test --fast, Unknown option '--fast'"
     })
     void shouldRejectAnInvalidSelection(String command, String error) throws Exception {
@@ -173,12 +174,13 @@ class TestCommandTest {
         var moor = MoorFolder.checkout(folder)
                 .write("core/cli/src/test/java/a/MixedTest.java", "class MixedTest {\n    @Tag(\"system\")\n")
                 .write("core/engine/src/test/java/a/ServerTest.java", "@Tag(\"system\")\nclass ServerTest {}\n")
+                .write("core/engine/src/test/java/a/FaultTest.java", "@Tag(\"gate\")\n@Tag(\"system\")\n")
                 .write("agent/engine/src/test/java/a/LongTest.java", "@Tag(\"full\")\n@Tag(\"system\")\n");
         moor.jdk("98.0.1");
 
         // when
         var quick = moor.run(CI, "test");
-        var system = moor.run(CI, "test", "--system");
+        var system = moor.run(CI, "test", "--gate", "--ci");
 
         // then
         assertThat(moor.root().resolve(".build/quick-tests.txt")).hasContent("MoorTest.java\na/MixedTest.java");
@@ -190,7 +192,7 @@ class TestCommandTest {
                         call -> assertThat(call)
                                 .contains("-Dgroups=system,slow,docker,", "excludedGroups=full ")
                                 .contains("-pl core/cli,core/engine -am"));
-        assertThat(quick.errors()).contains("left out", "./moor test --system", "./moor check");
+        assertThat(quick.errors()).contains("left out", "./moor test --gate", "./moor check");
         assertThat(List.of(quick.exitCode(), system.exitCode())).containsOnly(0);
     }
 

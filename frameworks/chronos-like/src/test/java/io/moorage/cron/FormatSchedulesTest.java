@@ -1,5 +1,13 @@
 package io.moorage.cron;
 
+import io.moorage.api.StatusSource;
+import io.moorage.api.TaskStatus;
+import io.moorage.api.ContainerId;
+import io.moorage.api.ContainerStatus;
+import java.util.TreeMap;
+import java.util.Optional;
+import io.moorage.api.StartReport;
+import io.moorage.api.containerizer.ImageResolution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -150,6 +158,37 @@ class FormatSchedulesTest extends CronScenario {
         assertThat(row().get("details").has("skipped")).isFalse();
     }
 
+    @Test
+    void shouldKeepTheImageOfTheFirstSuccessfulRunUntilTheTaskChanges() {
+        var broken = "sha256:" + "a".repeat(64);
+        var working = "sha256:" + "b".repeat(64);
+        apply("'0 * * * *','retries':0,'image':'app:1'");
+
+        assertThat(runWith(broken, TaskState.TASK_FAILED)).isEqualTo("app:1 NEWEST");
+        assertThat(runWith(working, TaskState.TASK_FINISHED)).isEqualTo("app:1 NEWEST");
+        host.restart();
+        apply("'1 * * * *','retries':0,'image':'app:1'");
+        assertThat(runWith(broken, TaskState.TASK_FAILED)).isEqualTo("app:1@" + working + " PINNED");
+        assertThat(runWith(broken, TaskState.TASK_FINISHED)).isEqualTo("app:1@" + working + " PINNED");
+
+        apply("'1 * * * *','retries':0,'image':'app:1','env':{'A':'b'}");
+        assertThat(runWith(broken, TaskState.TASK_FINISHED)).isEqualTo("app:1 NEWEST");
+    }
+
+    /** Runs the next slot, whose agent reports this digest. Returns the image and the resolution that the task asked for. */
+    private String runWith(String digest, TaskState end) {
+        host.advance(Duration.ofHours(1));
+        host.offer();
+        var task = host.live().getFirst().info();
+        var container = new ContainerStatus(new ContainerId("c"), "", 1)
+                .withStart(new StartReport(Optional.of(digest), new TreeMap<>()));
+        host.send(new TaskStatus(task.taskId(), TaskState.TASK_RUNNING, StatusSource.EXECUTOR, Optional.empty(), "", Optional.empty(), host.now(),
+          Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(container), Optional.empty()));
+        host.update(task.taskId(), end);
+        return task.container().orElseThrow().image() + " "
+                + ImageResolution.of(task.command().environment()).orElseThrow();
+    }
+
     private JsonNode row() {
         return host.get(KIND + "?view=rows&id=a").at("/workloads/0");
     }
@@ -164,4 +203,6 @@ class FormatSchedulesTest extends CronScenario {
         return host.request(
                 "PUT", KIND, "{'moorage':1,'kind':'job','id':'a','command':'x','schedule':%s}".formatted(schedule));
     }
+
+
 }

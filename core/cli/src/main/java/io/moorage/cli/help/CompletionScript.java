@@ -54,7 +54,7 @@ public final class CompletionScript {
     private static CommandSpec launcherCommand(String name) {
         var spec = CommandSpec.create();
         var flags = name.equals("test")
-                ? List.of("--help", "--full", "--no-setup", "--rerun-failed", "--seeds", "--status", "--system")
+                ? List.of("--help", "--ci", "--full", "--gate", "--no-setup", "--rerun-failed", "--seeds", "--status")
                 : List.of("--help");
         flags.forEach(flag -> spec.addOption(OptionSpec.builder(flag).build()));
         if (name.equals("classpath")) {

@@ -63,7 +63,7 @@ public final class AutomaticBackups implements StoreArea, AutoCloseable {
     }
 
     private void check() {
-        boolean early = config.byDefault() && System.nanoTime() - startNanos < DEFAULT_DELAY.toNanos();
+        boolean early = isEarly();
         lock.lock();
         try {
             var published = master.loop().published();
@@ -86,6 +86,29 @@ public final class AutomaticBackups implements StoreArea, AutoCloseable {
             if (!(early && e instanceof UnusableStoreException)) {
                 failed(e);
             }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private boolean isEarly() {
+        return config.byDefault() && System.nanoTime() - startNanos < DEFAULT_DELAY.toNanos();
+    }
+
+    /** Returns whether {@link #status} lacks the stored backups only because this leader has put off reading them. */
+    boolean hasPutOffReading() {
+        return isEarly() && catalog().isEmpty();
+    }
+
+    /** Reads the list of backups now. A failure is the problem of the result. Blocks. */
+    BackupApi.BackupStatus readNow() {
+        lock.lock();
+        try {
+            load(master.loop().published());
+            return status();
+        } catch (IOException e) {
+            failed(e);
+            return status();
         } finally {
             lock.unlock();
         }

@@ -24,9 +24,18 @@ public record StoreBackupRoutes(Optional<AutomaticBackups> backups, StoreThreads
 
     @Override
     public void mount(Routes routes) {
-        routes.handle(
-                BackupApi.LIST_BACKUPS,
-                call -> call.respond(call.sight().equals(Sight.ALL) ? status() : forTenant(status())));
+        routes.handle(BackupApi.LIST_BACKUPS, call -> {
+            var unread = backups.filter(AutomaticBackups::hasPutOffReading);
+            if (!call.sight().equals(Sight.ALL)) {
+                call.respond(forTenant(status()));
+            } else if (unread.isEmpty()) {
+                call.respond(status());
+            } else {
+                threads.submit(unread.get(), unread.get()::readNow)
+                        .onSuccess(call::respond)
+                        .onFailure(error -> StoreThreads.fail(call.context(), error));
+            }
+        });
         routes.handle(BackupApi.STORE_BACKUP, call -> {
             var target = backups.orElseThrow(
                     () -> new HttpException(409, "The masters have no store for backups. Start them with --backups."));

@@ -60,6 +60,7 @@ public final class CronState {
     /** The runs that may become batch jobs now. */
     private final SequencedSet<Run> dueForBatch = new LinkedHashSet<>();
 
+    private final ScheduleImages images = new ScheduleImages();
     private final LaunchQueue<Run> queue = new LaunchQueue<>(Run.ORDER, this::role);
     private final OfferLedgers<Demand> ledgers = new OfferLedgers<>();
     private final Map<Demand, Integer> waitingByDemand = new HashMap<>();
@@ -249,6 +250,10 @@ public final class CronState {
         put(job.with(change.apply(job.progress())));
     }
 
+    ScheduleImages images() {
+        return images;
+    }
+
     LaunchQueue<Run> queue() {
         return queue;
     }
@@ -409,6 +414,7 @@ public final class CronState {
     void remove(Instance instance) {
         trackerOf(instance).remove(instance);
         progress.remove(instance.taskId());
+        images.remove(instance.taskId());
         backfills.remove(instance.run());
         requeue(instance.run().job());
         touchedInstances.add(instance.taskId());

@@ -19,6 +19,7 @@ final class InstanceFacts implements InstanceListener<Instance> {
 
     @Override
     public void reached(Turn turn, Instance instance, TaskStatus status) {
+        noteImage(instance, status);
         if (status.state() == TaskState.TASK_STARTING) {
             state.progressed(instance, turn.now());
         }
@@ -35,6 +36,7 @@ final class InstanceFacts implements InstanceListener<Instance> {
 
     @Override
     public void ended(Turn turn, Instance instance, TaskStatus status) {
+        noteImage(instance, status);
         attempts.ended(turn, instance, status);
     }
 
@@ -46,6 +48,12 @@ final class InstanceFacts implements InstanceListener<Instance> {
     @Override
     public void settled(Instance instance) {
         state.touch(instance);
+    }
+
+    private void noteImage(Instance instance, TaskStatus status) {
+        state.job(instance.run().job())
+                .flatMap(job -> state.images().update(job, status))
+                .ifPresent(state::put);
     }
 
     /** The time limit counts from the start, so a time that shows the agent's clock to be wrong is not used. */

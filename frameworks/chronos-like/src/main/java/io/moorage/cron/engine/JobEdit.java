@@ -26,7 +26,8 @@ final class JobEdit {
         var old = stored.get();
         var job = given.trigger() instanceof Scheduled trigger ? reschedule(now, old, given, trigger) : old.with(given);
         var progress = EarlySlots.ahead(job, now) ? job.progress().rewound(now, List.of()) : job.progress();
-        return job.with(progress.with(counters).retainParents(job.parents()));
+        var digest = progress.imageDigest().filter(any -> old.definition().spec().equals(given.spec()));
+        return job.with(progress.with(counters).retainParents(job.parents()).imageDigest(digest));
     }
 
     /** Chronos runs a new job whose start has passed by less than its epsilon. No other job runs for a time before it existed. */

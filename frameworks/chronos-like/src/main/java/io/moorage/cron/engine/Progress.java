@@ -1,5 +1,6 @@
 package io.moorage.cron.engine;
 
+import java.util.Optional;
 import io.moorage.cron.model.Counters;
 import io.moorage.cron.model.JobName;
 import io.moorage.cron.model.Webhook;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
  * @param lastOrigin the origin of the run that finished last, which a manual run repeats
  * @param alerts the webhook conditions that have begun and not ended
  * @param ranEarly the slots after {@code decidedUntil} that ran while the clock was ahead, in order
+ * @param imageDigest the image that its runs use; see {@link ScheduleImages}
  */
 public record Progress(
         Counters counters,
@@ -25,7 +27,8 @@ public record Progress(
         Origin lastOrigin,
         List<Backfill> backfills,
         Set<Webhook.Event> alerts,
-        List<Instant> ranEarly) {
+        List<Instant> ranEarly,
+        Optional<String> imageDigest) {
     /** A successful run of a parent, with its {@link Origin#forks}. */
     public record ParentSuccess(JobName parent, Map<JobName, String> forks) {}
 
@@ -43,31 +46,35 @@ public record Progress(
     }
 
     static Progress from(Instant decidedUntil, Counters counters) {
-        return new Progress(counters, decidedUntil, List.of(), Origin.NONE, List.of(), Set.of(), List.of());
+        return new Progress(counters, decidedUntil, List.of(), Origin.NONE, List.of(), Set.of(), List.of(), Optional.empty());
     }
 
     Progress with(Counters changed) {
-        return new Progress(changed, decidedUntil, succeeded, lastOrigin, backfills, alerts, ranEarly);
+        return new Progress(changed, decidedUntil, succeeded, lastOrigin, backfills, alerts, ranEarly, imageDigest);
     }
 
     Progress decidedUntil(Instant changed) {
-        return new Progress(counters, changed, succeeded, lastOrigin, backfills, alerts, ranEarly);
+        return new Progress(counters, changed, succeeded, lastOrigin, backfills, alerts, ranEarly, imageDigest);
     }
 
     Progress succeeded(List<ParentSuccess> changed) {
-        return new Progress(counters, decidedUntil, changed, lastOrigin, backfills, alerts, ranEarly);
+        return new Progress(counters, decidedUntil, changed, lastOrigin, backfills, alerts, ranEarly, imageDigest);
     }
 
     Progress lastOrigin(Origin changed) {
-        return new Progress(counters, decidedUntil, succeeded, changed, backfills, alerts, ranEarly);
+        return new Progress(counters, decidedUntil, succeeded, changed, backfills, alerts, ranEarly, imageDigest);
     }
 
     Progress backfills(List<Backfill> changed) {
-        return new Progress(counters, decidedUntil, succeeded, lastOrigin, changed, alerts, ranEarly);
+        return new Progress(counters, decidedUntil, succeeded, lastOrigin, changed, alerts, ranEarly, imageDigest);
     }
 
     Progress alerts(Set<Webhook.Event> changed) {
-        return new Progress(counters, decidedUntil, succeeded, lastOrigin, backfills, changed, ranEarly);
+        return new Progress(counters, decidedUntil, succeeded, lastOrigin, backfills, changed, ranEarly, imageDigest);
+    }
+
+    Progress imageDigest(Optional<String> changed) {
+        return new Progress(counters, decidedUntil, succeeded, lastOrigin, backfills, alerts, ranEarly, changed);
     }
 
     /** Makes the slots after {@code now} undecided again, except those that ran. */
@@ -85,7 +92,8 @@ public record Progress(
                 lastOrigin,
                 past,
                 alerts,
-                Stream.concat(ranEarly.stream(), ran.stream()).toList());
+                Stream.concat(ranEarly.stream(), ran.stream()).toList(),
+ imageDigest);
     }
 
     /** Drops the successes of jobs that are no longer parents. */

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** The stored form of {@link Progress} and {@link Origin}. Fields that the first release lacks are omitted when empty. */
+/** The stored form of {@link Progress} and {@link Origin}. Most fields are omitted when empty. */
 final class ProgressCodec {
     private ProgressCodec() {}
 
@@ -41,6 +41,7 @@ final class ProgressCodec {
         new TreeSet<>(progress.alerts())
                 .forEach(alert -> json.withArrayProperty("alerts").add(alert.name()));
         progress.ranEarly().forEach(slot -> json.withArrayProperty("ranEarly").add(slot.toEpochMilli()));
+        progress.imageDigest().ifPresent(digest -> json.put("imageDigest", digest));
         return json;
     }
 
@@ -66,7 +67,8 @@ final class ProgressCodec {
                 json.path("ranEarly")
                         .valueStream()
                         .map(slot -> Instant.ofEpochMilli(slot.longValue()))
-                        .toList());
+                        .toList(),
+                Optional.ofNullable(json.path("imageDigest").textValue()));
     }
 
     private static Backfill readBackfill(JsonNode json) {

@@ -135,7 +135,7 @@ final class RunPlacement implements Placement<Run, Demand, TaskCandidate> {
                 kind(run).claim().revocable()));
         new Notifications(state).launched(turn, run);
         var job = job(run);
-        return new TaskBuilder(job.spec(), environment(job, run))
+        var task = new TaskBuilder(job.spec(), environment(job, run))
                 .submitted(
                         run.due(),
                         job.trigger() instanceof Trigger.Dependent dependent
@@ -147,6 +147,7 @@ final class RunPlacement implements Placement<Run, Demand, TaskCandidate> {
                 .overrideEnv(run.input().parameters())
                 .command(command(job).append(run.input().arguments()))
                 .build(run.taskId(), job.name().value(), offer.agentId());
+        return state.images().pin(state.job(run.job()).orElseThrow(), task);
     }
 
     private static TaskCommand command(JobDefinition job) {

@@ -1,9 +1,7 @@
 package io.moorage.service.engine;
 
-import io.moorage.api.ContainerStatus;
-import io.moorage.api.StartReport;
+import io.moorage.framework.model.ImageTag;
 import io.moorage.api.TaskStatus;
-import io.moorage.api.bundle.StoredImage;
 import io.moorage.api.containerizer.ImageResolution;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.AppHistory;
@@ -13,7 +11,6 @@ import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.model.AppId;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -21,14 +18,8 @@ import java.util.stream.Collectors;
  * digest.
  */
 record ImagePins(ServiceState state) {
-    private static final Pattern DIGEST = Pattern.compile("sha256:[0-9a-f]{64}");
-
     /** Above the number of stored versions, so that those need not be read at every change. */
     private static final int CONFIGURATIONS_MAX = AppHistory.VERSIONS_MAX + 10;
-
-    static boolean hasTag(String image) {
-        return !image.contains("@") && StoredImage.parse(image).isEmpty();
-    }
 
     Optional<String> digest(App app, String image) {
         return Optional.ofNullable(digests(app.id()).of(app.configVersion()).get(image));
@@ -46,10 +37,7 @@ record ImagePins(ServiceState state) {
 
     /** Stores the digest that a task reports. Returns false if its configuration has another, because the tag has just moved. */
     boolean accept(Instance instance, TaskStatus status) {
-        var digest = status.container()
-                .flatMap(ContainerStatus::start)
-                .flatMap(StartReport::imageDigest)
-                .filter(DIGEST.asMatchPredicate());
+        var digest = ImageTag.reportedDigest(status);
         var image = digest.flatMap(any -> state.launched(instance))
                 .filter(app -> app.matches(instance))
                 .flatMap(app -> app.definition().tasks().stream()

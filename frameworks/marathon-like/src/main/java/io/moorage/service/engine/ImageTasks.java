@@ -1,16 +1,14 @@
 package io.moorage.service.engine;
 
+import io.moorage.framework.model.ImageTag;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.GroupMemberKind;
 import io.moorage.api.TaskInfo;
-import io.moorage.api.TaskInfoBuilder;
-import io.moorage.api.containerizer.ImageResolution;
 import io.moorage.api.containerizer.KeptDataRequest;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Instance;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -26,23 +24,15 @@ record ImageTasks(ServiceState state, App app, Instance instance) {
             // The agent trusts this variable to name the service whose data the task gets.
             return variables.remove(KeptDataRequest.VARIABLE) == null
                     ? task
-                    : withVariables(task, variables).build();
+                    : withVariables(task, variables);
         }
         variables.put(KeptDataRequest.VARIABLE, keptData(task).text());
-        var image = container.get().image();
-        if (!container.get().forcePullImage() && ImagePins.hasTag(image)) {
-            var pins = new ImagePins(state);
-            var digest = pins.digest(app, image);
-            var resolution = digest.isPresent() ? ImageResolution.PINNED : pins.resolution(app);
-            variables.put(ImageResolution.VARIABLE, resolution.name());
-            image += digest.map("@"::concat).orElse("");
-        }
-        return withVariables(task, variables)
-                .container(Optional.of(container.get().withImage(image)))
-                .build();
+        var pins = new ImagePins(state);
+        return ImageTag.pin(
+                withVariables(task, variables), pins.digest(app, container.get().image()), pins.resolution(app));
     }
 
-    private static TaskInfoBuilder withVariables(TaskInfo task, SortedMap<String, String> variables) {
+    private static TaskInfo withVariables(TaskInfo task, SortedMap<String, String> variables) {
         var command = task.command();
         return task.toBuilder()
                 .command(new CommandInfo(
@@ -51,7 +41,8 @@ record ImageTasks(ServiceState state, App app, Instance instance) {
                         command.arguments(),
                         variables,
                         command.uris(),
-                        command.user()));
+                        command.user()))
+.build();
     }
 
     /** A service that is removed and created again starts without the data, as a container of Docker does. */

@@ -1,0 +1,60 @@
+package io.moorage.framework.model;
+
+import io.moorage.api.CommandInfo;
+import io.moorage.api.ContainerInfo;
+import io.moorage.api.ContainerStatus;
+import io.moorage.api.StartReport;
+import io.moorage.api.TaskInfo;
+import io.moorage.api.TaskStatus;
+import io.moorage.api.bundle.StoredImage;
+import io.moorage.api.containerizer.ImageResolution;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/** Keeps the tasks of one version on one image: an agent resolves the tag and reports the digest, which later tasks name. */
+public final class ImageTag {
+    private static final Pattern DIGEST = Pattern.compile("sha256:[0-9a-f]{64}");
+
+    private ImageTag() {}
+
+    /** Returns whether the name of an image can come to mean another image. */
+    public static boolean isMutable(String image) {
+        return !image.contains("@") && StoredImage.parse(image).isEmpty();
+    }
+
+    /**
+     * Returns a task that runs this digest, or else asks its agent for one. A task without a tag, or with a forced pull, stays
+     * as it is.
+     */
+    public static TaskInfo pin(TaskInfo task, Optional<String> digest, ImageResolution otherwise) {
+        var container = task.container()
+                .filter(ContainerInfo::hasImage)
+                .filter(given -> !given.forcePullImage() && isMutable(given.image()));
+        if (container.isEmpty()) {
+            return task;
+        }
+        var command = task.command();
+        var variables = new TreeMap<>(command.environment());
+        variables.put(ImageResolution.VARIABLE, (digest.isPresent() ? ImageResolution.PINNED : otherwise).name());
+        return task.toBuilder()
+                .command(new CommandInfo(
+                        command.shell(),
+                        command.value(),
+                        command.arguments(),
+                        variables,
+                        command.uris(),
+                        command.user()))
+                .container(container.map(given ->
+                        given.withImage(given.image() + digest.map("@"::concat).orElse(""))))
+                .build();
+    }
+
+    /** Returns the digest that a task's agent has chosen. */
+    public static Optional<String> reportedDigest(TaskStatus status) {
+        return status.container()
+                .flatMap(ContainerStatus::start)
+                .flatMap(StartReport::imageDigest)
+                .filter(DIGEST.asMatchPredicate());
+    }
+}
