@@ -1,21 +1,21 @@
 package io.moorage.cron;
 
-import io.moorage.api.StatusSource;
-import io.moorage.api.TaskStatus;
-import io.moorage.api.ContainerId;
-import io.moorage.api.ContainerStatus;
-import java.util.TreeMap;
-import java.util.Optional;
-import io.moorage.api.StartReport;
-import io.moorage.api.containerizer.ImageResolution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.ContainerId;
+import io.moorage.api.ContainerStatus;
+import io.moorage.api.StartReport;
+import io.moorage.api.StatusSource;
 import io.moorage.api.TaskState;
+import io.moorage.api.TaskStatus;
+import io.moorage.api.containerizer.ImageResolution;
 import io.moorage.api.scheduler.Response;
 import io.moorage.testkit.SchedulerHost;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -182,8 +182,19 @@ class FormatSchedulesTest extends CronScenario {
         var task = host.live().getFirst().info();
         var container = new ContainerStatus(new ContainerId("c"), "", 1)
                 .withStart(new StartReport(Optional.of(digest), new TreeMap<>()));
-        host.send(new TaskStatus(task.taskId(), TaskState.TASK_RUNNING, StatusSource.EXECUTOR, Optional.empty(), "", Optional.empty(), host.now(),
-          Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(container), Optional.empty()));
+        host.send(new TaskStatus(
+                task.taskId(),
+                TaskState.TASK_RUNNING,
+                StatusSource.EXECUTOR,
+                Optional.empty(),
+                "",
+                Optional.empty(),
+                host.now(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(container),
+                Optional.empty()));
         host.update(task.taskId(), end);
         return task.container().orElseThrow().image() + " "
                 + ImageResolution.of(task.command().environment()).orElseThrow();
@@ -203,6 +214,4 @@ class FormatSchedulesTest extends CronScenario {
         return host.request(
                 "PUT", KIND, "{'moorage':1,'kind':'job','id':'a','command':'x','schedule':%s}".formatted(schedule));
     }
-
-
 }

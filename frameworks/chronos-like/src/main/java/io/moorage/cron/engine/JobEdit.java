@@ -26,7 +26,8 @@ final class JobEdit {
         var old = stored.get();
         var job = given.trigger() instanceof Scheduled trigger ? reschedule(now, old, given, trigger) : old.with(given);
         var progress = EarlySlots.ahead(job, now) ? job.progress().rewound(now, List.of()) : job.progress();
-        var digest = progress.imageDigest().filter(any -> old.definition().spec().equals(given.spec()));
+        var digest =
+                progress.imageDigest().filter(any -> old.definition().spec().equals(given.spec()));
         return job.with(progress.with(counters).retainParents(job.parents()).imageDigest(digest));
     }
 

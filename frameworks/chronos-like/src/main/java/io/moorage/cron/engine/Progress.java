@@ -1,12 +1,12 @@
 package io.moorage.cron.engine;
 
-import java.util.Optional;
 import io.moorage.cron.model.Counters;
 import io.moorage.cron.model.JobName;
 import io.moorage.cron.model.Webhook;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -46,7 +46,8 @@ public record Progress(
     }
 
     static Progress from(Instant decidedUntil, Counters counters) {
-        return new Progress(counters, decidedUntil, List.of(), Origin.NONE, List.of(), Set.of(), List.of(), Optional.empty());
+        return new Progress(
+                counters, decidedUntil, List.of(), Origin.NONE, List.of(), Set.of(), List.of(), Optional.empty());
     }
 
     Progress with(Counters changed) {
@@ -93,7 +94,7 @@ public record Progress(
                 past,
                 alerts,
                 Stream.concat(ranEarly.stream(), ran.stream()).toList(),
- imageDigest);
+                imageDigest);
     }
 
     /** Drops the successes of jobs that are no longer parents. */

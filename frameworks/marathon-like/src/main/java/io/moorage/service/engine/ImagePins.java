@@ -1,8 +1,8 @@
 package io.moorage.service.engine;
 
-import io.moorage.framework.model.ImageTag;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.containerizer.ImageResolution;
+import io.moorage.framework.model.ImageTag;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.AppHistory;
 import io.moorage.service.engine.stored.Deployment;

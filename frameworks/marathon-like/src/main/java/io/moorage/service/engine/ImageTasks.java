@@ -1,11 +1,11 @@
 package io.moorage.service.engine;
 
-import io.moorage.framework.model.ImageTag;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.GroupMemberKind;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.containerizer.KeptDataRequest;
+import io.moorage.framework.model.ImageTag;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Instance;
 import java.util.List;
@@ -22,9 +22,7 @@ record ImageTasks(ServiceState state, App app, Instance instance) {
         var variables = new TreeMap<>(task.command().environment());
         if (!app.definition().isNative()) {
             // The agent trusts this variable to name the service whose data the task gets.
-            return variables.remove(KeptDataRequest.VARIABLE) == null
-                    ? task
-                    : withVariables(task, variables);
+            return variables.remove(KeptDataRequest.VARIABLE) == null ? task : withVariables(task, variables);
         }
         variables.put(KeptDataRequest.VARIABLE, keptData(task).text());
         var pins = new ImagePins(state);
@@ -42,7 +40,7 @@ record ImageTasks(ServiceState state, App app, Instance instance) {
                         variables,
                         command.uris(),
                         command.user()))
-.build();
+                .build();
     }
 
     /** A service that is removed and created again starts without the data, as a container of Docker does. */
