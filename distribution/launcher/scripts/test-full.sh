@@ -57,7 +57,7 @@ require_same_run() {
 
 # Runs Maven for the suite in $step, and sets code to its exit code. Failing tests do not stop Maven; the journal has them.
 run_step_with() {
-  local first_line options=(-Dmoorage.skipAnalysis -Dmaven.test.failure.ignore)
+  local first_line options=(-Dmoorage.skipAnalysis -Dmaven.test.failure.ignore -Dmoorage.test.caches=true)
   [ -z "$seeds" ] || set -- "-Dmoorage.simulation.seeds=$seeds" "$@"
   [ "$step$seeds" != default ] || add_time_limit
   first_line=$(($(wc -l <"$state/journal") + 1))

@@ -108,7 +108,7 @@ is_ci() { [ "${CI:-}" = true ]; }
 # Adds the Maven options that select the tests of one module, and that build its dependencies without their tests.
 select_module() {
   local file
-  file=$(selected_files | grep 'Test\.java$' | sort | tail -n 1) ||
+  file=$(selected_files | grep -E '(Test|Benchmark)\.java$' | sort | tail -n 1) ||
     test_usage_error "No tests to run." "Module '$module' has no test class${pattern:+ named ${pattern%%#*}}."
   [ -z "$pattern" ] || options+=("-Dtest=$pattern")
   options+=("-Dmoorage.test.moduleWithFile=${file#"$module"/}" -DfailIfNoTests)
@@ -124,6 +124,8 @@ select_tags() {
   # A test that is requested by name runs whatever its tier.
   [ -n "$full$pattern" ] || excluded=full${excluded:+,}$excluded
   options+=("-Dmoorage.test.excludedGroups=$excluded")
+  # The processes of a long run share start-up caches, which take a minute to create.
+  [ -z "$gate$full" ] || options+=(-Dmoorage.test.caches=true)
   [ -z "$full" ] || options+=(-Dmoorage.test.full=true -Dmoorage.test.jit=)
 }
 
