@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param attributes the agent's attributes, sorted by name
  * @param version the agent's software version
  * @param domain the agent's fault domain, if configured
- * @param capabilities the features that the agent supports; empty for an agent of the first release
+ * @param capabilities the optional features that the agent supports
  * @param runtimes the state of the agent's runtimes; one that is not listed is assumed to be available
  * @param plugins the state of the agent's plugins
  * @param units the resources that plugins divide into units, by name; since 0.3
@@ -174,16 +174,13 @@ public record AgentInfo(
                 hostname, ip, port, resources, attributes, version, domain, capabilities, runtimes, plugins, others);
     }
 
-    /** Returns the names of the runtimes that the agent reports as unavailable, and {@link RuntimeStatus#STORED_IMAGES} if that applies. */
+    /** Returns the names of the runtimes that the agent reports as unavailable. */
     public List<String> missingRuntimes() {
         // A loop, because this runs for every offer.
         var missing = new ArrayList<String>(0);
         for (var runtime : runtimes) {
             if (!runtime.available()) {
                 missing.add(runtime.name());
-            } else if (runtime.name().equals(RuntimeStatus.DOCKER)
-                    && !capabilities.contains(RuntimeStatus.STORED_IMAGES)) {
-                missing.add(RuntimeStatus.STORED_IMAGES);
             }
         }
         return List.copyOf(missing);

@@ -22,7 +22,6 @@ public record ConfigFile(
         SortedMap<String, SecretReference> secrets,
         List<String> services,
         Optional<OnChange> onChange) {
-    public static final String UPDATES_CAPABILITY = "file-updates";
     public static final int FILES_MAX = 32;
 
     /** The characters of all files of one task together. */

@@ -26,9 +26,6 @@ public record ContainerInfo(
         @Experimental List<NamedNetwork> networks,
         Boolean mesosImage,
         Optional<String> imageUser) {
-    /** The capability of agents that confine a container with an {@link #imageUser}; since 0.5. */
-    public static final String IMAGE_USERS_CAPABILITY = "image-users";
-
     public ContainerInfo {
         portMappings = List.copyOf(portMappings);
         volumes = List.copyOf(volumes);

@@ -20,9 +20,6 @@ import java.util.TreeMap;
 public record Devices(SortedMap<String, DevicePool> pools) {
     public static final Devices NONE = new Devices(new TreeMap<>());
 
-    /** The capability of masters and agents that place tasks on devices. */
-    public static final String CAPABILITY = "devices";
-
     /**
      * The framework label with which a plugin declares that it checks {@link Offer#devices}; its value is {@code true}. Other
      * frameworks are offered only {@link #whole} units.
@@ -52,8 +49,7 @@ public record Devices(SortedMap<String, DevicePool> pools) {
         }
         var layouts = new TreeMap<>(agent.units());
         if (agent.hasGpus()) {
-            var policy = agent.capabilities().contains(CAPABILITY) ? UnitPolicy.SHARED : UnitPolicy.WHOLE;
-            layouts.putIfAbsent(Resources.GPUS, UnitLayout.of(policy));
+            layouts.putIfAbsent(Resources.GPUS, UnitLayout.of(UnitPolicy.SHARED));
         }
         var total = agent.resources().flattened();
         var pools = new TreeMap<String, DevicePool>();

@@ -28,9 +28,6 @@ public enum GroupMemberKind {
      */
     public static final String FIRST_LABEL = "moorage.group.first";
 
-    /** The capability that an agent needs for {@link #INIT} and {@link #SIDECAR}. */
-    public static final String CAPABILITY = "group-lifecycle";
-
     /** Returns the kind of a task that has been launched. */
     public static GroupMemberKind of(TaskInfo task) {
         boolean member = !task.group().isEmpty()

@@ -21,20 +21,14 @@ public record RuntimeStatus(String name, boolean available, String warning) {
     /** Not a runtime, but listed as missing in the offers of an agent that cannot install Python environments; since 0.5. */
     public static final String PYTHON = "python";
 
-    /** Not a runtime, but listed as missing in the offers of an agent that is too old to build images; since 0.5. */
+    /** Not a runtime, but needed by an image build, which takes Docker or Buildah; since 0.5. */
     public static final String BUILDS = "image-builds";
 
     /** Not a runtime, but listed as missing in the offers of an agent that cannot run Buildah as a role's user; since 0.5. */
     public static final String BUILDAH = "buildah";
 
-    /** Not a runtime, but listed as missing in the offers of an agent that is too old to download models; since 0.5. */
-    public static final String MODELS = TaskModel.CAPABILITY;
-
     /** The names above that are missing unless the agent has a capability of the same name; since 0.5. */
-    public static final List<String> CAPABILITIES = List.of(PYTHON, BUILDS, BUILDAH, MODELS);
-
-    /** Not a runtime, but listed as missing for an agent with Docker that is too old for images in the store; since 0.5. */
-    public static final String STORED_IMAGES = "stored-images";
+    public static final List<String> CAPABILITIES = List.of(PYTHON, BUILDAH);
 
     /** The length to which warnings are truncated. */
     public static final int WARNING_LENGTH_MAX = 1024;

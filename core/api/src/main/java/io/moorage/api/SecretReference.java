@@ -16,9 +16,6 @@ public record SecretReference(
         Optional<Blob> inline,
         Optional<ConfigFile.OnChange> onChange,
         Optional<TokenScope> token) {
-    /** The capability of masters and agents that give new values to running tasks; since 0.3. */
-    public static final String UPDATES_CAPABILITY = "secret-updates";
-
     /** The task label that, if it is {@code true}, has the master create missing secrets with random values; since 0.4. */
     public static final String GENERATE_LABEL = "moorage.generate-secrets";
 

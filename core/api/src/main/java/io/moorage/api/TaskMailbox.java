@@ -16,7 +16,6 @@ import java.util.function.Function;
 @Experimental
 public final class TaskMailbox {
     public static final String LABEL = "moorage.mailbox";
-    public static final String CAPABILITY = "task-mailbox";
     public static final String INBOX = ".moorage-inbox";
     public static final String OUTBOX = ".moorage-outbox";
     public static final int READ_BYTES_MAX = 64 * 1024;

@@ -12,7 +12,6 @@ import java.util.stream.Stream;
  */
 @Experimental
 public record TaskModel(String path, ModelSource source, Optional<String> secret) {
-    public static final String CAPABILITY = "models";
     public static final int MODELS_MAX = 16;
 
     /** The start of the message of a {@code TASK_STARTING} update while the agent downloads a model. */

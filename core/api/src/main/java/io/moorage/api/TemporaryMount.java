@@ -10,9 +10,6 @@ import java.util.regex.Pattern;
  */
 @Experimental
 public record TemporaryMount(Type type, String detail) {
-    /** The capability of masters and agents that know these mounts. */
-    public static final String CAPABILITY = "temporary-mounts";
-
     private static final Pattern FILE = Pattern.compile("|(?!\\.\\.?$)[^/\\x00]{1,255}");
 
     /** Leaves out the options that allow devices or setuid programs, or that make another kind of mount. */

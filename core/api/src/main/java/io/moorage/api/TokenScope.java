@@ -18,9 +18,6 @@ public enum TokenScope {
     /** Using the records and checkpoints of the engines in exactly one role. */
     ENGINE;
 
-    /** The capability of masters and agents that renew tokens. */
-    public static final String CAPABILITY = "renewed-tokens";
-
     /** Returns the name that definitions and commands use. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);

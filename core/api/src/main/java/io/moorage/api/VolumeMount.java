@@ -29,9 +29,6 @@ public record VolumeMount(
 
         @Compatible("Without it, the master finds the writer by the placement's workload.")
         Optional<VolumeWriter> writer) {
-    /** A master stores named volumes, and an agent holds them. */
-    public static final String CAPABILITY = "named-volumes";
-
     public static final int PER_TASK_MAX = 32;
     public static final long SIZE_MIB_MAX = 1L << 30;
     public static final String NAME_RULE =

@@ -3,7 +3,7 @@ package io.moorage.api;
 /** Whether an agent can hold named volumes. */
 @Experimental
 public enum VolumeSupport {
-    /** The agent or its master is older than 0.5. */
+    /** The offer does not state that the agent can hold them. */
     NONE,
     /** Snapshots need space for a staging copy. */
     COPIES,

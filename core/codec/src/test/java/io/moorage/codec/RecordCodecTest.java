@@ -1,5 +1,6 @@
 package io.moorage.codec;
 
+import io.moorage.link.LaunchTerms;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -49,7 +50,7 @@ class RecordCodecTest {
                 Optional.empty(),
                 Optional.of(Duration.ofMillis(1500)),
                 new TreeMap<>(Map.of("x", "y")));
-        var frame = frame(new ToAgent.Launch(new FrameworkId("f-1"), 3, List.of(task)));
+        var frame = frame(new ToAgent.Launch(new FrameworkId("f-1"), 3, List.of(task), LaunchTerms.UNSTATED, List.of()));
 
         // when
         var read = codec.decode(codec.encode(frame));
@@ -167,7 +168,7 @@ class RecordCodecTest {
         var newer = "{\"@\":\"Pong\",\"number\":4,\"mood\":\"fine\"}".getBytes(java.nio.charset.StandardCharsets.UTF_8);
 
         // when, then
-        assertThat(RecordCodec.json(LinkMessage.class).decode(newer)).isEqualTo(new ToMaster.Pong(4));
+        assertThat(RecordCodec.json(LinkMessage.class).decode(newer)).isEqualTo(new ToMaster.Pong(4, Optional.empty()));
     }
 
     private static Frame frame(LinkMessage message) {

@@ -42,7 +42,6 @@ import io.moorage.engine.state.PageAppliers;
 import io.moorage.engine.state.RestoreHold;
 import io.moorage.engine.turn.BackupCommands;
 import io.moorage.engine.turn.Turn;
-import io.moorage.link.Capabilities;
 import io.moorage.link.DiskAccount;
 import io.moorage.link.ReclaimEstimate;
 import io.moorage.link.ToMaster;
@@ -131,15 +130,15 @@ class RandomTurnsTest {
 
         void reclaim() {
             var agent =
-                    new FakeAgent(scene, "a").advertises(Capabilities.RECLAIM).register();
+                    new FakeAgent(scene, "a").register();
             var framework = new FakeFramework(scene, "f")
                     .capableOf(FrameworkCapability.REVOCABLE_RESOURCES)
                     .subscribe();
             var requested = framework.runs("regular", agent).resources();
             scene.submit(new Command.AgentEstimated(
-                    agent.id(), agent.session(), new ReclaimEstimate(requested, requested, Optional.empty())));
+                    agent.id(), agent.session(), new ReclaimEstimate(requested, requested, Optional.empty(), List.of(), false)));
             scene.submit(new Command.AgentMeasuredDisk(
-                    agent.id(), agent.session(), new DiskAccount(true, Optional.of(1L), List.of(), new TreeMap<>())));
+                    agent.id(), agent.session(), new DiskAccount(true, Optional.of(1L), List.of(), new TreeMap<>(), List.of(), List.of())));
             assertThat(framework.offers()).anyMatch(offer -> offer.resources().anyRevocable());
         }
 
@@ -232,7 +231,7 @@ class RandomTurnsTest {
         }
 
         void runExecutor() {
-            var agent = scene.agent("host1").advertises("executors").register();
+            var agent = scene.agent("host1");
             var framework = scene.framework("web");
             var executor = ExecutorInfo.process(
                     new ExecutorId("e"), Resources.of(1, 32, 0), CommandInfo.shell("run", Map.of()));

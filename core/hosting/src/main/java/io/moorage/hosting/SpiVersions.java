@@ -11,7 +11,6 @@ public final class SpiVersions {
     /** Oldest first. Add a version with the first type or method whose {@code since} names it. */
     private static final List<String> ALL = List.of("0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0");
 
-    public static final String OLDEST = ALL.getFirst();
     public static final String CURRENT = ALL.getLast();
 
     private SpiVersions() {}

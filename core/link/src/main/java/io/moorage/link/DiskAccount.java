@@ -68,25 +68,6 @@ public record DiskAccount(
         }
     }
 
-    /** Creates the account of an agent without models. */
-    public DiskAccount(
-            boolean managed,
-            Optional<Long> taskLogMaxBytes,
-            List<FileSystem> fileSystems,
-            SortedMap<String, Long> usedBytes) {
-        this(managed, taskLogMaxBytes, fileSystems, usedBytes, List.of());
-    }
-
-    /** Creates the account of an agent on which no service has left data. */
-    public DiskAccount(
-            boolean managed,
-            Optional<Long> taskLogMaxBytes,
-            List<FileSystem> fileSystems,
-            SortedMap<String, Long> usedBytes,
-            List<String> models) {
-        this(managed, taskLogMaxBytes, fileSystems, usedBytes, models, List.of());
-    }
-
     public DiskAccount {
         leftData = leftData == null
                 ? List.of()

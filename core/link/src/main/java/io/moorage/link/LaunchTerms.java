@@ -21,22 +21,15 @@ public record LaunchTerms(
         Optional<Role> role, boolean killingState, Optional<FrameworkInfo> framework, Boolean startingState) {
 
     /** Of a launch by a master that did not state them. */
-    public static final LaunchTerms UNSTATED = new LaunchTerms(Optional.empty(), false);
+    public static final LaunchTerms UNSTATED = new LaunchTerms(Optional.empty(), false, Optional.empty(), false);
 
     /** Labels are sent and journalled with every launch. */
     private static final int LABEL_CHARS_MAX = 4_096;
 
     public LaunchTerms {
-        startingState = Boolean.TRUE.equals(startingState); // released records lack it
-        framework = framework == null ? Optional.empty() : framework; // an older master leaves it out
-    }
-
-    public LaunchTerms(Optional<Role> role, boolean killingState, Optional<FrameworkInfo> framework) {
-        this(role, killingState, framework, false);
-    }
-
-    public LaunchTerms(Optional<Role> role, boolean killingState) {
-        this(role, killingState, Optional.empty());
+        // Journals can lack these fields.
+        startingState = Boolean.TRUE.equals(startingState); 
+        framework = framework == null ? Optional.empty() : framework; 
     }
 
     /** Those of a task that the framework launches in that role. */
@@ -44,7 +37,7 @@ public record LaunchTerms(
         return new LaunchTerms(
                 Optional.of(role),
                 framework.capabilities().contains(FrameworkCapability.TASK_KILLING_STATE),
-                Optional.of(brief(framework)));
+                Optional.of(brief(framework)), false);
     }
 
     public LaunchTerms withStartingState(boolean reported) {

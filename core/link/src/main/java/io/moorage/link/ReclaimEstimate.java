@@ -32,16 +32,12 @@ public record ReclaimEstimate(
         reclaimed = reclaimed.scalars().intersect(requested);
     }
 
-    public ReclaimEstimate(Resources requested, Resources reclaimed, Optional<String> offReason) {
-        this(requested, reclaimed, offReason, List.of(), false);
-    }
-
     public ReclaimEstimate withPaused(boolean other) {
         return new ReclaimEstimate(requested, reclaimed, offReason, withheld, other);
     }
 
     public static ReclaimEstimate off(String reason) {
-        return new ReclaimEstimate(Resources.NONE, Resources.NONE, Optional.of(reason));
+        return new ReclaimEstimate(Resources.NONE, Resources.NONE, Optional.of(reason), List.of(), false);
     }
 
     /** Returns what remains reclaimed after some of the tasks have ended, whose requests are now free instead. */

@@ -24,7 +24,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -59,11 +58,6 @@ public sealed interface ToAgent extends LinkMessage {
 
         public Leading(String masterVersion, SortedSet<String> capabilities) {
             this(masterVersion, capabilities, Optional.empty());
-        }
-
-        /** From a master that advertises no capabilities. */
-        public Leading(String masterVersion) {
-            this(masterVersion, new TreeSet<>());
         }
 
         public Leading {
@@ -106,12 +100,8 @@ public sealed interface ToAgent extends LinkMessage {
      */
     @TypeName("Drain")
     record Drain(Optional<DrainConfig> config, List<TaskKey> told) implements ToAgent {
-        public Drain(Optional<DrainConfig> config) {
-            this(config, List.of());
-        }
-
         public Drain {
-            told = told == null ? List.of() : List.copyOf(told); // an older master leaves them out
+            told = told == null ? List.of() : List.copyOf(told); 
         }
     }
 
@@ -119,7 +109,7 @@ public sealed interface ToAgent extends LinkMessage {
     @TypeName("MarkedGone")
     record MarkedGone(String sentence) implements ToAgent {}
 
-    /** Starts tasks; each is refused with TASK_DROPPED if it exceeds what is free or names an older agent version. */
+    /** Starts tasks; each is refused with TASK_DROPPED if it exceeds what is free or names an outdated {@code agentVersion}. */
     @TypeName("Launch")
     record Launch(
             FrameworkId frameworkId,
@@ -128,19 +118,10 @@ public sealed interface ToAgent extends LinkMessage {
             LaunchTerms terms,
             List<ExecutorId> newExecutors)
             implements ToAgent {
-        /** Creates a launch that allocates resources to no new executor, so the agent must start none. */
-        public Launch(FrameworkId frameworkId, long agentVersion, List<TaskInfo> tasks, LaunchTerms terms) {
-            this(frameworkId, agentVersion, tasks, terms, List.of());
-        }
-
-        public Launch(FrameworkId frameworkId, long agentVersion, List<TaskInfo> tasks) {
-            this(frameworkId, agentVersion, tasks, LaunchTerms.UNSTATED);
-        }
-
         public Launch {
             tasks = List.copyOf(tasks);
             newExecutors = newExecutors == null ? List.of() : List.copyOf(newExecutors);
-            terms = terms == null ? LaunchTerms.UNSTATED : terms; // an older master leaves them out
+            terms = terms == null ? LaunchTerms.UNSTATED : terms; 
         }
     }
 
@@ -181,10 +162,6 @@ public sealed interface ToAgent extends LinkMessage {
             this(number, List.of(), Optional.of(position));
         }
 
-        public Ping(long number) {
-            this(number, List.of());
-        }
-
         public Ping {
             masters = masters == null ? List.of() : List.copyOf(masters);
             position = position == null ? Optional.empty() : position;
@@ -211,21 +188,6 @@ public sealed interface ToAgent extends LinkMessage {
         public ReadFile {
             forArchive = Boolean.TRUE.equals(forArchive);
             upload = upload == null ? Optional.empty() : upload;
-        }
-
-        public ReadFile(
-                long requestId,
-                FrameworkId frameworkId,
-                TaskId taskId,
-                String path,
-                long offset,
-                int length,
-                Boolean forArchive) {
-            this(requestId, frameworkId, taskId, path, offset, length, forArchive, Optional.empty());
-        }
-
-        public ReadFile(long requestId, FrameworkId frameworkId, TaskId taskId, String path, long offset, int length) {
-            this(requestId, frameworkId, taskId, path, offset, length, false);
         }
     }
 

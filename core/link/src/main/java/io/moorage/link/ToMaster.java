@@ -62,29 +62,6 @@ public sealed interface ToMaster extends LinkMessage {
 
             Optional<Long> nonce)
             implements ToMaster {
-        /** Creates the registration of an agent without custom executors. */
-        public Register(
-                Optional<AgentId> agentId,
-                Optional<ClusterId> clusterId,
-                String bootId,
-                AgentInfo info,
-                long agentVersion,
-                Resources converted,
-                Optional<DrainConfig> drain,
-                List<ReportedTask> tasks) {
-            this(agentId, clusterId, bootId, info, agentVersion, converted, drain, tasks, List.of(), Optional.empty());
-        }
-
-        public Register(
-                Optional<AgentId> agentId,
-                Optional<ClusterId> clusterId,
-                String bootId,
-                AgentInfo info,
-                long agentVersion,
-                List<ReportedTask> tasks) {
-            this(agentId, clusterId, bootId, info, agentVersion, Resources.NONE, Optional.empty(), tasks);
-        }
-
         public Register {
             // An agent that knows nothing of these leaves them out, and a codec then gives null.
             converted = converted == null ? Resources.NONE : converted;
@@ -110,21 +87,7 @@ public sealed interface ToMaster extends LinkMessage {
             Optional<TaskStatus> status,
 
             Optional<Instant> runningSince) {
-        public ReportedTask(
-                FrameworkId frameworkId,
-                TaskInfo task,
-                TaskState state,
-                Optional<Role> role,
-                Optional<TaskStatus> status) {
-            this(frameworkId, task, state, role, status, Optional.empty());
-        }
-
-        public ReportedTask(FrameworkId frameworkId, TaskInfo task, TaskState state) {
-            this(frameworkId, task, state, Optional.empty(), Optional.empty());
-        }
-
         public ReportedTask {
-            // An older agent leaves these out, and a codec then gives null.
             role = role == null ? Optional.empty() : role;
             status = status == null ? Optional.empty() : status;
             runningSince = runningSince == null ? Optional.empty() : runningSince;
@@ -167,16 +130,12 @@ public sealed interface ToMaster extends LinkMessage {
     @TypeName("RegistryBehind")
     record RegistryBehind(AgentId agentId) implements ToMaster {}
 
-    /** Answers {@link ToAgent.Ping}. {@code clockMillis} is the agent's system time, which agents before 0.5 omit. */
+    /** Answers {@link ToAgent.Ping}. {@code clockMillis} is the agent's system time. */
     @TypeName("Pong")
     record Pong(long number, Optional<Long> clockMillis) implements ToMaster {
 
         public Pong {
             clockMillis = clockMillis == null ? Optional.empty() : clockMillis;
-        }
-
-        public Pong(long number) {
-            this(number, Optional.empty());
         }
     }
 
@@ -255,10 +214,6 @@ public sealed interface ToMaster extends LinkMessage {
         public ReadInput {
             download = Boolean.TRUE.equals(download);
         }
-
-        public ReadInput(long requestId, TaskKey task, int input, long offset) {
-            this(requestId, task, input, offset, false);
-        }
     }
 
     /**
@@ -270,10 +225,6 @@ public sealed interface ToMaster extends LinkMessage {
             implements ToMaster {
         public ReadBundle {
             download = Boolean.TRUE.equals(download);
-        }
-
-        public ReadBundle(long requestId, Role role, boolean manifest, String sha256, long offset) {
-            this(requestId, role, manifest, sha256, offset, false);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.moorage.link;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.link.FrameOrder.Verdict;
@@ -51,6 +52,6 @@ class FrameOrderTest {
     }
 
     private static Frame frame(int version, long sequence) {
-        return new Frame(version, sequence, 0, Optional.empty(), new ToAgent.Ping(sequence));
+        return new Frame(version, sequence, 0, Optional.empty(), new ToAgent.Ping(sequence, List.of()));
     }
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class FrameSenderTest implements FrameSender.Port<ToAgent> {
     private static final byte[] FULL_WINDOW = new byte[FrameSender.WINDOW_BYTES];
-    private static final ToAgent OVERSIZED = new ToAgent.Ping(-1);
+    private static final ToAgent OVERSIZED = new ToAgent.Ping(-1, List.of());
 
     private final FrameSender<ToAgent> sender = new FrameSender<>(this, record -> FULL_WINDOW.length);
     private final List<ToAgent> encoded = new ArrayList<>();
@@ -43,9 +43,9 @@ class FrameSenderTest implements FrameSender.Port<ToAgent> {
     @Test
     void shouldReportAPeerThatDoesNotRead() {
         long fitting = 1 + FrameSender.WAITING_BYTES_MAX / FULL_WINDOW.length;
-        assertThat(LongStream.range(0, fitting).allMatch(i -> sender.send(new ToAgent.Ping(i))))
+        assertThat(LongStream.range(0, fitting).allMatch(i -> sender.send(new ToAgent.Ping(i, List.of()))))
                 .isTrue();
-        assertThat(sender.send(new ToAgent.Ping(0))).isFalse();
+        assertThat(sender.send(new ToAgent.Ping(0, List.of()))).isFalse();
 
         sender.clear();
 
@@ -55,7 +55,7 @@ class FrameSenderTest implements FrameSender.Port<ToAgent> {
     }
 
     private static ToAgent launch(long number) {
-        return new ToAgent.Launch(new FrameworkId("f"), number, List.of());
+        return new ToAgent.Launch(new FrameworkId("f"), number, List.of(), LaunchTerms.UNSTATED, List.of());
     }
 
     private void drain() {

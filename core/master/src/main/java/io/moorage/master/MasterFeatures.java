@@ -11,7 +11,6 @@ import io.moorage.engine.offer.Allocators;
 import io.moorage.engine.state.Decided;
 import io.moorage.engine.state.LastRelease;
 import io.moorage.engine.turn.DecidedImage;
-import io.moorage.link.Capabilities;
 import io.moorage.master.agents.AgentFeature;
 import io.moorage.master.agents.AgentLossWatch;
 import io.moorage.master.alerts.AlertRoutes;
@@ -133,10 +132,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -197,7 +194,7 @@ final class MasterFeatures {
         var clock = Clock.systemUTC();
         var codec = new KnownTurns(new CborChangeCodec());
         image = new DecidedImage(codec);
-        membership = new Membership(resources.registry(), this::configuredAddress, resources.trust());
+        membership = new Membership(resources.registry(), this::configuredAddress, resources.trust(), onFailure);
         var peers = membership.peers();
         peers.onChange(() -> resources.lastCommit().setShared(!peers.others().isEmpty()));
         var loop = new MasterLoop(
@@ -206,7 +203,7 @@ final class MasterFeatures {
                 codec,
                 limits.engine().enforcing(config.identity().launchPolicy()),
                 this::chooseDefaults,
-                CapabilityGate.among(this::registryCapabilities),
+                CapabilityGate.among(membership::commonCapabilities),
                 this::allocators,
                 new SteadyClock(clock),
                 effects);
@@ -466,13 +463,13 @@ final class MasterFeatures {
                 new SharesRoute(),
                 new MaintenanceRoutes(),
                 new ReservationRoutes(),
-                new VolumeRoutes(context, volumes, membership::commonCapabilities),
+                new VolumeRoutes(context, volumes),
                 new NamedVolumeRoutes(namedVolumes),
                 new DrainPlanRoute(namedVolumes),
                 new SecretRoutes(context, secrets, certificates),
                 certificates,
                 automaticCertificates.start(),
-                new KeyRotation(context, secrets, membership::commonCapabilities),
+                new KeyRotation(context, secrets),
                 new TokenRoutes(issuer),
                 new RenewalRoutes(resources.tokens(), config.identity().renewedTokenTtl(), Clock.systemUTC()),
                 new LoginRoutes(
@@ -542,7 +539,6 @@ final class MasterFeatures {
 
     private void loadPlugins() throws IOException {
         var host = plugins.host();
-        host.amongMastersWith(membership::commonCapabilities);
         host.readUsageFrom(agents.links().usage());
         host.awaitWithdrawalsWith(agents.links().withdrawals()::await);
         host.callProviders(providers, providerZips);
@@ -604,15 +600,6 @@ final class MasterFeatures {
 
     int port() {
         return port;
-    }
-
-    /** Every master can read the rules once they are stored, so a master that is down does not block a revocation. */
-    private Set<String> registryCapabilities() {
-        var common = new HashSet<>(membership.commonCapabilities());
-        if (image.decided().rules().version() > 0) {
-            common.add(Capabilities.RULES);
-        }
-        return common;
     }
 
     private Allocators allocators(Epoch epoch) {

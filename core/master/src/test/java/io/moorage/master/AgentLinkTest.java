@@ -1,5 +1,6 @@
 package io.moorage.master;
 
+import io.moorage.link.ToAgent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Filters;
@@ -83,6 +84,18 @@ class AgentLinkTest {
 
         // then
         assertThat(agent.closed).succeedsWithin(10, TimeUnit.SECONDS).asString().contains("Malformed frame");
+    }
+
+    @Test
+    void shouldRejectAnAgentBeforeThePreviousReleaseWithoutStoppingIt() {
+        // when
+        var agent = FakeAgent.advertising(master.port(), "old", "capabilities", "bundles");
+
+        // then
+        var error = "Agent 'old' runs a release before 0.5. Upgrade it to 0.5 first.";
+        assertThat(agent.await(ToAgent.Refused.class)).isEqualTo(new ToAgent.Refused(error, false));
+        assertThat(agent.closed).succeedsWithin(10, TimeUnit.SECONDS).asString().contains(error);
+        assertThat(agent.agentId).isEmpty();
     }
 
     @ParameterizedTest

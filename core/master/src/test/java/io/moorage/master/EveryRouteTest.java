@@ -292,8 +292,7 @@ class EveryRouteTest {
             assertThat(order(who, order).statusCode()).isEqualTo(403);
         }
         var authorized = order(tenants.ops, order);
-        assertThat(authorized.statusCode()).isEqualTo(409);
-        assertThat(authorized.body()).contains("lacks the capability 'signal'");
+        assertThat(authorized.statusCode()).as(authorized.body()).isBetween(200, 204);
         assertThat(audited().getLast().encode()).contains("ops", "red-task/signal", "HUP");
     }
 

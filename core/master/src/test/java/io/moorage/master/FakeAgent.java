@@ -1,5 +1,7 @@
 package io.moorage.master;
 
+import java.util.Set;
+import io.moorage.link.previous.PreviousRelease;
 import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.Blob;
@@ -34,7 +36,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -62,7 +63,7 @@ final class FakeAgent implements AutoCloseable {
     volatile Optional<AgentId> agentId = Optional.empty();
     volatile Optional<Epoch> epoch = Optional.empty();
 
-    private volatile SortedSet<String> capabilities = new TreeSet<>();
+    private volatile SortedSet<String> capabilities = PreviousRelease.advertisedByAgent(Set.of());
     private final int port;
     private final String hostname;
     private final Resources resources;
@@ -121,6 +122,14 @@ final class FakeAgent implements AutoCloseable {
         agent.attributes.put("note", new Value.Text(value));
         agent.say(new ToMaster.Hello(LinkProtocol.VERSION, "test"));
         agent.awaitRegistered();
+        return agent;
+    }
+
+    /** Dials as an agent that advertises only these capabilities. */
+    static FakeAgent advertising(int port, String hostname, String... capabilities) {
+        var agent = new FakeAgent(port, hostname, Resources.of(1, 128, 10), Optional.empty());
+        agent.capabilities = Capabilities.sorted(List.of(capabilities));
+        agent.say(new ToMaster.Hello(LinkProtocol.VERSION, "test"));
         return agent;
     }
 
@@ -211,11 +220,11 @@ final class FakeAgent implements AutoCloseable {
                 agentId.isPresent() ? epoch.map(Epoch::clusterId) : Optional.<ClusterId>empty(),
                 "boot",
                 new AgentInfo(hostname, "127.0.0.1", 1, resources, attributes, "test", Optional.empty(), capabilities),
-                1,
+                1, Resources.NONE, Optional.empty(),
                 running.values().stream()
                         .map(task -> new ToMaster.ReportedTask(
-                                owners.get(task.taskId().value()), task, TaskState.TASK_RUNNING))
-                        .toList()));
+                                owners.get(task.taskId().value()), task, TaskState.TASK_RUNNING, Optional.empty(), Optional.empty(), Optional.empty()))
+                        .toList(), List.of(), Optional.empty()));
     }
 
     private void understand(ToAgent message) {

@@ -69,7 +69,7 @@ final class FakeHost implements AutoCloseable {
             int protocolVersion, String id, TestFramework framework, String process, String token) {
         return new FromHost.Hello(
                 protocolVersion,
-                SpiVersions.OLDEST,
+                SpiVersions.CURRENT,
                 new PluginId(id),
                 "1.0.0",
                 "ab12",

@@ -67,7 +67,7 @@ class InputRelayTest {
     }
 
     private static ToAgent.InputData read(FakeAgent agent, TaskKey task, int input) {
-        agent.say(new ToMaster.ReadInput(1, task, input, 2));
+        agent.say(new ToMaster.ReadInput(1, task, input, 2, false));
         return agent.await(ToAgent.InputData.class);
     }
 }

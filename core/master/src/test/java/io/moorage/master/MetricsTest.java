@@ -48,12 +48,9 @@ class MetricsTest {
             // then
             assertThat(lines).containsAll(Files.readAllLines(Path.of("src/test/resources/released-metrics.txt")));
 
-            // and: an agent of the first release is no target
-            assertThat(master.get("/moorage/v1/discovery/prometheus").body()).isEqualTo("[]");
-            assertThat(master.get("/moorage/v1/agents/%s/metrics"
-                                    .formatted(agent.agentId.orElseThrow().value()))
-                            .body())
-                    .contains("Upgrade it");
+            // and
+            assertThat(master.get("/moorage/v1/discovery/prometheus").body())
+                    .contains(agent.agentId.orElseThrow().value());
             assertThat(master.get("/moorage/v1/agents/unknown/metrics").statusCode())
                     .isEqualTo(404);
         }

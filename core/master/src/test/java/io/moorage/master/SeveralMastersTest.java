@@ -122,7 +122,7 @@ class SeveralMastersTest {
                     () -> standby.json("/moorage/v1/masters").getJsonArray("masters").stream()
                             .allMatch(master -> ((JsonObject) master)
                                     .getJsonArray("capabilities")
-                                    .contains(Capabilities.ADVERTISED)));
+                                    .contains(Capabilities.WITNESSES)));
             assertThat(standby.get("/metrics/snapshot").body()).contains("\"master/elected\":0");
             agent.close();
         }

@@ -1,5 +1,6 @@
 package io.moorage.simulation;
 
+import java.util.Optional;
 import io.moorage.api.AgentId;
 import io.moorage.api.Blob;
 import io.moorage.api.TaskFiles;
@@ -45,7 +46,7 @@ final class SimInputRelay {
                         input.taskId(),
                         TaskFiles.ARCHIVE,
                         request.offset(),
-                        CHUNK_BYTES));
+                        CHUNK_BYTES, false, Optional.empty()));
     }
 
     /** Every simulated bundle exists, and its manifest is its digest. */

@@ -1,5 +1,6 @@
 package io.moorage.simulation;
 
+import java.util.List;
 import io.moorage.agent.engine.AgentInput;
 import io.moorage.api.Resources;
 import io.moorage.api.reclaim.Eviction;
@@ -46,7 +47,7 @@ final class SimReclaim {
         agent.handle(new AgentInput.Estimated(
                 faulty
                         ? ReclaimEstimate.off("the estimator failed")
-                        : new ReclaimEstimate(requested, reclaimed, Optional.empty())));
+                        : new ReclaimEstimate(requested, reclaimed, Optional.empty(), List.of(), false)));
         if (!steady && !running.isEmpty() && agent.up() && world.chance(0.2)) {
             // The engine must ignore a regular victim.
             var victim = running.get(world.below(running.size()));

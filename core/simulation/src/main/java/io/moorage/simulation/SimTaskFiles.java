@@ -73,7 +73,7 @@ final class SimTaskFiles {
         if (config != null) {
             link.ifPresent(open -> roles.apply(config.containerId())
                     .ifPresent(role -> open.sendToMaster(new ToMaster.ReadBundle(
-                            id, role, true, bundleOf(config).orElseThrow(), 0))));
+                            id, role, true, bundleOf(config).orElseThrow(), 0, false))));
             world.after(RETRY_INTERVAL, () -> requestBundle(id));
         }
     }
@@ -107,7 +107,7 @@ final class SimTaskFiles {
             var task = new TaskKey(
                     transfer.config().frameworkId(), transfer.config().task().taskId());
             link.ifPresent(open -> open.sendToMaster(new ToMaster.ReadInput(
-                    id, task, transfer.position(), transfer.received().length())));
+                    id, task, transfer.position(), transfer.received().length(), false)));
             world.after(RETRY_INTERVAL, () -> request(id));
         }
     }

@@ -1,5 +1,6 @@
 package io.moorage.simulation;
 
+import io.moorage.link.LaunchTerms;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.api.AgentInfo;
@@ -304,7 +305,7 @@ class NamedSequencesTest {
                     .plugin(APP)
                     .frameworkId()
                     .orElseThrow();
-            agent.hear(old, new ToAgent.Launch(framework, agent.image().agentVersion(), List.of(task(agent))));
+            agent.hear(old, new ToAgent.Launch(framework, agent.image().agentVersion(), List.of(task(agent)), LaunchTerms.UNSTATED, List.of()));
             cluster.run(Duration.ofSeconds(1));
             expect(cluster.running("app") == 0, "a launch of an old term starts nothing");
             ready(cluster);

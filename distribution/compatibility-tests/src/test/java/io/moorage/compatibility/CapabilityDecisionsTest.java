@@ -1,5 +1,10 @@
 package io.moorage.compatibility;
 
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import java.time.Instant;
+import io.moorage.api.ClusterId;
+import io.moorage.master.backup.BackupManifest;
+import io.moorage.link.previous.PreviousRelease;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.format.Compatible;
@@ -19,14 +24,12 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** The golden records cover every element of a release, so an element that they lack needs a decision. */
 class CapabilityDecisionsTest {
-    @ParameterizedTest
-    @EnumSource
-    void shouldDecideOnEveryAdditionToATransmittedFormat(Release release) throws IOException {
+    @Test
+    void shouldDecideOnEveryAdditionToATransmittedFormat() throws IOException {
+        var release = Release.last();
         var golden = GoldenRecord.readAll(release);
         var transmitted = Stream.concat(Formats.gated().stream(), Formats.pluginHost().stream())
                 .toList();
@@ -50,6 +53,23 @@ class CapabilityDecisionsTest {
                 .map(element -> element.getAnnotation(Requires.class).value());
 
         assertThat(needed).isSubsetOf(Capabilities.MASTER);
+    }
+
+    @Test
+    void shouldAdvertiseEveryCapabilityOfThePreviousRelease() throws IOException {
+        var advertised = new HashSet<>(PreviousRelease.advertisedByMaster());
+        advertised.addAll(PreviousRelease.advertisedByAgent(Capabilities.AGENT));
+
+        assertThat(advertised).containsAll(Release.last().capabilities());
+    }
+
+    /** Whatever this version advertises for the sake of the previous release, that release has written into its backups. */
+    @Test
+    void shouldRestoreABackupThatListsThoseCapabilities() {
+        var listed = List.copyOf(PreviousRelease.advertisedByMaster());
+        var manifest = new BackupManifest(1, new ClusterId("c"), Instant.EPOCH, listed, List.of(), List.of());
+
+        assertThatNoException().isThrownBy(manifest::checkSupported);
     }
 
     record Released(int slot) {}

@@ -15,7 +15,6 @@ import io.moorage.api.tenancy.RoleUser;
 import io.moorage.api.tenancy.UserAcl;
 import io.moorage.batch.BatchSchedulerFactory;
 import io.moorage.cron.CronSchedulerFactory;
-import io.moorage.link.Requirements;
 import io.moorage.service.ServiceSchedulerFactory;
 import io.moorage.testkit.SchedulerHost;
 import io.moorage.testkit.SimTask;
@@ -180,9 +179,6 @@ class ImageUserRulesTest {
         host.settle(3);
 
         assertThat(host.live()).extracting(SimTask::info).containsExactly(task);
-        assertThat(Requirements.of(task))
-                .as("keeps it from older agents")
-                .contains(ContainerInfo.IMAGE_USERS_CAPABILITY);
     }
 
     @Test

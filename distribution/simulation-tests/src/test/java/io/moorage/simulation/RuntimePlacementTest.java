@@ -8,7 +8,6 @@ import io.moorage.api.PythonEnvironment;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.RuntimeStatus;
-import io.moorage.api.bundle.StoredImage;
 import io.moorage.batch.BatchSchedulerFactory;
 import io.moorage.cron.CronSchedulerFactory;
 import io.moorage.engine.command.tasks.BundleAccess;
@@ -73,16 +72,9 @@ class RuntimePlacementTest {
     }
 
     @Test
-    void shouldKeepAStoredImageFromAnOldAgentAndServeItToANewOne() {
+    void shouldServeAStoredImageOnlyToTheAgentThatRunsIt() {
         // given
         var image = "stored:sha256:" + "a".repeat(64);
-        var earlier = new TreeSet<>(Capabilities.AGENT);
-        earlier.remove(StoredImage.CAPABILITY);
-        var resources = Resources.of(4, 1024, 1024);
-        cluster.addAgent(
-                new AgentInfo("old", "10.0.0.9", 5051, resources, new TreeMap<>(), "0.4", Optional.empty(), earlier)
-                        .withRuntimes(docker(true)),
-                SimHost::asCommandSays);
         cluster.agents().subList(0, 2).forEach(agent -> agent.advertise(docker(false)));
         cluster.boot();
         cluster.run(Duration.ofSeconds(3));
@@ -91,14 +83,14 @@ class RuntimePlacementTest {
                 "/moorage/v1/batch",
                 "{'id':'sweep','command':'run','array':1,'cpus':0.1,'image':'" + image + "'}");
         cluster.run(WAIT);
-        assertThat(get(BatchWatch.BATCH, "/moorage/v1/batch/sweep")).contains("too old for an image");
+        assertThat(get(BatchWatch.BATCH, "/moorage/v1/batch/sweep")).contains("no Docker runtime");
 
         // when
         cluster.agents().getFirst().advertise(docker(true));
         cluster.run(WAIT);
 
         // then
-        assertThat(imagesByAgent()).containsExactly(1L, 0L, 0L);
+        assertThat(imagesByAgent()).containsExactly(1L, 0L);
         var agent = cluster.master().released().orElseThrow().agents().stream()
                 .filter(one -> !one.tasks().isEmpty())
                 .findAny()

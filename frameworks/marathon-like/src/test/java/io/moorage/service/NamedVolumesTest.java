@@ -291,7 +291,7 @@ class NamedVolumesTest extends FormatScenario {
     void shouldNeedACapableAgentWithRoomForTheStagingCopy() {
         volumes.support(A1, VolumeSupport.NONE);
         start(OWN.replace("1GiB", "6000MiB") + ",'instances':2");
-        assertThat(explanation()).contains("too old", "need 12000 with the staging copy");
+        assertThat(explanation()).contains("cannot hold named volumes", "need 12000 with the staging copy");
         assertThat(host.sharing()
                         .demands()
                         .getFirst()

@@ -1,5 +1,6 @@
 package io.moorage.agent.daemon;
 
+import io.moorage.link.previous.PreviousRelease;
 import io.moorage.agent.daemon.disk.GroupSandbox;
 import io.moorage.agent.daemon.disk.MailboxFiles;
 import io.moorage.agent.daemon.executor.ExecutorApi;
@@ -39,7 +40,6 @@ import io.moorage.api.RuntimeStatus;
 import io.moorage.api.SecretReference;
 import io.moorage.api.StatusReason;
 import io.moorage.api.TaskKey;
-import io.moorage.api.VolumeMount;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.Containerizer;
@@ -276,7 +276,7 @@ public final class Agent implements AutoCloseable {
         link = new MasterLink(
                 vertx, masters, settings.masterSilence(), new Random(random.nextLong()), identity, new Ears(desk));
         closers.push(link);
-        usage = new UsageReporter(loop::image, host.usage(), link::sendIfSupported);
+        usage = new UsageReporter(loop::image, host.usage(), link::sendIfConnected);
         closers.push(usage);
         mailboxes = new MailboxFiles(settings.workDirectory().resolve("inboxes"), link::send);
         closers.push(mailboxes);
@@ -410,12 +410,12 @@ public final class Agent implements AutoCloseable {
 
     /** Sends the report to the leader, if one is connected. */
     public void reportMesh(ToMaster.MeshReport report) {
-        link.sendIfSupported(report);
+        link.sendIfConnected(report);
     }
 
     /** Sends counts of connections to the leader, if one is connected. */
     public void reportConnections(List<ServiceConnections> services) {
-        link.sendIfSupported(new ToMaster.ConnectionReport(services));
+        link.sendIfConnected(new ToMaster.ConnectionReport(services));
     }
 
     /** Returns the defaults that the last leader has announced. */
@@ -567,7 +567,7 @@ public final class Agent implements AutoCloseable {
                 settings.attributes(),
                 settings.version(),
                 settings.domain(),
-                capabilities);
+                PreviousRelease.advertisedByAgent(capabilities));
     }
 
     private static AgentConfig config(AgentSettings settings, AgentInfo info) {
@@ -664,7 +664,6 @@ public final class Agent implements AutoCloseable {
             }
             if (message instanceof ToAgent.Leading leading) {
                 rotation.leading(leading.archives());
-                requests.leading(leading.capabilities());
                 defaults.update(ClusterDefaults.of(leading.clusterDefaults(), leading.defaults()));
             }
             if (message instanceof ToAgent.DeleteVolumeCopy order) {
@@ -676,11 +675,9 @@ public final class Agent implements AutoCloseable {
                 return true;
             }
             if (message instanceof ToAgent.Registered registered) {
-                if (requests.supports(VolumeMount.CAPABILITY)) {
-                    namedVolumes.registered(registered.agentId(), report -> link.send(linkId, report));
-                }
+                namedVolumes.registered(registered.agentId(), report -> link.send(linkId, report));
                 requests.registered(request -> link.send(linkId, request));
-                accounting.registered(link::sendIfSupported);
+                accounting.registered(link::sendIfConnected);
                 onRegistered.run();
             }
             return loop.offer(new AgentInput.FromMaster(linkId, epoch, message));

@@ -2,8 +2,6 @@ package io.moorage.agent.daemon;
 
 import io.moorage.api.Role;
 import io.moorage.api.bundle.BundleManifest;
-import io.moorage.api.bundle.StoredImage;
-import io.moorage.link.Capabilities;
 import io.moorage.link.LinkProtocol;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
@@ -42,11 +40,6 @@ public final class BundleRequests {
     /** Returns the store for one upload of a built image. */
     public ImageStore imageStore() {
         return new ImageRequests(master, http);
-    }
-
-    /** Returns whether the leading master serves images. */
-    public boolean servesImages() {
-        return master.supports(StoredImage.CAPABILITY);
     }
 
     /** Copies a whole object, and fails before its last bytes if it is damaged. {@code partBytes} is absent for a manifest. Blocks. */
@@ -89,9 +82,6 @@ public final class BundleRequests {
             throws IOException, InterruptedException {
         long deadline = System.nanoTime() + OUTAGE_MAX.toNanos();
         while (true) {
-            if (!master.supports(Capabilities.BUNDLES)) {
-                throw new IOException("the leading master is too old to serve bundles");
-            }
             Optional<ToAgent.InputData> response;
             inFlight.acquire();
             try {

@@ -3,7 +3,6 @@ package io.moorage.agent.daemon;
 import io.moorage.api.Blob;
 import io.moorage.api.bundle.BundleManifest;
 import io.moorage.api.bundle.BundleManifest.Part;
-import io.moorage.api.bundle.StoredImage;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
 import io.moorage.trust.image.ImageStore;
@@ -50,9 +49,6 @@ final class ImageRequests implements ImageStore {
     private List<String> request() throws IOException, InterruptedException {
         long deadline = System.nanoTime() + OUTAGE_MAX.toNanos();
         while (true) {
-            if (!master.supports(StoredImage.CAPABILITY)) {
-                throw new IOException("the leading master is too old to store images");
-            }
             var response = master.send(id -> new ToMaster.StoreImage(id, manifest), ToAgent.MissingParts.class);
             var error = response.map(ToAgent.MissingParts::error).orElse("No master is reachable.");
             if (error.isEmpty()) {

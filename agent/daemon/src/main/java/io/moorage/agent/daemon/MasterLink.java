@@ -5,7 +5,6 @@ import io.moorage.api.Blob;
 import io.moorage.api.Epoch;
 import io.moorage.codec.CodecException;
 import io.moorage.codec.RecordCodec;
-import io.moorage.link.Capabilities;
 import io.moorage.link.ExecFrame;
 import io.moorage.link.ExponentialBackoff;
 import io.moorage.link.Frame;
@@ -230,12 +229,11 @@ final class MasterLink implements AutoCloseable {
         });
     }
 
-    /** Sends an optional message if a master that supports it is connected. */
-    void sendIfSupported(ToMaster message) {
+    /** Sends a report if a master is connected. */
+    void sendIfConnected(ToMaster message) {
         context.runOnContext(ignored -> {
             var current = open;
-            if (current != null
-                    && Requirements.missing(message, current.capabilities).isEmpty()) {
+            if (current != null) {
                 write(current, message);
             }
         });
@@ -528,7 +526,6 @@ final class MasterLink implements AutoCloseable {
 
     private void openSession(Open connection, String ticket, Consumer<WebSocketBase> serve) {
         unmaskedClient
-                .filter(any -> connection.capabilities.contains(Capabilities.UNMASKED_FRAMES))
                 .orElse(client)
                 .connect(toPath(connection.master).setURI(ExecFrame.PATH + "?ticket=" + ticket))
                 .onSuccess(serve::accept)

@@ -5,7 +5,6 @@ import io.moorage.link.ToMaster;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -23,18 +22,6 @@ final class MasterRequests {
     private final Map<Long, CompletableFuture<ToAgent>> pending = new ConcurrentHashMap<>();
     private final AtomicLong requestIds = new AtomicLong();
     private volatile Optional<Consumer<ToMaster>> master = Optional.empty();
-
-    private volatile Set<String> capabilities = Set.of();
-
-    /** Records the capabilities of the master with which the agent is about to register. */
-    void leading(Set<String> advertised) {
-        capabilities = advertised;
-    }
-
-    /** Returns whether the master has a capability. The link is closed for a request that needs one it lacks. */
-    boolean supports(String capability) {
-        return capabilities.contains(capability);
-    }
 
     void registered(Consumer<ToMaster> link) {
         master = Optional.of(link);

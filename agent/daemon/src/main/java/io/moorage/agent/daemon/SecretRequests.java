@@ -16,9 +16,6 @@ import java.util.Map;
 /** Requests the secrets of tasks from the master. The methods block. */
 record SecretRequests(MasterRequests master) {
     Map<TaskKey, List<Instant>> versions() throws InterruptedException {
-        if (!master.supports(SecretReference.UPDATES_CAPABILITY)) {
-            return Map.of();
-        }
         var versions = new HashMap<TaskKey, List<Instant>>();
         master.send(ToMaster.CheckSecrets::new, ToAgent.SecretVersions.class)
                 .ifPresent(response -> response.tasks().forEach(task -> versions.put(task.task(), task.versions())));

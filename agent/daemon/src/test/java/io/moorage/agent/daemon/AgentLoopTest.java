@@ -1,5 +1,6 @@
 package io.moorage.agent.daemon;
 
+import io.moorage.link.Capabilities;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.agent.daemon.journal.Journal;
@@ -50,7 +51,7 @@ class AgentLoopTest {
             await(AgentOutput.Send.class);
 
             // when
-            loop.offer(new AgentInput.FromMaster(1, EPOCH, new ToAgent.Leading("0.1")));
+            loop.offer(new AgentInput.FromMaster(1, EPOCH, new ToAgent.Leading("0.1", Capabilities.MASTER)));
             await(AgentOutput.Send.class);
         }
 
@@ -69,7 +70,7 @@ class AgentLoopTest {
 
             // when
             journal.close();
-            loop.offer(new AgentInput.FromMaster(1, EPOCH, new ToAgent.Leading("0.1")));
+            loop.offer(new AgentInput.FromMaster(1, EPOCH, new ToAgent.Leading("0.1", Capabilities.MASTER)));
 
             // then
             assertThat(loop.ended().get(20, TimeUnit.SECONDS)).isEqualTo("The journal is closed.");
@@ -81,7 +82,7 @@ class AgentLoopTest {
     void shouldRefuseWhatIsSaidAgainWhenItsMailboxIsFull() throws Exception {
         // given: a loop that has not begun
         var loop = loop(Journal.open(directory.resolve("live"), random::nextLong), performed::add);
-        var ping = new AgentInput.FromMaster(1, EPOCH, new ToAgent.Ping(1));
+        var ping = new AgentInput.FromMaster(1, EPOCH, new ToAgent.Ping(1, List.of()));
 
         // when
         int taken = 0;

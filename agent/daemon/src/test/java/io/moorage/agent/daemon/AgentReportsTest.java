@@ -1,5 +1,6 @@
 package io.moorage.agent.daemon;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.DrainConfig;
@@ -96,7 +97,7 @@ class AgentReportsTest {
         assertThat(state().fieldNames()).doesNotContain(field);
         var before = Instant.now();
 
-        agent.receive(new ToAgent.Drain(Optional.of(new DrainConfig(Optional.empty(), false))));
+        agent.receive(new ToAgent.Drain(Optional.of(new DrainConfig(Optional.empty(), false)), List.of()));
 
         long seconds = Await.until("the agent drains", this::state, now -> now.containsKey(field))
                 .getLong(field);

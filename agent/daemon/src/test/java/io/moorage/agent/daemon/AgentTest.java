@@ -1,5 +1,7 @@
 package io.moorage.agent.daemon;
 
+import io.moorage.link.Capabilities;
+import io.moorage.link.LaunchTerms;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -73,7 +75,7 @@ class AgentTest {
             var list = master.admit();
 
             // when
-            master.say(new ToAgent.Launch(FRAMEWORK, list.agentVersion(), List.of(task("t"))));
+            master.say(new ToAgent.Launch(FRAMEWORK, list.agentVersion(), List.of(task("t")), LaunchTerms.UNSTATED, List.of()));
             var accepted = master.hear(ToMaster.LaunchAccepted.class);
             var running = acknowledged(TaskState.TASK_RUNNING);
             containers.end(containers.running.keySet().iterator().next(), new ExitStatus.Exited(3));
@@ -98,7 +100,7 @@ class AgentTest {
             // when
             for (int attempt = 1; attempt <= 5; attempt++) {
                 master.hear(ToMaster.Hello.class);
-                master.say(new ToAgent.Leading("0.1"));
+                master.say(new ToAgent.Leading("0.1", Capabilities.MASTER));
                 master.hear(ToMaster.Register.class);
                 master.say(new ToAgent.Refused("Its machine is down for maintenance.", false));
             }
@@ -113,7 +115,7 @@ class AgentTest {
     void shouldAdoptItsTasksAndKeepItsNameOverARestart() throws Exception {
         // given
         try (var agent = start("boot-1")) {
-            master.say(new ToAgent.Launch(FRAMEWORK, master.admit().agentVersion(), List.of(task("t"))));
+            master.say(new ToAgent.Launch(FRAMEWORK, master.admit().agentVersion(), List.of(task("t")), LaunchTerms.UNSTATED, List.of()));
             acknowledged(TaskState.TASK_RUNNING);
             assertThat(agent.ended()).isNotDone();
         }
@@ -135,7 +137,7 @@ class AgentTest {
     void shouldSayThatTasksAreGoneAfterABoot() throws Exception {
         // given
         try (var agent = start("boot-1")) {
-            master.say(new ToAgent.Launch(FRAMEWORK, master.admit().agentVersion(), List.of(task("t"))));
+            master.say(new ToAgent.Launch(FRAMEWORK, master.admit().agentVersion(), List.of(task("t")), LaunchTerms.UNSTATED, List.of()));
             acknowledged(TaskState.TASK_RUNNING);
             assertThat(agent.ended()).isNotDone();
         }
@@ -163,12 +165,12 @@ class AgentTest {
         };
         try (var agent = start("boot-1")) {
             // given
-            master.say(new ToAgent.Launch(FRAMEWORK, master.admit().agentVersion(), List.of(task("t"))));
+            master.say(new ToAgent.Launch(FRAMEWORK, master.admit().agentVersion(), List.of(task("t")), LaunchTerms.UNSTATED, List.of()));
             assertThat(busy.await(20, TimeUnit.SECONDS)).isTrue();
 
             // when
             long before = System.currentTimeMillis();
-            master.say(new ToAgent.Ping(42));
+            master.say(new ToAgent.Ping(42, List.of()));
             var pong = master.hear(ToMaster.Pong.class);
             release.countDown();
 
@@ -242,7 +244,7 @@ class AgentTest {
             var garbage = master.closes.poll(20, TimeUnit.SECONDS);
             master.admit();
             master.skip();
-            master.say(new ToAgent.Ping(1));
+            master.say(new ToAgent.Ping(1, List.of()));
             var gap = master.closes.poll(20, TimeUnit.SECONDS);
             master.admit();
 
@@ -290,7 +292,7 @@ class AgentTest {
             // when
             master.hear(ToMaster.Hello.class);
             master.epoch = new Epoch(master.epoch.clusterId(), 4);
-            master.say(new ToAgent.Leading("0.1"));
+            master.say(new ToAgent.Leading("0.1", Capabilities.MASTER));
 
             // then
             assertThat(master.closes.poll(20, TimeUnit.SECONDS)).contains("already seen a leader for term 5");
@@ -332,7 +334,7 @@ class AgentTest {
                     "alpine", ContainerInfo.Network.HOST, List.of(), List.of(), List.of(), false, false);
 
             // when
-            master.say(new ToAgent.Launch(FRAMEWORK, list.agentVersion(), List.of(task("t", Optional.of(image)))));
+            master.say(new ToAgent.Launch(FRAMEWORK, list.agentVersion(), List.of(task("t", Optional.of(image))), LaunchTerms.UNSTATED, List.of()));
             var failed = acknowledged(TaskState.TASK_FAILED);
 
             // then
@@ -354,7 +356,7 @@ class AgentTest {
                 HostView.blind(),
                 "boot-1")) {
             var list = master.admit();
-            master.say(new ToAgent.Launch(FRAMEWORK, list.agentVersion(), List.of(checked(task("t")))));
+            master.say(new ToAgent.Launch(FRAMEWORK, list.agentVersion(), List.of(checked(task("t"))), LaunchTerms.UNSTATED, List.of()));
             acknowledged(TaskState.TASK_RUNNING);
 
             // when
@@ -415,14 +417,14 @@ class AgentTest {
     void shouldServeFilesOfASandbox() throws Exception {
         try (var agent = start("boot-1")) {
             // given
-            master.say(new ToAgent.Launch(FRAMEWORK, master.admit().agentVersion(), List.of(task("t"))));
+            master.say(new ToAgent.Launch(FRAMEWORK, master.admit().agentVersion(), List.of(task("t")), LaunchTerms.UNSTATED, List.of()));
             acknowledged(TaskState.TASK_RUNNING);
             var sandbox = Path.of(containers.running.values().iterator().next().sandbox());
             Files.createDirectories(sandbox);
             Files.writeString(sandbox.resolve("stdout"), "hello");
 
             // when
-            master.say(new ToAgent.ReadFile(1, FRAMEWORK, new TaskId("t"), "stdout", 1, 3));
+            master.say(new ToAgent.ReadFile(1, FRAMEWORK, new TaskId("t"), "stdout", 1, 3, false, Optional.empty()));
             var content = master.hear(ToMaster.FileContent.class);
             master.say(new ToAgent.BrowseFiles(2, FRAMEWORK, new TaskId("t"), "/"));
             var listing = master.hear(ToMaster.FileListing.class);
@@ -438,7 +440,7 @@ class AgentTest {
     void shouldAnswerOldTools() throws Exception {
         try (var agent = start("boot-1")) {
             // given
-            master.say(new ToAgent.Launch(FRAMEWORK, master.admit().agentVersion(), List.of(task("t"))));
+            master.say(new ToAgent.Launch(FRAMEWORK, master.admit().agentVersion(), List.of(task("t")), LaunchTerms.UNSTATED, List.of()));
             acknowledged(TaskState.TASK_RUNNING);
 
             // then

@@ -1,5 +1,6 @@
 package io.moorage.agent.daemon;
 
+import io.moorage.link.LaunchTerms;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.agent.engine.AgentConfig;
@@ -170,7 +171,7 @@ class RegistrationSizeTest {
     }
 
     private List<AgentOutput> launch(List<TaskInfo> tasks) {
-        return receive(new ToAgent.Launch(new FrameworkId("f"), engine.image().agentVersion(), tasks));
+        return receive(new ToAgent.Launch(new FrameworkId("f"), engine.image().agentVersion(), tasks, LaunchTerms.UNSTATED, List.of()));
     }
 
     private List<AgentOutput> receive(ToAgent message) {

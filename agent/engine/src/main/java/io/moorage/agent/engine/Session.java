@@ -1,5 +1,6 @@
 package io.moorage.agent.engine;
 
+import io.moorage.link.previous.PreviousRelease;
 import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.ClusterLineage;
@@ -36,7 +37,6 @@ final class Session {
     private final TaskList taskList;
     private final EstimateReports reports = new EstimateReports();
     private Optional<ReclaimEstimate> estimate = Optional.empty();
-    private boolean masterAcceptsEstimates;
     private boolean masterAcceptsCheckIns;
     private AgentInfo info;
     private Optional<Long> nonce = Optional.empty();
@@ -121,8 +121,13 @@ final class Session {
 
     /** Whether a frame of this epoch may be heard; if not, the link is closed with the reason. */
     boolean admits(Turn turn, Epoch epoch, ToAgent message) {
-        if (message instanceof ToAgent.Leading leading
-                && phase == Phase.GREETED
+        if (message instanceof ToAgent.Leading leading && PreviousRelease.isOlder(leading.capabilities())) {
+            var error = PreviousRelease.tooOld("The leading master");
+            turn.note(error);
+            close(turn, error);
+            return false;
+        }
+        if (message instanceof ToAgent.Leading leading && phase == Phase.GREETED
                 && isAheadOf(turn.image(), epoch, leading)) {
             var sentence = "This master's registry lacks changes that the agent has seen. See 'moor restore --status'.";
             turn.note(sentence);
@@ -194,7 +199,6 @@ final class Session {
 
     /** A master introduced itself: from here on older ones are refused, and this one gets the list. */
     void leading(Turn turn, Epoch epoch, ToAgent.Leading message, String bootId) {
-        masterAcceptsEstimates = message.capabilities().contains(Capabilities.RECLAIM);
         masterAcceptsCheckIns = message.capabilities().contains(Capabilities.WITNESSES);
         boolean known = turn.image().epoch().equals(Optional.of(epoch));
         if (known && phase != Phase.GREETED) {
@@ -217,7 +221,7 @@ final class Session {
             turn.journal(new JournalRecord.EpochSeen(epoch, ping.position()));
         }
         if (ping.number() != 0) {
-            send(turn, new ToMaster.Pong(ping.number()));
+            send(turn, new ToMaster.Pong(ping.number(), Optional.empty()));
         }
     }
 
@@ -284,7 +288,7 @@ final class Session {
     /** Sends an estimate if it is worth a message, and keeps it for the next registration. */
     void report(Turn turn, ReclaimEstimate newest) {
         estimate = Optional.of(newest);
-        if (registered() && masterAcceptsEstimates) {
+        if (registered() ) {
             reports.next(newest, turn.now()).ifPresent(report -> send(turn, new ToMaster.ReclaimReport(report)));
         }
     }

@@ -95,7 +95,7 @@ class CompletionTimeTest {
         var adopted = harness.started("t");
         harness.register();
         harness.kill("t");
-        harness.say(new ToAgent.Drain(Optional.of(new DrainConfig(Optional.empty(), true))));
+        harness.say(new ToAgent.Drain(Optional.of(new DrainConfig(Optional.empty(), true)), List.of()));
         harness.exited("t", new ExitStatus.Exited(0));
 
         // then
@@ -139,9 +139,9 @@ class CompletionTimeTest {
 
     private void launch(Duration max) {
         TaskInfo task = task("t").with(Optional.of(max), Optional.empty());
-        var terms = new LaunchTerms(Optional.of(Role.DEFAULT), true);
+        var terms = new LaunchTerms(Optional.of(Role.DEFAULT), true, Optional.empty(), false);
         harness.say(new ToAgent.Launch(
-                EngineHarness.FRAMEWORK, harness.engine.image().agentVersion(), List.of(task), terms));
+                EngineHarness.FRAMEWORK, harness.engine.image().agentVersion(), List.of(task), terms, List.of()));
     }
 
     private TaskStatus last() {

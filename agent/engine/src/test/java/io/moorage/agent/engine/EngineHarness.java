@@ -1,5 +1,7 @@
 package io.moorage.agent.engine;
 
+import io.moorage.link.Capabilities;
+import io.moorage.link.LaunchTerms;
 import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.ClusterId;
@@ -69,7 +71,7 @@ final class EngineHarness {
 
     void register() {
         handle(new AgentInput.LinkOpened(++link));
-        say(new ToAgent.Leading("0.1"));
+        say(new ToAgent.Leading("0.1", Capabilities.MASTER));
         say(new ToAgent.Named(AGENT));
         say(new ToAgent.Registered(AGENT));
     }
@@ -88,7 +90,7 @@ final class EngineHarness {
     }
 
     List<AgentOutput> launch(TaskInfo... tasks) {
-        return say(new ToAgent.Launch(FRAMEWORK, engine.image().agentVersion(), List.of(tasks)));
+        return say(new ToAgent.Launch(FRAMEWORK, engine.image().agentVersion(), List.of(tasks), LaunchTerms.UNSTATED, List.of()));
     }
 
     List<AgentOutput> kill(String task) {

@@ -52,7 +52,7 @@ class EstimateReportsTest {
     @Test
     void shouldCorrectTheMasterAfterAShortTaskHasEnded() {
         var reclaimed = Resources.of(5, 0, 0);
-        reports.next(new ReclaimEstimate(Resources.of(14, 0, 0), reclaimed, Optional.empty()), Instant.EPOCH);
+        reports.next(new ReclaimEstimate(Resources.of(14, 0, 0), reclaimed, Optional.empty(), List.of(), false), Instant.EPOCH);
 
         assertThat(next(10, 5, 0)).contains(reclaimed);
     }
@@ -72,10 +72,11 @@ class EstimateReportsTest {
     }
 
     @Test
-    void shouldReportAfterEachRegistrationButNeverToAnOlderMaster() {
+    void shouldReportAfterEachRegistration() {
         var agent = EngineHarness.registered();
         var estimate = ReclaimEstimate.off("it is disabled");
-        assertThat(agent.handle(new AgentInput.Estimated(estimate))).isEmpty();
+        assertThat(EngineHarness.sent(agent.handle(new AgentInput.Estimated(estimate)), ToMaster.ReclaimReport.class))
+                .hasSize(1);
 
         for (int i = 0; i < 2; i++) {
             agent.handle(new AgentInput.LinkOpened(++agent.link));
@@ -89,7 +90,7 @@ class EstimateReportsTest {
     }
 
     private Optional<Resources> next(int second, double cpus, double mem) {
-        var estimate = new ReclaimEstimate(REQUESTED, Resources.of(cpus, mem, 0), Optional.empty());
+        var estimate = new ReclaimEstimate(REQUESTED, Resources.of(cpus, mem, 0), Optional.empty(), List.of(), false);
         return reports.next(estimate, Instant.ofEpochSecond(second)).map(ReclaimEstimate::reclaimed);
     }
 
@@ -110,7 +111,7 @@ class EstimateReportsTest {
     @Test
     void shouldReportAPauseAtOnceAndAHoldbackOnlyWhenItChanges() {
         var fresh = new EstimateReports();
-        var plain = new ReclaimEstimate(REQUESTED, Resources.NONE, Optional.empty());
+        var plain = new ReclaimEstimate(REQUESTED, Resources.NONE, Optional.empty(), List.of(), false);
         fresh.next(plain, Instant.EPOCH);
 
         assertThat(fresh.next(plain.withPaused(true), Instant.EPOCH)).isPresent();

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.ConfigFile;
 import io.moorage.api.template.FileTemplate;
-import io.moorage.link.Requirements;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -41,13 +40,6 @@ class FileChangesTest {
 
     private List<AgentOutput> change(String... paths) {
         return harness.handle(new AgentInput.FilesChanged(harness.container("t"), List.of(paths)));
-    }
-
-    @Test
-    void shouldNeedACapabilityForEveryFileWithAddresses() {
-        FILES.values().forEach(file -> assertThat(Requirements.of(file)).containsExactly("file-updates"));
-        assertThat(Requirements.of(FileTemplate.file("{{A}}", Optional.empty())))
-                .isEmpty();
     }
 
     @Test

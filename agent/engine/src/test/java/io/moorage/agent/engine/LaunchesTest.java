@@ -1,5 +1,6 @@
 package io.moorage.agent.engine;
 
+import io.moorage.link.LaunchTerms;
 import static io.moorage.agent.engine.EngineHarness.FRAMEWORK;
 import static io.moorage.agent.engine.EngineHarness.statuses;
 import static io.moorage.agent.engine.EngineHarness.task;
@@ -125,7 +126,7 @@ class LaunchesTest {
         var harness = EngineHarness.registered();
 
         // when
-        var ordered = harness.say(new ToAgent.Launch(FRAMEWORK, 0, List.of(task("t"))));
+        var ordered = harness.say(new ToAgent.Launch(FRAMEWORK, 0, List.of(task("t")), LaunchTerms.UNSTATED, List.of()));
 
         // then
         assertThat(statuses(ordered).get(0).message())

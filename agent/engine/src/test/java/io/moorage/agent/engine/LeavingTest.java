@@ -29,7 +29,7 @@ class LeavingTest {
     private final EngineHarness harness = EngineHarness.registered();
 
     private String drain(DrainConfig config) {
-        return told(harness.say(new ToAgent.Drain(Optional.of(config))));
+        return told(harness.say(new ToAgent.Drain(Optional.of(config), List.of())));
     }
 
     private String markedGone() {
@@ -137,7 +137,7 @@ class LeavingTest {
         });
 
         // when
-        harness.say(new ToAgent.Drain(Optional.empty()));
+        harness.say(new ToAgent.Drain(Optional.empty(), List.of()));
 
         // then
         assertThat(told(harness.launch(task("u")))).contains("+LaunchAccepted");

@@ -33,7 +33,7 @@ class OutputBatchTest {
         var repeated = new ToMaster.StatusUpdate(a.frameworkId(), a.status(), TaskState.TASK_FINISHED);
         var finished = update("a", TaskState.TASK_FINISHED);
         var b = update("b", TaskState.TASK_RUNNING);
-        var pong = new AgentOutput.Send(1, new ToMaster.Pong(7));
+        var pong = new AgentOutput.Send(1, new ToMaster.Pong(7, Optional.empty()));
 
         // when
         List.of(send(1, a), send(1, b), send(1, repeated), send(1, finished), pong, send(1, b), send(2, b))

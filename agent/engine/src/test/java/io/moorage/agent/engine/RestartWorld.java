@@ -1,5 +1,7 @@
 package io.moorage.agent.engine;
 
+import io.moorage.link.Capabilities;
+import io.moorage.link.LaunchTerms;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.CheckInfo;
@@ -157,7 +159,7 @@ final class RestartWorld {
         var time = Optional.of(Duration.ofSeconds(random.nextInt(120)));
         var task = EngineHarness.task(id, Resources.of(random.nextInt(3) + 0.5, 10, 0))
                 .with(time, Optional.of(CHECK));
-        say(new ToAgent.Launch(framework, engine.image().agentVersion(), List.of(task)));
+        say(new ToAgent.Launch(framework, engine.image().agentVersion(), List.of(task), LaunchTerms.UNSTATED, List.of()));
     }
 
     private void someEnds() {
@@ -222,7 +224,7 @@ final class RestartWorld {
         toAgent.clear();
         linked = true;
         handle(new AgentInput.LinkOpened(++link));
-        say(new ToAgent.Leading("0.1"));
+        say(new ToAgent.Leading("0.1", Capabilities.MASTER));
         say(new ToAgent.Named(EngineHarness.AGENT));
         say(new ToAgent.Registered(EngineHarness.AGENT));
     }

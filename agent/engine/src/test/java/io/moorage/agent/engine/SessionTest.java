@@ -1,5 +1,6 @@
 package io.moorage.agent.engine;
 
+import io.moorage.link.Capabilities;
 import static io.moorage.agent.engine.EngineHarness.sent;
 import static io.moorage.agent.engine.EngineHarness.task;
 import static io.moorage.agent.engine.EngineHarness.told;
@@ -29,7 +30,7 @@ class SessionTest {
         // when
         var opened = harness.handle(new AgentInput.LinkOpened(1));
         harness.link = 1;
-        var leading = harness.say(new ToAgent.Leading("0.1"));
+        var leading = harness.say(new ToAgent.Leading("0.1", Capabilities.MASTER));
         var named = harness.say(new ToAgent.Named(EngineHarness.AGENT));
         var again = harness.say(new ToAgent.Named(EngineHarness.AGENT));
         var registered = harness.say(new ToAgent.Registered(EngineHarness.AGENT));
@@ -49,7 +50,7 @@ class SessionTest {
         var harness = new EngineHarness();
         harness.handle(new AgentInput.Started("boot-1"));
         harness.handle(new AgentInput.LinkOpened(++harness.link));
-        harness.say(new ToAgent.Leading("0.1"));
+        harness.say(new ToAgent.Leading("0.1", Capabilities.MASTER));
         var runtimes = List.of(new RuntimeStatus("docker", true, ""));
 
         // when
@@ -68,7 +69,7 @@ class SessionTest {
         var harness = new EngineHarness();
         harness.handle(new AgentInput.Started("boot-1"));
         harness.handle(new AgentInput.LinkOpened(++harness.link));
-        var nonce = sent(harness.say(new ToAgent.Leading("0.1")), ToMaster.Register.class)
+        var nonce = sent(harness.say(new ToAgent.Leading("0.1", Capabilities.MASTER)), ToMaster.Register.class)
                 .getFirst()
                 .nonce();
 
@@ -99,6 +100,24 @@ class SessionTest {
     }
 
     @Test
+    void shouldKeepItsTasksAndNotRegisterWithAMasterBeforeThePreviousRelease() {
+        // given
+        var harness = EngineHarness.registered();
+        harness.launch(EngineHarness.task("t"));
+        harness.started("t");
+        harness.handle(new AgentInput.LinkOpened(++harness.link));
+
+        // when
+        var ordered = harness.say(new ToAgent.Leading("0.4", Capabilities.sorted(List.of("capabilities", "bundles"))));
+
+        // then
+        var error = "The leading master runs a release before 0.5. Upgrade it to 0.5 first.";
+        assertThat(ordered).containsExactly(new AgentOutput.Note(error), new AgentOutput.CloseLink(harness.link, error));
+        harness.register();
+        assertThat(sent(harness.outputs, ToMaster.Register.class).getLast().tasks()).hasSize(1);
+    }
+
+    @Test
     void shouldNotHearAnOldLink() {
         // given
         var harness = EngineHarness.registered();
@@ -121,7 +140,7 @@ class SessionTest {
         harness.epoch = new Epoch(EngineHarness.CLUSTER, 2);
 
         // when
-        var ordered = harness.say(new ToAgent.Leading("0.1"));
+        var ordered = harness.say(new ToAgent.Leading("0.1", Capabilities.MASTER));
 
         // then
         assertThat(told(ordered)).isEqualTo("note close");
@@ -149,7 +168,7 @@ class SessionTest {
         harness.epoch = new Epoch(EngineHarness.CLUSTER, 4);
 
         // when
-        var ordered = harness.say(new ToAgent.Leading("0.1"));
+        var ordered = harness.say(new ToAgent.Leading("0.1", Capabilities.MASTER));
 
         // then
         assertThat(told(ordered)).isEqualTo("+EpochSeen >Register");
@@ -164,7 +183,7 @@ class SessionTest {
         harness.epoch = new Epoch(new ClusterId("c-2"), 99);
 
         // when
-        var ordered = harness.say(new ToAgent.Leading("0.1"));
+        var ordered = harness.say(new ToAgent.Leading("0.1", Capabilities.MASTER));
 
         // then
         assertThat(told(ordered)).isEqualTo("note close");
@@ -179,7 +198,7 @@ class SessionTest {
         var harness = EngineHarness.registered();
         harness.handle(new AgentInput.LinkOpened(2));
         harness.link = 2;
-        harness.say(new ToAgent.Leading("0.1"));
+        harness.say(new ToAgent.Leading("0.1", Capabilities.MASTER));
 
         // when
         var ordered = harness.say(new ToAgent.Registered(new AgentId("c-1-A2")));
@@ -214,7 +233,7 @@ class SessionTest {
 
         // when
         harness.handle(new AgentInput.LinkOpened(++harness.link));
-        var ordered = harness.say(new ToAgent.Leading("0.1"));
+        var ordered = harness.say(new ToAgent.Leading("0.1", Capabilities.MASTER));
 
         // then
         var list = sent(ordered, ToMaster.Register.class).get(0);
@@ -246,7 +265,7 @@ class SessionTest {
         // given
         var harness = EngineHarness.registered();
         harness.handle(new AgentInput.LinkOpened(++harness.link));
-        harness.say(new ToAgent.Leading("0.1"));
+        harness.say(new ToAgent.Leading("0.1", Capabilities.MASTER));
 
         // when
         var ordered = harness.launch(task("t"));

@@ -2,7 +2,6 @@ package io.moorage.api.bundle;
 
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.Experimental;
-import io.moorage.api.RuntimeStatus;
 import io.moorage.api.TaskInfo;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,8 +22,6 @@ import java.util.regex.Pattern;
  */
 @Experimental
 public record ImageBuild(String dockerfile, Optional<String> target, SortedMap<String, String> args) {
-    public static final String CAPABILITY = RuntimeStatus.BUILDS;
-
     public static final String CONTEXT = "context";
     /** The prefix of a secret's file, which its ID follows. */
     public static final String SECRETS = "build-secrets/";

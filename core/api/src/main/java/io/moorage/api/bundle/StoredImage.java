@@ -2,7 +2,6 @@ package io.moorage.api.bundle;
 
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.Experimental;
-import io.moorage.api.RuntimeStatus;
 import io.moorage.api.TaskInfo;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -16,9 +15,6 @@ import java.util.stream.Stream;
  */
 @Experimental
 public record StoredImage(String bundleId) {
-    /** The capability of agents that load such images, and of masters that serve them. */
-    public static final String CAPABILITY = RuntimeStatus.STORED_IMAGES;
-
     /** The limit for an image's uncompressed layers together. */
     public static final long BYTES_MAX = 128L << 30;
 

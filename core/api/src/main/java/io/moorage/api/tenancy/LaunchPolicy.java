@@ -32,9 +32,6 @@ public record LaunchPolicy(
         Optional<ServiceProtection> serviceProtection,
         List<Role> imageUsers) {
 
-    /** The capability of masters that store {@link #notifyUrls}; since 0.4. */
-    public static final String NOTIFY_CAPABILITY = "notify";
-
     public static final LaunchPolicy NONE = new LaunchPolicy(Map.of(), Optional.empty(), false);
 
     public LaunchPolicy {

@@ -21,12 +21,6 @@ public record ServiceProtection(
         List<String> ingressAddresses,
         List<Role> monitoringRoles,
         List<String> monitoringAddresses) {
-    /** The capability of masters that store the setting, and of agents that receive it. */
-    public static final String CAPABILITY = "protect-services";
-
-    /** The same for the two lists of monitoring; since 0.5. */
-    public static final String MONITORING_CAPABILITY = "protect-monitoring";
-
     /** The limit of each list. */
     public static final int ENTRIES_MAX = 32;
 

@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
@@ -106,14 +105,10 @@ public final class AllocationIndex {
         revocable.shares().settle();
     }
 
-    /**
-     * Adds revocable resources to a plan, and returns the outstanding offers to rescind; of a settled index.
-     *
-     * @param allowed asked only if there is something to add
-     */
-    public List<MadeOffer> addRevocable(ClusterState state, Plan plan, BooleanSupplier allowed) {
+    /** Adds revocable resources to a plan, and returns the outstanding offers to rescind; of a settled index. */
+    public List<MadeOffer> addRevocable(ClusterState state, Plan plan) {
         var changed = agents.takeChanged();
-        return revocable.wanted().isEmpty() || changed.isEmpty() || !allowed.getAsBoolean()
+        return revocable.wanted().isEmpty() || changed.isEmpty() 
                 ? List.of()
                 : new RevocableCycle(this, state, plan).run(changed);
     }

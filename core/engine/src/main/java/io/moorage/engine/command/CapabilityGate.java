@@ -1,13 +1,7 @@
 package io.moorage.engine.command;
 
 import io.moorage.api.AgentInfo;
-import io.moorage.api.ContainerInfo;
-import io.moorage.api.Disk;
-import io.moorage.api.GroupMemberKind;
 import io.moorage.api.TaskInfo;
-import io.moorage.api.TaskMailbox;
-import io.moorage.api.bundle.ImageBuild;
-import io.moorage.api.bundle.StoredImage;
 import io.moorage.engine.change.Change;
 import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.registry.Registry;
@@ -18,13 +12,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Keeps launches from agents, and durable changes from masters, that lack a capability for them.
@@ -99,58 +90,12 @@ public record CapabilityGate(
     public Optional<String> launchProblem(TaskInfo task, LaunchTerms terms, AgentInfo agent) {
         var needed = new HashSet<>(required.apply(task));
         needed.addAll(required.apply(terms));
-        // The field is old, but an old agent ignores it for a task without an image.
-        if (task.container()
-                .filter(info -> !info.hasImage() && !info.volumes().isEmpty())
-                .isPresent()) {
-            needed.add("process-volumes");
-        }
-        if (mountsVolumeOverHost(task) || mountsVolumeByName(task)) {
-            needed.add(Capabilities.VOLUME_PATHS);
-        }
-        if (GroupMemberKind.of(task) != GroupMemberKind.MAIN) {
-            needed.add(GroupMemberKind.CAPABILITY);
-        }
-        if ("true".equals(task.labels().get(GroupMemberKind.FIRST_LABEL))) {
-            needed.add(Capabilities.FIRST_SIDECARS);
-        }
-        if (ImageBuild.isBuild(task)) {
-            needed.add(ImageBuild.CAPABILITY);
-        }
-        if (TaskMailbox.isRequestedBy(task)) {
-            needed.add(TaskMailbox.CAPABILITY);
-        }
-        if (StoredImage.usedBy(task).findAny().isPresent()) {
-            needed.add(StoredImage.CAPABILITY);
-        }
         var missing = Capabilities.missing(needed, agent.capabilities());
         return missing.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
                         "Cannot launch task '%s': agent '%s' (version %s) lacks the capabilities %s. Upgrade the agent or use another one."
                                 .formatted(task.taskId().value(), agent.hostname(), agent.version(), missing));
-    }
-
-    private static boolean mountsVolumeOverHost(TaskInfo task) {
-        return processVolumePaths(task).anyMatch(path -> path.startsWith("/"));
-    }
-
-    /** Such a mount needs no grant. An old agent resolves the name in the sandbox, where the task's user could put a link. */
-    private static boolean mountsVolumeByName(TaskInfo task) {
-        return task.command().user().filter(user -> !user.equals("root")).isPresent()
-                && processVolumePaths(task)
-                        .anyMatch(path -> task.container().stream()
-                                .flatMap(info -> info.volumes().stream())
-                                .anyMatch(mount -> mount.mountsPersistent(path)));
-    }
-
-    private static Stream<String> processVolumePaths(TaskInfo task) {
-        return task.resources().special().isEmpty()
-                        || task.container().filter(ContainerInfo::hasImage).isPresent()
-                ? Stream.empty()
-                : task.resources().persistentVolumes().special().stream()
-                        .flatMap(resource -> resource.kind().disk().flatMap(Disk::volume).stream())
-                        .map(Disk.Volume::containerPath);
     }
 
     /** Why the changes cannot be written to the registry, if they cannot. */
@@ -168,20 +113,5 @@ public record CapabilityGate(
             }
         }
         return Optional.empty();
-    }
-
-    /** Returns a gate in which all masters count as having a capability while the condition holds. */
-    public CapabilityGate assuming(String capability, BooleanSupplier condition) {
-        return new CapabilityGate(
-                required,
-                () -> {
-                    var known = masters.get();
-                    return known.contains(capability) || !condition.getAsBoolean()
-                            ? known
-                            : Stream.concat(known.stream(), Stream.of(capability))
-                                    .collect(Collectors.toSet());
-                },
-                size,
-                batchBytes);
     }
 }

@@ -13,7 +13,6 @@ import io.moorage.engine.command.View;
 import io.moorage.engine.effect.Effect;
 import io.moorage.engine.state.Decided;
 import io.moorage.link.AddressEdit;
-import io.moorage.link.Capabilities;
 import io.moorage.link.PublishedService;
 import io.moorage.link.ToAgent;
 import java.time.Duration;
@@ -99,9 +98,7 @@ public final class AddressFeed {
         switch (change) {
             case LiveChange.AgentConnected c -> {
                 leave(c.agentId());
-                if (c.info().capabilities().contains(Capabilities.ADDRESSES)) {
-                    joining.put(c.agentId(), c.session());
-                }
+                joining.put(c.agentId(), c.session());
             }
             case LiveChange.AgentDisconnected c -> leave(c.agentId());
             case LiveChange.AgentRemoved c -> leave(c.agentId());

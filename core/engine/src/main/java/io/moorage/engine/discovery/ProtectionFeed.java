@@ -108,18 +108,8 @@ public final class ProtectionFeed {
         effects.addAll(
                 0,
                 agents.filter(agent -> agent.connected() && agent.info().hasPortFilter())
-                        .map(agent -> new Effect.SendToAgent(agent.session(), messageFor(agent)))
+                        .map(agent -> new Effect.SendToAgent(agent.session(), sent))
                         .toList());
-    }
-
-    /** An older agent still protects its services, but admits no monitoring. */
-    private ToAgent.Protection messageFor(LiveAgent agent) {
-        return agent.info().capabilities().contains(ServiceProtection.MONITORING_CAPABILITY)
-                ? sent
-                : new ToAgent.Protection(
-                        sent.setting().map(all -> new ServiceProtection(all.ingressRoles(), all.ingressAddresses())),
-                        sent.members(),
-                        sent.complete());
     }
 
     private void recount(Stream<LiveAgent> agents, Instant now) {

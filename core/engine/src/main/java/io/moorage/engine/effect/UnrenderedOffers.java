@@ -10,7 +10,6 @@ import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.RuntimeStatus;
 import io.moorage.api.Value.Scalar;
-import io.moorage.api.VolumeMount;
 import io.moorage.api.VolumeSupport;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.tenancy.LaunchPolicy;
@@ -177,9 +176,6 @@ public record UnrenderedOffers(ClusterState state, List<Column> columns, List<Co
     }
 
     private static VolumeSupport volumeSupport(LiveAgent agent) {
-        if (!agent.info().capabilities().contains(VolumeMount.CAPABILITY)) {
-            return VolumeSupport.NONE;
-        }
         return agent.volumes().filter(AgentVolumes::clones).isPresent() ? VolumeSupport.CLONES : VolumeSupport.COPIES;
     }
 }

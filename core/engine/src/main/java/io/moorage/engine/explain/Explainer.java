@@ -110,15 +110,11 @@ public final class Explainer {
         };
     }
 
-    /**
-     * Answers a question of which nothing is {@link #unknown}.
-     *
-     * @param mastersLend whether every master is known to support revocable offers
-     */
-    public Explanation explain(ClusterState state, Question question, boolean mastersLend, Instant now) {
+    /** Answers a question of which nothing is {@link #unknown}. */
+    public Explanation explain(ClusterState state, Question question,  Instant now) {
         var planner = planners.apply(now);
         var review = new PlanReview(planner.allocator(), index);
-        var asked = new Pair.Explained(state, index, recent, question.wanted(), now, planner.elsewhere(), mastersLend);
+        var asked = new Pair.Explained(state, index, recent, question.wanted(), now, planner.elsewhere());
         var all = claimants(state, question.subject());
         var explained = all.stream()
                 .limit(CLAIMANTS_MAX)

@@ -39,8 +39,7 @@ final class Pair {
             RecentDecisions recent,
             Resources wanted,
             Instant now,
-            Optional<Elsewhere> elsewhere,
-            boolean mastersLend) {}
+            Optional<Elsewhere> elsewhere) {}
 
     Pair(Explained explained, ClaimantReview review, LiveAgent agent) {
         this.explained = explained;
@@ -61,10 +60,6 @@ final class Pair {
 
     String agentId() {
         return agent.id().value();
-    }
-
-    boolean mastersLend() {
-        return explained.mastersLend();
     }
 
     boolean clusterOnHold() {

@@ -38,22 +38,16 @@ final class RevocableRules {
 
         @Override
         public boolean saysNo(Pair pair) {
-            return !pair.mastersLend()
-                    || !pair.agent().lendsIdleResources()
+            return  !pair.agent().lendsIdleResources()
                     || !pair.review().wantsRevocable();
         }
 
         @Override
         public String sentence(Pair pair) {
-            if (!pair.mastersLend()) {
-                return "a master is older than 0.3, or has not responded since the leader started; upgrade, start or remove it";
-            }
             if (!pair.review().wantsRevocable()) {
                 return "the framework does not ask for revocable resources in this role";
             }
-            return (pair.agent().info().resources().anyRevocable()
-                            ? "agent '%s' is configured with its own revocable resources, and lends no others"
-                            : "agent '%s' is too old to run revocable tasks; upgrade it")
+            return "agent '%s' is configured with its own revocable resources, and lends no others"
                     .formatted(pair.agentId());
         }
 

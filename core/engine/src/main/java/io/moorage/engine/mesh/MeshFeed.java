@@ -11,7 +11,6 @@ import io.moorage.engine.command.View;
 import io.moorage.engine.effect.Effect;
 import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.Decided;
-import io.moorage.link.Capabilities;
 import io.moorage.link.MeshRoster;
 import io.moorage.link.ToAgent;
 import java.time.Duration;
@@ -47,16 +46,11 @@ public final class MeshFeed {
         roster.apply(new ToAgent.MeshPeers(true, List.copyOf(sent.values()), List.of()));
     }
 
-    /** Returns whether the registry has members, which proves that every master has supported the mesh. */
-    public boolean inUse() {
-        return !sent.isEmpty();
-    }
-
-    /** Records an agent's claim, or rejects the agent. It repeats its report, so one that cannot be stored yet is ignored. */
+    /** Records an agent's claim, or rejects the agent.  */
     public Result.Outcome reported(View view, Command.AgentReportedMesh command) {
         var id = command.agentId();
         var live = view.agent(id, command.session());
-        if (live.isEmpty() || !view.capabilities().allMastersHave(Capabilities.MESH)) {
+        if (live.isEmpty() ) {
             return Result.Outcome.NOTHING;
         }
         var admission =

@@ -17,7 +17,6 @@ import io.moorage.engine.command.Result;
 import io.moorage.engine.command.Result.Outcome;
 import io.moorage.engine.command.View;
 import io.moorage.engine.effect.Effect;
-import io.moorage.link.Capabilities;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,8 +74,7 @@ public final class OfferCycle implements Handler<MakeOffers> {
             View view, List<OffersShared> joined, AllocationIndex index, Plan plan, Instant now) {
         var draft = new Result.Draft();
         LimitEvictions.evict(view, draft, index.excessOverLimits(view.state()));
-        // An older master that became the leader would reject an agent whose tasks exceed its resources.
-        index.addRevocable(view.state(), plan, () -> view.capabilities().allMastersHave(Capabilities.RECLAIM))
+        index.addRevocable(view.state(), plan)
                 .forEach(offer -> Rescinds.offer(view, draft, offer, OfferEnd.Cause.REVOKED));
         var offers = outcome(view, joined, index.shared(plan.columns(index)), index.askAgain(plan), now);
         offers.changes().forEach(draft::change);

@@ -7,7 +7,6 @@ import io.moorage.api.ExecutorKey;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskKey;
-import io.moorage.link.Capabilities;
 import io.moorage.link.DiskAccount;
 import io.moorage.link.ReclaimEstimate;
 import io.moorage.link.RunningExecutor;
@@ -29,7 +28,7 @@ import org.pcollections.PMap;
  * @param tasks all that run or end there and are not forgotten yet
  * @param used the sum of its tasks that are not terminal
  * @param estimate the latest one that the agent sent to this leader
- * @param disk the latest account; absent for an agent before 0.5
+ * @param disk the latest account; absent until the agent has sent one
  * @param volumes the latest report of its named volumes
  * @param volumeDiskMib the unreserved disk that those take
  */
@@ -71,8 +70,7 @@ public record LiveAgent(
      * with revocable resources offers only those.
      */
     public boolean lendsIdleResources() {
-        return info.capabilities().contains(Capabilities.RECLAIM)
-                && !info.resources().anyRevocable();
+        return  !info.resources().anyRevocable();
     }
 
     /** Returns the parts of {@link #used}: one for each active task and each executor. */

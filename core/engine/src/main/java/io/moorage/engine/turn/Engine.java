@@ -3,7 +3,6 @@ package io.moorage.engine.turn;
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Role;
-import io.moorage.api.VolumeMount;
 import io.moorage.engine.EngineConfig;
 import io.moorage.engine.allocation.AllocationIndex;
 import io.moorage.engine.allocation.Plan;
@@ -40,7 +39,6 @@ import io.moorage.engine.state.ClusterAppliers;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.Decided;
 import io.moorage.engine.volumes.VolumeController;
-import io.moorage.link.Capabilities;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -74,12 +72,7 @@ final class Engine {
     Engine(EngineConfig config, Allocators allocators, Decided decided, CapabilityGate capabilities) {
         this.config = config;
         mesh = new MeshFeed(decided);
-        // Once the registry has a volume, a master that is down must not keep it from being mounted or recovered.
-        this.capabilities = capabilities
-                .assuming(
-                        VolumeMount.CAPABILITY,
-                        () -> !state().decided().volumes().byId().isEmpty())
-                .assuming(Capabilities.MESH, mesh::inUse);
+        this.capabilities = capabilities;
         allocation = new AllocationIndex(config.allocation());
         outside = new OutsidePlans(allocators.outside());
         var recent = new RecentDecisions(config.decisionsKept());

@@ -5,7 +5,6 @@ import io.moorage.api.Disk;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
 import io.moorage.api.Value;
-import io.moorage.api.VolumeMount;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.engine.command.Result;
 import io.moorage.engine.command.View;
@@ -28,8 +27,7 @@ public final class VolumeAdoption {
                         .framework(frameworkId)
                         .filter(framework -> framework.info().roles().contains(call.role()))
                         .isPresent()
-                && (!view.decided().volumes().byId().isEmpty()
-                        || view.capabilities().masters().get().contains(VolumeMount.CAPABILITY));
+                ;
         var old = view.agent(call.agentId())
                 .map(agent -> agent.info().resources())
                 .orElse(Resources.NONE)
@@ -70,7 +68,7 @@ public final class VolumeAdoption {
                         .filter(agent -> agent.connected() && agent.volumes().isPresent())
                         .isEmpty())
                 .findFirst()
-                .map(id -> "agent '%s' is disconnected or older than release 0.5. Start or upgrade it"
+                .map(id -> "agent '%s' is disconnected or has not reported its volumes. Start it, and retry"
                         .formatted(id.value()));
     }
 }

@@ -2,7 +2,6 @@ package io.moorage.engine.volumes;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
-import io.moorage.api.VolumeMount;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.engine.change.Change;
 import io.moorage.engine.change.DurableChange;
@@ -174,10 +173,7 @@ public final class VolumeController {
         if (round) {
             touched.addAll(view.decided().volumes().byId().keySet());
         }
-        // An older master could not read the changes.
-        if (view.capabilities().allMastersHave(VolumeMount.CAPABILITY)) {
-            orders.publishReports(views, apply, now);
-        }
+        orders.publishReports(views, apply, now);
         turnBytes = 0;
         for (var id : List.copyOf(touched)) {
             if (turnBytes > TURN_BYTES) {

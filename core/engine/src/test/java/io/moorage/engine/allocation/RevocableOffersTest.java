@@ -14,7 +14,6 @@ import io.moorage.api.TaskState;
 import io.moorage.api.Value;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerEvent;
-import io.moorage.engine.command.CapabilityGate;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.Ticket;
 import io.moorage.engine.explain.Advice;
@@ -24,7 +23,6 @@ import io.moorage.engine.scene.FakeAgent;
 import io.moorage.engine.scene.FakeFramework;
 import io.moorage.engine.scene.NewTask;
 import io.moorage.engine.scene.Scene;
-import io.moorage.link.Capabilities;
 import io.moorage.link.ReclaimEstimate;
 import io.moorage.link.ToAgent;
 import java.time.Duration;
@@ -43,7 +41,7 @@ class RevocableOffersTest {
 
     private final Scene scene = new Scene();
     private final FakeAgent agent =
-            new FakeAgent(scene, "a").advertises(Capabilities.RECLAIM).register();
+            new FakeAgent(scene, "a").register();
     private int tasks;
 
     @Test
@@ -322,23 +320,13 @@ class RevocableOffersTest {
     }
 
     @Test
-    void shouldKeepEstimatesOutOfTheRegistryAndAwayFromOlderMasters() {
-        // given
+    void shouldKeepEstimatesOutOfTheRegistry() {
         service(4, 1024);
         var decided = scene.state().decided();
+
         estimate(Resources.of(4, 1024, 0), Resources.of(3, 512, 0));
+
         assertThat(scene.state().decided()).isEqualTo(decided);
-
-        // when
-        scene.gatedBy(CapabilityGate.among(Set::of)).takeOver();
-        agent.register();
-        estimate(Resources.of(4, 1024, 0), Resources.of(3, 512, 0));
-
-        // then
-        assertThat(scene.live(agent.id()).estimate()).isEqualTo(ReclaimEstimate.UNREPORTED);
-        var batch = batch("batch");
-        assertThat(revocable(batch)).isEqualTo(Resources.NONE);
-        assertThat(blockingRule(batch)).containsExactly("no-revocable");
     }
 
     @Test
@@ -361,7 +349,7 @@ class RevocableOffersTest {
     void shouldOfferNotEvenFreeResourcesAsRevocableWhileAnAgentPauses() {
         service(1, 256);
         var batch = batch("eng");
-        var estimate = new ReclaimEstimate(Resources.of(1, 256, 0), Resources.NONE, Optional.empty());
+        var estimate = new ReclaimEstimate(Resources.of(1, 256, 0), Resources.NONE, Optional.empty(), List.of(), false);
         assertThat(revocable(batch).units("mem")).isEqualTo(768);
 
         report(estimate.withPaused(true));
@@ -456,7 +444,7 @@ class RevocableOffersTest {
     }
 
     private void estimate(Resources requested, Resources reclaimed) {
-        report(new ReclaimEstimate(requested, reclaimed, Optional.empty()));
+        report(new ReclaimEstimate(requested, reclaimed, Optional.empty(), List.of(), false));
     }
 
     private void limit(String role, double cpus) {

@@ -2,19 +2,12 @@ package io.moorage.engine.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.api.AgentId;
-import io.moorage.api.AgentInfo;
 import io.moorage.api.CommandInfo;
-import io.moorage.api.ContainerInfo;
-import io.moorage.api.Disk;
 import io.moorage.api.Filters;
-import io.moorage.api.GroupMemberKind;
 import io.moorage.api.MachineId;
 import io.moorage.api.MaintenanceSchedule;
 import io.moorage.api.MaintenanceWindow;
 import io.moorage.api.Reservation;
-import io.moorage.api.Resource;
-import io.moorage.api.ResourceKind;
 import io.moorage.api.ResourceOperation;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
@@ -22,7 +15,6 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
 import io.moorage.api.Unavailability;
-import io.moorage.api.Value.Scalar;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.change.LiveChange;
@@ -33,8 +25,6 @@ import io.moorage.engine.registry.Registry;
 import io.moorage.engine.scene.FakeAgent;
 import io.moorage.engine.scene.FakeFramework;
 import io.moorage.engine.scene.Scene;
-import io.moorage.link.Capabilities;
-import io.moorage.link.LaunchTerms;
 import io.moorage.link.ToAgent;
 import java.util.HashSet;
 import java.util.List;
@@ -42,9 +32,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -145,78 +132,6 @@ class CapabilityGateTest {
             assertThat(refusal.code()).isEqualTo(RefusalCode.CALLER_INVALID);
             assertThat(refusal.sentence()).contains("its registry record would have");
         });
-    }
-
-    @Test
-    void shouldKeepAProcessWithAVolumeAtAnAbsolutePathFromAnOlderAgent() {
-        assertThat(launchProblem("data", Set.of())).isEmpty();
-        assertThat(launchProblem("/var/lib/db", Set.of()).orElseThrow()).contains("[volume-paths]");
-        assertThat(launchProblem("/var/lib/db", Capabilities.AGENT)).isEmpty();
-    }
-
-    @Test
-    void shouldKeepATenantsMountOfItsOwnVolumeFromAnOlderAgent() {
-        var mount = ContainerInfo.process(List.of(), List.of(), List.of())
-                .withVolumes(List.of(new ContainerInfo.Volume("data", "/srv", false)));
-        Function<String, UnaryOperator<TaskInfo>> runAs = user -> task -> task.toBuilder()
-                .command(task.command().as(Optional.of(user)))
-                .container(Optional.of(mount))
-                .build();
-
-        assertThat(launchProblem("data", Set.of("process-volumes"), runAs.apply("root")))
-                .isEmpty();
-        assertThat(launchProblem("data", Set.of("process-volumes"), runAs.apply("shop"))
-                        .orElseThrow())
-                .contains("[volume-paths]");
-        assertThat(launchProblem("data", Capabilities.AGENT, runAs.apply("shop")))
-                .isEmpty();
-    }
-
-    @Test
-    void shouldKeepAnImageOfTypeMesosFromAnOlderAgent() {
-        var image = new ContainerInfo(
-                "app", ContainerInfo.Network.HOST, List.of(), List.of(), List.of(), false, false, List.of(), true);
-        UnaryOperator<TaskInfo> inImage =
-                task -> task.toBuilder().container(Optional.of(image)).build();
-
-        assertThat(launchProblem("data", Set.of(), inImage).orElseThrow()).contains("[mesos-images]");
-        assertThat(launchProblem("data", Capabilities.AGENT, inImage)).isEmpty();
-    }
-
-    @Test
-    void shouldKeepASidecarThatStartsFirstFromAnOlderAgent() {
-        UnaryOperator<TaskInfo> first = task -> task.toBuilder()
-                .labels(new TreeMap<>(Map.of(GroupMemberKind.FIRST_LABEL, "true")))
-                .build();
-
-        assertThat(launchProblem("data", Set.of(), first).orElseThrow()).contains("[first-sidecars]");
-        assertThat(launchProblem("data", Capabilities.AGENT, first)).isEmpty();
-    }
-
-    private static Optional<String> launchProblem(String path, Set<String> capabilities) {
-        return launchProblem(path, capabilities, UnaryOperator.identity());
-    }
-
-    private static Optional<String> launchProblem(
-            String path, Set<String> capabilities, UnaryOperator<TaskInfo> change) {
-        var disk = new Disk(
-                Optional.of(new Disk.Persistence("id", Optional.empty())),
-                Optional.of(new Disk.Volume(path, Disk.Volume.Mode.RW)),
-                Optional.empty());
-        var kind = ResourceKind.reserved(Reservation.dynamic(WEB, Optional.empty()));
-        var volume = Resources.NONE.with(Resource.of(Resources.DISK, Scalar.of(1), kind.on(Optional.of(disk), false)));
-        var task =
-                TaskInfo.process(new TaskId("a"), "a", new AgentId("a"), volume, CommandInfo.shell("true", Map.of()));
-        var agent = new AgentInfo(
-                "host",
-                "10.0.0.1",
-                5051,
-                volume,
-                new TreeMap<>(),
-                "test",
-                Optional.empty(),
-                new TreeSet<>(capabilities));
-        return CapabilityGate.SAME_VERSION.launchProblem(change.apply(task), LaunchTerms.UNSTATED, agent);
     }
 
     private Scene sceneRequiring(Class<?> type) {

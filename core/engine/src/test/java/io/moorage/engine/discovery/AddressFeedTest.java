@@ -17,7 +17,6 @@ import io.moorage.engine.scene.FakeAgent;
 import io.moorage.engine.scene.FakeFramework;
 import io.moorage.engine.scene.Scene;
 import io.moorage.link.AddressReceiver;
-import io.moorage.link.Capabilities;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
 import java.util.List;
@@ -35,7 +34,7 @@ class AddressFeedTest {
     private final FakeFramework shop = publisher("shop");
 
     private FakeAgent agent(String hostname) {
-        return new FakeAgent(scene, hostname).advertises(Capabilities.ADDRESSES).register();
+        return new FakeAgent(scene, hostname).register();
     }
 
     private FakeFramework publisher(String role) {

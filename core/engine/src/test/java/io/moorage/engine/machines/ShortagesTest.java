@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
-import io.moorage.api.Devices;
 import io.moorage.api.OfferConstraints;
 import io.moorage.api.Quota;
 import io.moorage.api.Resources;
@@ -264,7 +263,7 @@ class ShortagesTest {
                 new TreeMap<>(),
                 "0",
                 Optional.empty(),
-                new TreeSet<>(Set.of(Devices.CAPABILITY)));
+                new TreeSet<>());
 
         var shortage =
                 pools.survey(new MachineTemplate("gpu", agent)).shortages().getFirst();

@@ -173,17 +173,10 @@ class MeshFeedTest {
     }
 
     @Test
-    void shouldWaitForAllMastersOnlyBeforeTheFirstMember() {
-        var masterIsUnknown = CapabilityGate.among(Set::of);
-        scene.gatedBy(masterIsUnknown);
-        var first = join(0, 0);
-        assertThat(stored(first)).isEmpty();
+    void shouldAdmitAMemberWhileAMasterIsDown() {
+        scene.gatedBy(CapabilityGate.among(Set::of));
 
-        scene.gatedBy(CapabilityGate.SAME_VERSION);
-        report(first.register(), peer(0, 0));
-        scene.gatedBy(masterIsUnknown);
-
-        assertThat(stored(join(1, 0))).contains(peer(1, 0));
+        assertThat(stored(join(0, 0))).contains(peer(0, 0));
     }
 
     private FakeAgent join(int number, int relay) {

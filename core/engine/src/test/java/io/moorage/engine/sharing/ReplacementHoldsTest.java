@@ -67,9 +67,6 @@ class ReplacementHoldsTest {
     void shouldHoldThePlaceOfAnInitContainerOnlyIfItFails(TaskState end, int holds) {
         var scene = new Scene();
         var agent = scene.agent("host")
-                .advertises("executors")
-                .advertises("task-groups")
-                .advertises(GroupMemberKind.CAPABILITY)
                 .register();
         var framework = new FakeFramework(scene, "pods")
                 .labelled(SharingLabels.HOLD_SECONDS, "30")

@@ -250,7 +250,7 @@ class RevocableSharingTest {
                 .submit(new Command.AgentEstimated(
                         agent.id(),
                         agent.session(),
-                        new ReclaimEstimate(idle, idle, Optional.empty()).withPaused(paused)));
+                        new ReclaimEstimate(idle, idle, Optional.empty(), List.of(), false).withPaused(paused)));
     }
 
     private static AgentChoice except(FakeAgent excluded) {

@@ -284,7 +284,6 @@ class VolumeMovesTest extends VolumeScene {
         var rented = new FakeAgent(scene, "rented")
                 .has(large.agent().resources())
                 .like(MachineAttributes.POOL, new Value.Text("large"))
-                .advertises(VolumeMount.CAPABILITY)
                 .register();
         assertThat(survey(large).shortages()).flatMap(Shortage::options).isEmpty();
         report(rented);

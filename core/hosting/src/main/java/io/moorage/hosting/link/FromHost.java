@@ -10,8 +10,8 @@ public sealed interface FromHost {
     /**
      * The first message of a link.
      *
-     * @param spiVersion the SPI version that the master must have. The plugin runs on the host's SPI, so this is the
-     *     oldest version; masters of 0.1 and 0.2 reject any later one
+     * @param spiVersion the SPI version that the master must have. The plugin runs on the host's SPI, so this is that of the
+     *     previous release
      * @param process names this life of the host's process: its next link takes the place of its last one
      * @param secret what the master gave the process if it started it itself; else a token of whoever did, if the master asks for one
      */

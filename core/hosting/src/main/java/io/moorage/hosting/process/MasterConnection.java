@@ -80,7 +80,7 @@ final class MasterConnection implements WebSocket.Listener {
                     "The master at %s is not the leader yet, or has reached its connection limit."
                             .formatted(master.getAuthority());
                 case 404 ->
-                    "The server at %s does not accept plugin hosts: it is not a master, or its version is too old."
+                    "The server at %s does not accept plugin hosts: it is not a master."
                             .formatted(master.getAuthority());
                 default -> "The master at %s returned HTTP %d.".formatted(master.getAuthority(), status);
             };

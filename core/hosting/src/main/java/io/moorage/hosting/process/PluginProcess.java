@@ -1,11 +1,11 @@
 package io.moorage.hosting.process;
 
+import io.moorage.link.previous.PreviousRelease;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.hosting.ExtensionKind;
 import io.moorage.hosting.LoadedPlugin;
 import io.moorage.hosting.PluginRefusedException;
 import io.moorage.hosting.PluginZip;
-import io.moorage.hosting.SpiVersions;
 import io.moorage.hosting.UnpackedZips;
 import io.moorage.hosting.link.FromHost;
 import io.moorage.hosting.link.HostProtocol;
@@ -130,7 +130,7 @@ public final class PluginProcess implements AutoCloseable {
         Thread.ofPlatform().daemon().name("host-watch").start(this::watch);
         var hello = new FromHost.Hello(
                 HostProtocol.VERSION,
-                SpiVersions.OLDEST,
+                PreviousRelease.SPI_VERSION,
                 zip.id(),
                 zip.version(),
                 zip.sha256(),

@@ -1,5 +1,6 @@
 package io.moorage.link.previous;
 
+import java.util.Collection;
 import io.moorage.link.Capabilities;
 import java.util.Set;
 import java.util.SortedSet;
@@ -12,6 +13,9 @@ public final class PreviousRelease {
 
     /** The cluster's defaults, as 0.5 reads them. Without this value it assumes older ones, which do not separate teams. */
     public static final String DEFAULTS = "0.5";
+
+    /** The SPI version that a plugin host requires of its master. */
+    public static final String SPI_VERSION = VERSION + ".0";
 
     /** The capabilities that every master and every agent of 0.5 has. It sends nothing that needs one to a peer without it. */
     private static final String SERVER_CAPABILITIES = """
@@ -33,9 +37,20 @@ public final class PreviousRelease {
 
     private PreviousRelease() {}
 
-    /** Returns a master's capabilities together with those that 0.5 expects of a master. */
-    public static SortedSet<String> advertisedByMaster(Set<String> own) {
-        return union(own, SERVER_CAPABILITIES + MASTER_CAPABILITIES);
+    /** Returns whether a master or agent that advertises these capabilities runs a release before {@link #VERSION}. */
+    public static boolean isOlder(Collection<String> advertised) {
+        // One name that is new in 0.5, and one that the next release will still send for the sake of this version.
+        return !advertised.contains("named-volumes") && !advertised.contains(Capabilities.WITNESSES);
+    }
+
+    /** Returns the error for a server that {@link #isOlder}. The subject starts the sentence, as in "Agent 'a1'". */
+    public static String tooOld(String subject) {
+        return "%s runs a release before %s. Upgrade it to %s first.".formatted(subject, VERSION, VERSION);
+    }
+
+    /** Returns {@link Capabilities#MASTER} together with the capabilities that 0.5 expects of a master. */
+    public static SortedSet<String> advertisedByMaster() {
+        return union(Capabilities.MASTER, SERVER_CAPABILITIES + MASTER_CAPABILITIES);
     }
 
     /** Returns an agent's capabilities together with those that 0.5 expects of an agent. */

@@ -1,12 +1,12 @@
 package io.moorage.master.agents;
 
+import io.moorage.link.previous.PreviousRelease;
 import io.moorage.api.AgentId;
 import io.moorage.api.Epoch;
 import io.moorage.api.mesh.MeshStatus;
 import io.moorage.codec.CodecException;
 import io.moorage.codec.RecordCodec;
 import io.moorage.engine.command.Command;
-import io.moorage.link.Capabilities;
 import io.moorage.link.Frame;
 import io.moorage.link.FrameOrder;
 import io.moorage.link.FrameSender;
@@ -446,7 +446,7 @@ final class AgentSession implements FrameSender.Port<ToAgent> {
         stage = Stage.EXPECTS_REGISTER;
         send(new ToAgent.Leading(
                 links.masterVersion(),
-                Capabilities.MASTER,
+                PreviousRelease.advertisedByMaster(),
                 Optional.of(links.loop().startPosition()),
                 links.defaults().releaseDefaults().release(),
                 links.archive().isPresent(),
@@ -457,6 +457,13 @@ final class AgentSession implements FrameSender.Port<ToAgent> {
         if (stage != Stage.EXPECTS_REGISTER) {
             violate(
                     "Unexpected registration: an agent must send one hello and one registration, and can only register again once it has an ID.");
+            return;
+        }
+        if (PreviousRelease.isOlder(register.info().capabilities())) {
+            // Not fatal, so that the agent keeps serving its tasks until it is upgraded.
+            var error = PreviousRelease.tooOld("Agent '%s'".formatted(register.info().hostname()));
+            send(new ToAgent.Refused(error, false));
+            close(error);
             return;
         }
         var problem = RegistrationCheck.problem(register);

@@ -2,7 +2,6 @@ package io.moorage.master.agents;
 
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoEvent;
-import io.moorage.link.Capabilities;
 import io.moorage.link.ToMaster;
 import io.moorage.link.WithdrawalWaits;
 import io.vertx.core.Context;
@@ -41,7 +40,7 @@ public final class AgentWithdrawals {
 
     private void poll() {
         var links = sessions.values().stream()
-                .filter(session -> session.isRegisteredWith(Capabilities.WITHDRAWALS))
+                .filter(session -> session.agentId().isPresent())
                 .map(AgentSession::number)
                 .collect(Collectors.toSet());
         var pause = waits.poll(

@@ -1,5 +1,6 @@
 package io.moorage.master.backup;
 
+import java.util.Set;
 import io.moorage.api.ClusterId;
 import io.moorage.codec.RecordCodec;
 import io.moorage.link.Capabilities;
@@ -24,6 +25,15 @@ public record BackupManifest(
     static final int VERSION = 1;
     static final RecordCodec<BackupManifest> CODEC = RecordCodec.json(BackupManifest.class);
 
+    /** The capabilities that stored backups list, and that every master now has without advertising them. Never remove one. */
+    private static final List<String> BUILT_IN = List.of("""
+            agent-unregister archive bundles capabilities config-files connection-counts devices disk-account
+            drain-moves exec executors file-updates health-checks image-users key-rotation membership mesh
+            mesos-images models named-volumes networks notify plugin-settings port-forward protect-monitoring
+            protect-services reclaim registry-position renewed-tokens restore rules secret-updates secrets
+            stored-images task-files task-groups task-usage temporary-mounts unmasked-frames withdrawals
+            """.split("\\s+", 0));
+
     public BackupManifest {
         capabilities = List.copyOf(capabilities);
         plugins = List.copyOf(plugins);
@@ -32,7 +42,7 @@ public record BackupManifest(
 
     /** Rejects a backup that this version cannot restore completely. */
     public void checkSupported() throws IOException {
-        if (version > VERSION || !Capabilities.MASTER.containsAll(capabilities)) {
+        if (version > VERSION || !BUILT_IN.containsAll(Capabilities.missing(Set.copyOf(capabilities), Capabilities.MASTER))) {
             throw new IOException(
                     "The backup was written by a newer version of Moorage. Restore it with that version.");
         }

@@ -11,7 +11,6 @@ import io.moorage.api.containerizer.ExecRequest;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.LiveTask;
-import io.moorage.link.Capabilities;
 import io.moorage.link.ExecFrame;
 import io.moorage.link.ToAgent;
 import io.moorage.master.agents.AgentLinks;
@@ -89,7 +88,6 @@ public final class ExecRoutes implements Feature {
                 context,
                 target -> reserve(
                         target,
-                        "exec",
                         ticket -> new ToAgent.OpenExec(ticket, target.task().key(), request),
                         TaskApi.ExecTicket::new));
     }
@@ -113,7 +111,6 @@ public final class ExecRoutes implements Feature {
         }
         reserve(
                 target,
-                Capabilities.PORT_FORWARD,
                 ticket -> new ToAgent.OpenPort(
                         ticket, task.key(), port.get().port(), port.get().hostPort()),
                 path -> new TaskApi.PortTicket(path, port.get().port()));
@@ -157,16 +154,9 @@ public final class ExecRoutes implements Feature {
     }
 
     private void reserve(
-            Target target, String capability, Function<String, ToAgent> invitation, Function<String, Record> response) {
+            Target target,  Function<String, ToAgent> invitation, Function<String, Record> response) {
         var context = target.context();
         var agentId = target.agent().id();
-        if (!target.agent().info().capabilities().contains(capability)) {
-            Answers.refuse(
-                    context,
-                    409,
-                    "Agent '%s' lacks the capability '%s'. Upgrade the agent.".formatted(agentId.value(), capability));
-            return;
-        }
         var checked = new AtomicLong(target.authorizedUnder().stored().version());
         relays.open(
                         ticket -> agents.sendIfConnected(agentId, invitation.apply(ticket)),

@@ -1,5 +1,8 @@
 package io.moorage.master.membership;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.Optional;
+import io.moorage.link.previous.PreviousRelease;
 import io.moorage.link.Capabilities;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.peers.PeerClient;
@@ -29,6 +32,7 @@ final class MasterCapabilities {
     private final Map<MasterAddress, Set<String>> known = new ConcurrentHashMap<>();
 
     private final Map<MasterAddress, Integer> failedPolls = new ConcurrentHashMap<>();
+    private final AtomicBoolean leaderChecked = new AtomicBoolean();
 
     MasterCapabilities(Supplier<List<MasterAddress>> others) {
         this.others = others;
@@ -44,7 +48,21 @@ final class MasterCapabilities {
     }
 
     void put(MasterAddress other, Collection<String> capabilities) {
-        known.put(other, Capabilities.sorted(capabilities));
+        var advertised = Capabilities.sorted(capabilities);
+        if (!advertised.equals(known.put(other, advertised)) && PreviousRelease.isOlder(advertised)) {
+            LOG.error("{}", PreviousRelease.tooOld("Master " + other));
+        }
+    }
+
+    /**
+     * Returns why this master cannot join the cluster of this leader. Only the first leader that responds is checked, so
+     * an outdated master that wins a later election does not stop the others.
+     */
+    Optional<String> checkFirstLeader(MasterAddress leader, MasterAddress self) {
+        var advertised = leader.equals(self) ? Capabilities.MASTER : known.get(leader);
+        return advertised != null && !leaderChecked.getAndSet(true) && PreviousRelease.isOlder(advertised)
+                ? Optional.of(PreviousRelease.tooOld("Cannot join the cluster: master " + leader))
+                : Optional.empty();
     }
 
     /** The capabilities that every master has. */

@@ -1,7 +1,7 @@
 package io.moorage.master.membership;
 
+import io.moorage.link.previous.PreviousRelease;
 import io.moorage.engine.registry.Registry;
-import io.moorage.link.Capabilities;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.peers.Peers;
 import io.moorage.protocol.api.MembershipApi;
@@ -84,6 +84,6 @@ final class MasterWatch {
                 self
                         ? Optional.of(0L)
                         : Optional.ofNullable(lags.get(member.member().name())),
-                List.copyOf(self ? Capabilities.MASTER : capabilities.of(member)));
+                List.copyOf(self ? PreviousRelease.advertisedByMaster() : capabilities.of(member)));
     }
 }

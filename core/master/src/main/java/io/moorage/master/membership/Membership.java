@@ -1,5 +1,6 @@
 package io.moorage.master.membership;
 
+import java.util.function.Consumer;
 import io.moorage.api.ClusterId;
 import io.moorage.engine.registry.Registry;
 import io.moorage.master.peers.MasterAddress;
@@ -29,10 +30,16 @@ public final class Membership {
     private final Peers peers;
     private final MasterCapabilities capabilities;
     private final MasterWatch watch;
+    private final Consumer<String> onFailure;
     private volatile Optional<MembershipChanges> changes = Optional.empty();
 
-    /** Creates the membership. A registry that is not replicated has this master as its only member. */
-    public Membership(Registry registry, Supplier<MasterAddress> configured, Optional<MasterTrust> trust) {
+    /**
+     * Creates the membership. A registry that is not replicated has this master as its only member.
+     *
+     * @param onFailure receives the reason if this master must stop
+     */
+    public Membership(Registry registry, Supplier<MasterAddress> configured, Optional<MasterTrust> trust, Consumer<String> onFailure) {
+        this.onFailure = onFailure;
         raft = registry instanceof RaftRegistry replicated ? Optional.of(replicated) : Optional.empty();
         peers = new Peers(() -> group().map(GroupAdmin::view), configured, trust);
         capabilities = new MasterCapabilities(peers::others);
@@ -55,6 +62,7 @@ public final class Membership {
         vertx.setPeriodic(MasterWatch.INTERVAL.toMillis(), timer -> {
             peers.refresh(); // Ratis does not report that a follower has lost its leader.
             watch.logChanges();
+            peers.leader().flatMap(leader -> capabilities.checkFirstLeader(leader, peers.self())).ifPresent(onFailure);
         });
     }
 

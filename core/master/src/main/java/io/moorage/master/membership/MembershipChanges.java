@@ -1,5 +1,6 @@
 package io.moorage.master.membership;
 
+import io.moorage.link.previous.PreviousRelease;
 import io.moorage.link.Capabilities;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.peers.PeerClient;
@@ -108,19 +109,7 @@ public final class MembershipChanges {
                     "The cluster would lose its quorum because there is no response from %s. Restart or remove those masters first."
                             .formatted(silent));
         }
-        return peers.others().stream()
-                .filter(other -> next.contains(other) && !silent.contains(other) && !supportsChanges(other))
-                .findFirst()
-                .map("Master %s does not support membership changes. Upgrade it first."::formatted);
-    }
-
-    private boolean supportsChanges(MasterAddress other) {
-        capabilities
-                .poll(client, other)
-                .toCompletionStage()
-                .toCompletableFuture()
-                .join();
-        return capabilities.of(other).contains("membership");
+        return Optional.empty();
     }
 
     /** Returns the result for a candidate whose report could not be fetched. */
@@ -139,6 +128,9 @@ public final class MembershipChanges {
         }
         if (!info.members().isEmpty()) {
             return Optional.of("It has data from an earlier membership. " + HOW_TO_START);
+        }
+        if (PreviousRelease.isOlder(info.capabilities())) {
+            return Optional.of(PreviousRelease.tooOld("It"));
         }
         var missing = Capabilities.missing(capabilities.common(), info.capabilities());
         if (!missing.isEmpty()) {

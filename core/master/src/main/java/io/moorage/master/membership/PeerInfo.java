@@ -1,7 +1,7 @@
 package io.moorage.master.membership;
 
+import io.moorage.link.previous.PreviousRelease;
 import io.moorage.api.ClusterId;
-import io.moorage.link.Capabilities;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.peers.MasterClientOptions;
 import io.moorage.master.peers.PeerClient;
@@ -55,7 +55,7 @@ public record PeerInfo(
                         id.value(),
                         peers.self().toString(),
                         peers.isMember() ? peers.addresses() : List.of(),
-                        List.copyOf(Capabilities.MASTER)));
+                        List.copyOf(PreviousRelease.advertisedByMaster())));
     }
 
     /**
@@ -73,6 +73,9 @@ public record PeerInfo(
                 // Even where no member is expected, a slow one must not be taken for an absent one at once.
                 boolean slow =
                         round == 0 && errors.stream().anyMatch(error -> cause(error) instanceof TimeoutException);
+                if (found.isPresent() && PreviousRelease.isOlder(found.get().capabilities())) {
+                    throw new IOException(PreviousRelease.tooOld("Cannot join the cluster: master " + found.get().address()));
+                }
                 if (found.isPresent() || !(required || slow)) {
                     return found;
                 }
@@ -111,7 +114,7 @@ public record PeerInfo(
         return Optional.empty();
     }
 
-    /** Whether the other side has another secret, has no TLS, or is too old; waiting changes none of these. */
+    /** Whether the other side has another secret or no TLS, or rejects the request; waiting changes none of these. */
     private static boolean isRejection(IOException error) {
         var cause = cause(error);
         return cause instanceof GeneralSecurityException

@@ -34,7 +34,6 @@ record AgentMetricsRoutes(Visible visible, AgentFiles agents) implements Feature
         context.vertx()
                 .executeBlocking(
                         () -> new JsonArray(state.agents().stream()
-                                        .filter(AgentMetricsRoutes::hasMetrics)
                                         .map(AgentMetricsRoutes::target)
                                         .toList())
                                 .toBuffer(),
@@ -43,10 +42,6 @@ record AgentMetricsRoutes(Visible visible, AgentFiles agents) implements Feature
                         .putHeader("content-type", Answers.JSON)
                         .end(body))
                 .onFailure(context::fail);
-    }
-
-    static boolean hasMetrics(LiveAgent agent) {
-        return agent.info().capabilities().contains("metrics");
     }
 
     private static JsonObject target(LiveAgent agent) {
@@ -63,8 +58,6 @@ record AgentMetricsRoutes(Visible visible, AgentFiles agents) implements Feature
             Answers.refuse(context, 404, "Agent '%s' is not registered.".formatted(id.value()));
         } else if (!agent.get().connected()) {
             Answers.later(context, "Agent '%s' is not connected.".formatted(id.value()));
-        } else if (!hasMetrics(agent.get())) {
-            Answers.refuse(context, 409, "Agent '%s' has no Prometheus metrics. Upgrade it.".formatted(id.value()));
         } else {
             Future.fromCompletionStage(
                             agents.metrics(id).toCompletionStage(),

@@ -42,7 +42,7 @@ final class PluginActions {
             checkFree(id);
             var before = host.led().wanted(id);
             var hosted = host.plugin(id);
-            var stored = settingsToStore(id, changes);
+            var stored = changes.applyTo(host.led().storedSettings(id));
             var pin = Optional.<Command>of(new Command.InstallPlugin(id, zip.version(), zip.sha256(), stored));
             var source = zips.source(zip, false, host.led().outOfProcess(id), changes);
             claim(id, answer);
@@ -64,18 +64,6 @@ final class PluginActions {
                                     .isPresent()
                             && !other.sha256().equals(zip.sha256()))));
         });
-    }
-
-    private Map<String, String> settingsToStore(PluginId id, SettingChanges changes) throws PluginActionException {
-        var settings = changes.applyTo(host.led().storedSettings(id));
-        // Checked first, because the plugin would otherwise start with settings that cannot be committed.
-        if (!isStored(id, settings) && !host.allMastersSupport("plugin-settings")) {
-            throw new PluginActionException(
-                    RefusalCode.CALLER_STALE,
-                    "Cannot change the settings of plugin '%s': not every master has advertised the capability 'plugin-settings'. Upgrade or start the other masters."
-                            .formatted(id.value()));
-        }
-        return settings;
     }
 
     private boolean isStored(PluginId id, Map<String, String> settings) {
@@ -140,7 +128,7 @@ final class PluginActions {
                 throw why.isEmpty() ? unknown(id) : new PluginActionException(RefusalCode.CALLER_STALE, why.get());
             }
             boolean outside = outOfProcess.orElse(host.led().outOfProcess(id));
-            var stored = settingsToStore(id, changes);
+            var stored = changes.applyTo(host.led().storedSettings(id));
             var source = zips.again(hosted.source(), outside, changes);
             claim(id, answer);
             hosted.replace(source, Optional.of(new Command.PlacePlugin(id, outside, stored)))

@@ -100,7 +100,6 @@ public final class PluginHost implements AutoCloseable {
     private volatile Supplier<List<ExtensionZips.Loaded>> loadedProviders = List::of;
     private volatile Optional<AllocatorHost> allocator = Optional.empty();
     private volatile Supplier<Map<String, String>> address = Map::of;
-    private volatile Supplier<Set<String>> commonCapabilities = Set::of;
 
     /** @param onChange called from any thread when a plugin's state changed */
     public PluginHost(
@@ -536,15 +535,6 @@ public final class PluginHost implements AutoCloseable {
         var own = address.get();
         return LastRelease.recorded(id, framework, defaults)
                 .withDefaultAddress(own.getOrDefault("hostname", ""), own.getOrDefault("leader_url", ""));
-    }
-
-    /** Sets the source of the capabilities that every master has. Call it before {@link #load}. */
-    public void amongMastersWith(Supplier<Set<String>> capabilities) {
-        commonCapabilities = capabilities;
-    }
-
-    boolean allMastersSupport(String capability) {
-        return commonCapabilities.get().contains(capability);
     }
 
     /** What its operator set, and besides what Marathon and Chronos call the leader and its host. */

@@ -3,7 +3,6 @@ package io.moorage.master.reclaim;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Resources;
 import io.moorage.engine.state.LiveAgent;
-import io.moorage.link.Capabilities;
 import io.moorage.workload.json.JsonText;
 import java.util.Optional;
 
@@ -24,9 +23,6 @@ public record ReclaimStatus(Optional<String> offReason, Resources reclaimed, Res
     private static Optional<String> offReason(LiveAgent agent) {
         if (agent.info().resources().anyRevocable()) {
             return Optional.of("the agent is configured with its own revocable resources");
-        }
-        if (!agent.info().capabilities().contains(Capabilities.RECLAIM)) {
-            return Optional.of("the agent's version does not support reclaim");
         }
         return agent.estimate().offReason();
     }

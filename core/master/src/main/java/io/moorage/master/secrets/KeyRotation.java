@@ -1,6 +1,5 @@
 package io.moorage.master.secrets;
 
-import io.moorage.engine.change.RotatedKey;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.state.Decided;
 import io.moorage.master.peers.MasterAddress;
@@ -8,23 +7,18 @@ import io.moorage.master.server.Answers;
 import io.moorage.master.server.AuditLog;
 import io.moorage.master.server.Call;
 import io.moorage.master.server.Feature;
-import io.moorage.master.server.HttpException;
 import io.moorage.master.server.MasterContext;
 import io.moorage.master.server.Routes;
 import io.moorage.protocol.Empty;
 import io.moorage.protocol.api.SecretApi;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Supplier;
 
 /**
  * The route that rotates the key of secrets. The key is on the disks of a majority before its ID is committed, so every
  * majority that can elect a leader has it. A failover before the commit leaves only an unused key.
- *
- * @param capabilities those that every master has
  */
-public record KeyRotation(MasterContext master, Secrets secrets, Supplier<Set<String>> capabilities)
+public record KeyRotation(MasterContext master, Secrets secrets)
         implements Feature {
     @Override
     public void mount(Routes routes) {
@@ -32,12 +26,6 @@ public record KeyRotation(MasterContext master, Secrets secrets, Supplier<Set<St
     }
 
     private void rotate(Call<Empty, SecretApi.NewSecretKey> call) {
-        // The engine checks this too, but only after a key was generated.
-        if (!capabilities.get().contains(RotatedKey.CAPABILITY)) {
-            throw new HttpException(
-                    409,
-                    "Cannot rotate the key: not every master is known to support it. Upgrade and start all masters.");
-        }
         var eventLoop = master.vertx().getOrCreateContext();
         eventLoop
                 .executeBlocking(() -> secrets.cipher().keys().generate(), false)

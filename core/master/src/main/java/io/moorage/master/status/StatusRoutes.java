@@ -1,6 +1,6 @@
 package io.moorage.master.status;
 
-import io.moorage.link.Capabilities;
+import io.moorage.link.previous.PreviousRelease;
 import io.moorage.master.server.Answers;
 import io.moorage.master.server.Call;
 import io.moorage.master.server.Feature;
@@ -36,7 +36,7 @@ public final class StatusRoutes implements Feature {
         routes.handle(StatusApi.GET_READINESS, this::readiness);
         routes.handle(
                 StatusApi.GET_VERSION,
-                call -> call.respond(new StatusApi.Version(version, List.copyOf(Capabilities.MASTER))));
+                call -> call.respond(new StatusApi.Version(version, List.copyOf(PreviousRelease.advertisedByMaster()))));
         routes.add(
                 StatusApi.GET_OPEN_API,
                 context -> context.vertx()

@@ -2,7 +2,6 @@ package io.moorage.master.volumes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.PluginId;
-import io.moorage.api.VolumeMount;
 import io.moorage.api.scheduler.Response;
 import io.moorage.engine.volumes.VolumeAdoption;
 import io.moorage.master.identity.Authority;
@@ -20,10 +19,8 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,11 +29,8 @@ public final class VolumeRoutes implements Feature {
     private final MasterContext master;
     private final Authority authority;
     private final VolumeIndex index;
-    private final Supplier<Set<String>> capabilities;
 
-    /** Creates the routes, with the capabilities that all masters have. */
-    public VolumeRoutes(MasterContext master, VolumeIndex index, Supplier<Set<String>> capabilities) {
-        this.capabilities = capabilities;
+    public VolumeRoutes(MasterContext master, VolumeIndex index) {
         this.master = master;
         this.index = index;
         authority = master.authority();
@@ -136,9 +130,7 @@ public final class VolumeRoutes implements Feature {
         } else {
             var agents = rows.stream().map(row -> row.volume().agent().id()).toList();
             var body = JsonText.object().put("workload", workload);
-            Optional.of("a master is down or older than release 0.5. Start or upgrade it")
-                    .filter(any -> !capabilities.get().contains(VolumeMount.CAPABILITY))
-                    .or(() -> VolumeAdoption.problem(survey.state(), agents))
+            VolumeAdoption.problem(survey.state(), agents)
                     .ifPresentOrElse(
                             cause -> Answers.refuse(context, 409, failure + cause + "."),
                             () -> send(context, rows.getFirst().plugin().orElseThrow(), "adopt", body));

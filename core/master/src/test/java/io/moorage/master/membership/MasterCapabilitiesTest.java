@@ -12,8 +12,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class MasterCapabilitiesTest {
-    private static final String RELEASED = "{\"version\":\"0.1\"}";
-    private static final String NEWER = "{\"capabilities\":[\"capabilities\",\"unknown\"]}";
+    private static final String PREVIOUS = "{\"capabilities\":[\"named-volumes\"]}";
+    private static final String OLDER = "{\"capabilities\":[\"capabilities\",\"membership\"]}";
+    private static final String NEWER = "{\"capabilities\":[\"witnesses\",\"unknown\"]}";
 
     private final Vertx vertx = Vertx.vertx();
     private final PeerClient client = new PeerClient(vertx, new HttpClientOptions());
@@ -34,9 +35,9 @@ class MasterCapabilitiesTest {
         assertThat(capabilities.common()).isEmpty();
 
         poll(third, NEWER);
-        assertThat(capabilities.common()).containsExactly(Capabilities.ADVERTISED);
+        assertThat(capabilities.common()).containsExactly(Capabilities.WITNESSES);
 
-        poll(third, RELEASED);
+        poll(third, PREVIOUS);
         assertThat(capabilities.common()).isEmpty();
     }
 
@@ -46,7 +47,29 @@ class MasterCapabilitiesTest {
 
         poll(second, "not JSON");
 
-        assertThat(capabilities.of(second)).containsExactly("capabilities", "unknown");
+        assertThat(capabilities.of(second)).containsExactly("unknown", "witnesses");
+    }
+
+    @Test
+    void shouldNotJoinALeaderBeforeThePreviousRelease() {
+        var self = new MasterAddress("127.0.0.1", 1);
+        assertThat(capabilities.checkFirstLeader(second, self)).isEmpty();
+
+        poll(second, OLDER);
+
+        assertThat(capabilities.checkFirstLeader(second, self))
+                .contains("Cannot join the cluster: master %s runs a release before 0.5. Upgrade it to 0.5 first."
+                        .formatted(second));
+    }
+
+    @Test
+    void shouldKeepRunningIfAnOutdatedMasterWinsALaterElection() {
+        var self = new MasterAddress("127.0.0.1", 1);
+        poll(second, PREVIOUS);
+        poll(third, OLDER);
+
+        assertThat(capabilities.checkFirstLeader(second, self)).isEmpty();
+        assertThat(capabilities.checkFirstLeader(third, self)).isEmpty();
     }
 
     private void poll(MasterAddress place, String body) {

@@ -101,7 +101,7 @@ class UsageLedgerTest {
         var service = Resources.of(6, 100, 0);
         ledger.follow(cluster.launch("service", "web", service), 0);
         ledger.follow(cluster.launch("t", "job", Resources.of(3, 100, 0).asRevocable()), 0);
-        var estimate = new ReclaimEstimate(service, Resources.of(2, 0, 0), Optional.empty());
+        var estimate = new ReclaimEstimate(service, Resources.of(2, 0, 0), Optional.empty(), List.of(), false);
         ledger.follow(cluster.turn(new LiveChange.ReclaimEstimated(AGENT, estimate)), 1_000);
         ledger.follow(cluster.finish("t"), 4_000);
         ledger.follow(cluster.finish("service"), 6_000);
@@ -186,7 +186,7 @@ class UsageLedgerTest {
             case 1 ->
                 cluster.connect(agent.get().tasks().values().stream()
                         .skip(1)
-                        .map(task -> new ToMaster.ReportedTask(FRAMEWORK, task.info(), task.latest()))
+                        .map(task -> new ToMaster.ReportedTask(FRAMEWORK, task.info(), task.latest(), Optional.empty(), Optional.empty(), Optional.empty()))
                         .toList());
             case 2 -> cluster.turn(new LiveChange.TaskForgotten(UsageFixture.task(earlier), AGENT));
             case 3, 4 ->

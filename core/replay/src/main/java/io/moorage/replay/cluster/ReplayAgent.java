@@ -110,7 +110,7 @@ public final class ReplayAgent {
             var reclaimed = estimator.apply(sample);
             var evictions = controller.apply(sample, reclaimed);
             // As on a real agent, the estimate goes first, so that the master does not offer what the victims free.
-            var estimate = new ReclaimEstimate(sample.requested(), reclaimed, Optional.empty())
+            var estimate = new ReclaimEstimate(sample.requested(), reclaimed, Optional.empty(), List.of(), false)
                     .withPaused(pause.observe(sample, evictions));
             reports.next(estimate, clock.now())
                     .ifPresent(report ->
@@ -147,7 +147,7 @@ public final class ReplayAgent {
     }
 
     private void register() {
-        var register = new ToMaster.Register(id, Optional.empty(), "boot", info, 1, List.of());
+        var register = new ToMaster.Register(id, Optional.empty(), "boot", info, 1, Resources.NONE, Optional.empty(), List.of(), List.of(), Optional.empty());
         cluster.send(new Command.RegisterAgent(session, register, Optional.empty()));
     }
 

@@ -236,7 +236,6 @@ public final class AgentPart {
             fetcher.inputs().connect(agent::openInput);
             fetcher.bundles().connect(agent.bundles()::copy);
             fetcher.images().connect(data.resolve("image-layers"), agent.bundles()::imageStore);
-            fetcher.imageDownloads().servedIf(agent.bundles()::servesImages);
             agent.forwardPortsWith(new TaskSockets(users, settings.ip())::connect);
             agent.findAddressUseWith(this::addressUse);
             access.connect(id -> agent.image().termsOf(InstallContainer.taskOf(id)));

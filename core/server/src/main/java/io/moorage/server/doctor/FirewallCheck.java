@@ -2,7 +2,6 @@ package io.moorage.server.doctor;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.AgentPluginStatus;
-import io.moorage.api.tenancy.ServiceProtection;
 import io.moorage.cli.client.AgentRuntimes;
 import io.moorage.cli.client.Json;
 import io.moorage.codec.text.SourceMap;
@@ -27,7 +26,7 @@ final class FirewallCheck {
                         && plugin.path("state").asText().equals("RUNNING"));
         return required && !lacking.isEmpty()
                 ? Optional.of(("%s cannot enforce 'protect_services': tenants' work is not placed there, and services "
-                                + "that already run there may be open. Upgrade the agent, install nftables and run "
+                                + "that already run there may be open. Install nftables and run "
                                 + "'moor plugin install firewall' there.")
                         .formatted(AgentRuntimes.hosts(lacking)))
                 : Optional.empty();
@@ -50,9 +49,8 @@ final class FirewallCheck {
                             .map(agent -> agent.path("hostname").asText())
                             .toList())
                     .filter(old -> !old.isEmpty())
-                    .map(old ->
-                            "%s cannot admit monitoring. Upgrade the agent and run 'moor plugin install firewall' there."
-                                    .formatted(AgentRuntimes.hosts(old)));
+                    .map(old -> "%s cannot admit monitoring. Run 'moor plugin install firewall' there."
+                            .formatted(AgentRuntimes.hosts(old)));
         }
         var closed = targets.get()
                 .valueStream()
@@ -68,9 +66,9 @@ final class FirewallCheck {
                         .formatted(AgentRuntimes.hosts(closed)));
     }
 
+    /** An installed plugin keeps its version when the agent is upgraded. */
     private static boolean predatesMonitoring(JsonNode agent) {
-        return !Json.texts(agent.path("capabilities")).contains(ServiceProtection.MONITORING_CAPABILITY)
-                || agent.path("plugins")
+        return  agent.path("plugins")
                         .valueStream()
                         .anyMatch(plugin -> plugin.path("id").asText().equals("firewall")
                                 && plugin.path("version").asText().startsWith("0.4."));

@@ -45,26 +45,13 @@ public final class RuntimeDecider<W> implements Decider<W> {
         if (!offer.hasRuntime(RuntimeStatus.PYTHON) && runtimes.apply(work).contains(RuntimeStatus.PYTHON)) {
             return new Verdict.No(
                     Verdict.Reason.CONSTRAINT,
-                    "agent %s cannot install Python environments: it is older than 0.5, or lacked python3 or uv at its start"
+                    "agent %s cannot install Python environments: it lacked python3 or uv at its start"
                             .formatted(offer.label()));
         }
-        if (!offer.hasRuntime(RuntimeStatus.MODELS) && runtimes.apply(work).contains(RuntimeStatus.MODELS)) {
+        if (!offer.hasRuntime(RuntimeStatus.BUILDAH) && needsBuildah(runtimes.apply(work), offer)) {
             return new Verdict.No(
                     Verdict.Reason.CONSTRAINT,
-                    "agent %s is too old to download models (see moor agents)".formatted(offer.label()));
-        }
-        if (!offer.hasRuntime(RuntimeStatus.STORED_IMAGES)
-                && runtimes.apply(work).contains(RuntimeStatus.STORED_IMAGES)) {
-            return new Verdict.No(
-                    Verdict.Reason.CONSTRAINT,
-                    "agent %s is too old for an image in the cluster's store (see moor agents)"
-                            .formatted(offer.label()));
-        }
-        if (!(offer.hasRuntime(RuntimeStatus.BUILDS) && offer.hasRuntime(RuntimeStatus.BUILDAH))
-                && !canBuild(runtimes.apply(work), offer)) {
-            return new Verdict.No(
-                    Verdict.Reason.CONSTRAINT,
-                    "agent %s cannot build this image: it needs release 0.5 and, for a team or without Docker, root and the packages buildah, slirp4netns and runc at its start"
+                    "agent %s cannot build this image: for a team or without Docker, it needs root and the packages buildah, slirp4netns and runc at its start"
                             .formatted(offer.label()));
         }
         boolean image = hasImage.test(work);
@@ -81,11 +68,8 @@ public final class RuntimeDecider<W> implements Decider<W> {
                                         : "process runtime, which a task without an image needs"));
     }
 
-    /** For an agent that is old or lacks Buildah. */
-    private static boolean canBuild(List<String> needed, AgentOffer offer) {
-        return !needed.contains(RuntimeStatus.BUILDS)
-                || (offer.hasRuntime(RuntimeStatus.BUILDS)
-                        && offer.hasRuntime(RuntimeStatus.DOCKER)
-                        && !needed.contains(RuntimeStatus.BUILDAH));
+    private static boolean needsBuildah(List<String> needed, AgentOffer offer) {
+        return needed.contains(RuntimeStatus.BUILDAH)
+                || (needed.contains(RuntimeStatus.BUILDS) && !offer.hasRuntime(RuntimeStatus.DOCKER));
     }
 }

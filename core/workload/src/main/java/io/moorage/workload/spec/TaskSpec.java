@@ -8,7 +8,6 @@ import io.moorage.api.Role;
 import io.moorage.api.RuntimeStatus;
 import io.moorage.api.SecretReference;
 import io.moorage.api.Stable;
-import io.moorage.api.bundle.StoredImage;
 import io.moorage.workload.mount.KnownVolumes;
 import io.moorage.workload.mount.NamedMount;
 import io.moorage.workload.offer.PlacementNeeds;
@@ -247,14 +246,6 @@ public record TaskSpec(
         return container.map(ContainerSpec::image).filter(name -> !name.isEmpty());
     }
 
-    /** Returns the names that must not be among an agent's missing runtimes. */
-    public List<String> runtimes() {
-        return options().models().isEmpty()
-                ? programRuntimes()
-                : Stream.concat(programRuntimes().stream(), Stream.of(RuntimeStatus.MODELS))
-                        .toList();
-    }
-
     /** Returns the names under which agents keep the models of these tasks. */
     public List<String> modelIds() {
         return options().models().isEmpty()
@@ -264,10 +255,8 @@ public record TaskSpec(
                         .toList();
     }
 
-    private List<String> programRuntimes() {
-        if (image().flatMap(StoredImage::parse).isPresent()) {
-            return List.of(RuntimeStatus.DOCKER, RuntimeStatus.STORED_IMAGES);
-        }
+    /** Returns the names that must not be among an agent's missing runtimes. */
+    public List<String> runtimes() {
         if (BuildField.isBuild(this)) {
             // Only a task with the agent's own rights may build with Docker.
             return user.filter(name -> !name.equals("root")).isPresent()

@@ -1,5 +1,6 @@
 package io.moorage.benchmarks.cluster;
 
+import io.moorage.link.Capabilities;
 import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.ExitStatus;
@@ -31,9 +32,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -58,10 +57,6 @@ public final class LinkedAgent implements AutoCloseable, WebSocket.Listener {
             return false;
         }
 
-        /** Returns what the agent advertises; by default nothing, like an agent of the first release. */
-        default SortedSet<String> capabilities() {
-            return new TreeSet<>();
-        }
 
         /** Sees each message before the agent handles it. */
         default void received(ToAgent message) {}
@@ -159,9 +154,9 @@ public final class LinkedAgent implements AutoCloseable, WebSocket.Listener {
                         new TreeMap<>(),
                         "bench",
                         Optional.empty(),
-                        watcher.capabilities()),
-                1,
-                had));
+                        Capabilities.AGENT),
+                1, Resources.NONE, Optional.empty(),
+                had, List.of(), Optional.empty()));
     }
 
     private void answer(ToAgent message, Instant at) {
@@ -174,7 +169,7 @@ public final class LinkedAgent implements AutoCloseable, WebSocket.Listener {
             case ToAgent.Launch launch -> launch(launch, at);
             case ToAgent.Acknowledge acknowledge -> acknowledged(List.of(acknowledge));
             case ToAgent.Acknowledgements several -> acknowledged(several.all());
-            case ToAgent.Ping ping -> say(new ToMaster.Pong(ping.number()));
+            case ToAgent.Ping ping -> say(new ToMaster.Pong(ping.number(), Optional.empty()));
             case ToAgent.ShutdownFramework shutdown -> say(new ToMaster.FrameworkShutDown(shutdown.frameworkId()));
             case ToAgent.Converted converted -> {}
             case ToAgent.Drain drain -> {}

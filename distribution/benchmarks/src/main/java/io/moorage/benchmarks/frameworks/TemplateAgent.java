@@ -15,7 +15,6 @@ import io.moorage.api.TaskInfo;
 import io.moorage.benchmarks.cluster.BenchMaster;
 import io.moorage.benchmarks.cluster.LinkedAgent;
 import io.moorage.link.AddressReceiver;
-import io.moorage.link.Capabilities;
 import io.moorage.link.ToAgent;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,7 +23,6 @@ import java.nio.file.Files;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -80,11 +78,6 @@ final class TemplateAgent implements LinkedAgent.Watcher, AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    @Override
-    public SortedSet<String> capabilities() {
-        return Capabilities.AGENT;
     }
 
     @Override

@@ -199,7 +199,7 @@ final class OfferBench {
             submit(new Command.RegisterAgent(
                     sessions,
                     new ToMaster.Register(
-                            named, Optional.empty(), "boot", info, 1, busy ? List.of(task(number)) : List.of()),
+                            named, Optional.empty(), "boot", info, 1, Resources.NONE, Optional.empty(), busy ? List.of(task(number)) : List.of(), List.of(), Optional.empty()),
                     Optional.empty()));
         }
     }
@@ -223,7 +223,7 @@ final class OfferBench {
                 Optional.empty(),
                 Optional.empty(),
                 new TreeMap<>());
-        return new ToMaster.ReportedTask(owners.get(number % owners.size()), info, TaskState.TASK_RUNNING);
+        return new ToMaster.ReportedTask(owners.get(number % owners.size()), info, TaskState.TASK_RUNNING, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     void setQuotas(Map<Role, Quota> quotas) {

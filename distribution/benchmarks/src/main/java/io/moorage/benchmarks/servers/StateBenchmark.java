@@ -1,5 +1,6 @@
 package io.moorage.benchmarks.servers;
 
+import java.util.Optional;
 import io.moorage.api.AgentId;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.FrameworkId;
@@ -113,7 +114,7 @@ public final class StateBenchmark {
                                 new AgentId("none"),
                                 OF_TASK,
                                 CommandInfo.shell("sleep 1000", Map.of())),
-                        TaskState.TASK_RUNNING))
+                        TaskState.TASK_RUNNING, Optional.empty(), Optional.empty(), Optional.empty()))
                 .toList();
     }
 

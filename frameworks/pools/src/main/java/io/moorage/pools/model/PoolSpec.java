@@ -1,7 +1,6 @@
 package io.moorage.pools.model;
 
 import io.moorage.api.AgentInfo;
-import io.moorage.api.Devices;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.Resources;
 import io.moorage.api.RuntimeStatus;
@@ -14,10 +13,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /** The validated definition of a pool. */
 public record PoolSpec(
@@ -111,8 +108,7 @@ public record PoolSpec(
                         resources,
                         values,
                         "",
-                        domain,
-                        new TreeSet<>(Set.of(Devices.CAPABILITY)))
+                        domain)
                 .withRuntimes(RUNTIMES.stream()
                         .map(name -> new RuntimeStatus(name, runtimes.contains(name), ""))
                         .toList());

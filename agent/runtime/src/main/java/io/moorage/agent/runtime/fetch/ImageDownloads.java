@@ -9,27 +9,17 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 
 /** Reads stored images from the master. Layers bypass the fetcher cache, because Docker keeps them. Blocks; thread-safe. */
 public final class ImageDownloads {
     private final TaskBundles bundles;
-    private volatile BooleanSupplier served = () -> true;
 
     ImageDownloads(TaskBundles bundles) {
         this.bundles = bundles;
     }
 
-    /** Sets the test of whether the leading master is new enough. */
-    public void servedIf(BooleanSupplier condition) {
-        served = condition;
-    }
-
     /** Fails unless the image is the role's own. */
     public ImageLayout layout(Role role, StoredImage image) throws IOException, InterruptedException {
-        if (!served.getAsBoolean()) {
-            throw new IOException("the leading master is too old to serve images");
-        }
         try {
             var manifest = BundleManifest.decode(
                     bundles.download(role, BundleManifest.digestOf(image.bundleId()), Optional.empty()));

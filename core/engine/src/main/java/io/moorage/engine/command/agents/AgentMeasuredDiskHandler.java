@@ -5,7 +5,6 @@ import io.moorage.engine.command.Command;
 import io.moorage.engine.command.Handler;
 import io.moorage.engine.command.Result;
 import io.moorage.engine.command.View;
-import io.moorage.link.Capabilities;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -13,10 +12,8 @@ import java.util.Optional;
 public final class AgentMeasuredDiskHandler implements Handler<Command.AgentMeasuredDisk> {
     @Override
     public Result handle(View view, Command.AgentMeasuredDisk command, Instant now) {
-        // An older standby could not decode the change, and would stop following the leader.
-        boolean readable = view.capabilities().allMastersHave(Capabilities.DISK_ACCOUNT);
         return view.agent(command.agentId(), command.session())
-                .filter(agent -> readable && !agent.disk().equals(Optional.of(command.account())))
+                .filter(agent ->  !agent.disk().equals(Optional.of(command.account())))
                 .map(agent -> new Result.Draft()
                         .change(new LiveChange.DiskMeasured(agent.id(), command.account()))
                         .build())

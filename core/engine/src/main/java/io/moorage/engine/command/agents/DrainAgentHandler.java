@@ -1,5 +1,6 @@
 package io.moorage.engine.command.agents;
 
+import java.util.List;
 import io.moorage.api.DrainConfig;
 import io.moorage.engine.change.DurableChange.AgentDrainStarted;
 import io.moorage.engine.change.OfferEnd.Cause;
@@ -34,7 +35,7 @@ public final class DrainAgentHandler implements Handler<DrainAgent> {
     /** Starts the drain, or changes its settings. The log names the actor as the one who ordered it. */
     public static Result.Outcome drain(
             View view, AdmittedAgent agent, DrainConfig config, Duration timeToMove, String actor, Instant now) {
-        var moveUntil = DrainMoves.deadline(view, agent, timeToMove, now);
+        var moveUntil = DrainMoves.deadline( agent, timeToMove, now);
         if (agent.drain()
                 .filter(known ->
                         known.config().equals(config) && known.moveUntil().equals(moveUntil))
@@ -56,7 +57,7 @@ public final class DrainAgentHandler implements Handler<DrainAgent> {
 
     static void tell(Result.Draft draft, LiveAgent agent, Optional<DrainConfig> config) {
         if (agent.connected()) {
-            draft.effect(new SendToAgent(agent.session(), new ToAgent.Drain(config)));
+            draft.effect(new SendToAgent(agent.session(), new ToAgent.Drain(config, List.of())));
         }
     }
 }

@@ -25,8 +25,8 @@ public final class DrainMoves {
     private DrainMoves() {}
 
     /** Returns the end of the phase, if there is to be one. Repeating a drain can only shorten it. */
-    static Optional<Instant> deadline(View view, AdmittedAgent agent, Duration time, Instant now) {
-        if (!time.isPositive() || !view.capabilities().masters().get().contains("drain-moves")) {
+    static Optional<Instant> deadline(AdmittedAgent agent, Duration time, Instant now) {
+        if (!time.isPositive() ) {
             return Optional.empty();
         }
         var requested = now.plus(time);

@@ -1,5 +1,6 @@
 package io.moorage.engine.command.agents;
 
+import java.util.List;
 import io.moorage.api.AgentId;
 import io.moorage.api.ClusterLineage;
 import io.moorage.api.Resources;
@@ -119,7 +120,7 @@ public final class RegisterAgentHandler implements Handler<RegisterAgent> {
         var drain =
                 admitted.drain().filter(known -> known.moveUntil().isEmpty()).map(DrainInfo::config);
         if (drain.isPresent() || register.drain().isPresent()) {
-            draft.effect(new SendToAgent(command.session(), new ToAgent.Drain(drain)));
+            draft.effect(new SendToAgent(command.session(), new ToAgent.Drain(drain, List.of())));
         }
         draft.effect(new SendToAgent(command.session(), new ToAgent.Registered(id)));
         endTasksOfEndedFrameworks(view, draft, command);

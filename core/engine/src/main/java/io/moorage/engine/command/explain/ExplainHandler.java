@@ -7,7 +7,6 @@ import io.moorage.engine.command.View;
 import io.moorage.engine.effect.Effect;
 import io.moorage.engine.effect.RefusalCode;
 import io.moorage.engine.explain.Explainer;
-import io.moorage.link.Capabilities;
 import java.time.Instant;
 import java.util.List;
 
@@ -31,8 +30,7 @@ public final class ExplainHandler implements Handler<Explain> {
 
     private Effect explained(View view, Explain command, Instant now) {
         var state = view.state();
-        boolean mastersLend = view.capabilities().allMastersHave(Capabilities.RECLAIM);
-        var explanation = explainer.explain(state, command.question(), mastersLend, now);
+        var explanation = explainer.explain(state, command.question(), now);
         return new Effect.Explain(command.ticket(), explanation, explainer.left(state, explanation));
     }
 }

@@ -32,11 +32,10 @@ final class StoredWorkloads {
 
         var change = new DurableChange.PluginExempted(
                 plugin, new PolicyExemption(policy.fingerprint(), List.copyOf(exempt)));
-        // A cluster that never had a policy writes nothing, so it can still roll back.
         boolean changed =
                 recorded.map(old -> !old.equals(change.exemption())).orElse(!policy.equals(LaunchPolicy.NONE));
         var draft = new Result.Draft();
-        return changed && view.capabilities().registryProblem(List.of(change)).isEmpty() ? draft.change(change) : draft;
+        return changed ? draft.change(change) : draft;
     }
 
     /** Returns the caller's declaration, or empty if it has not declared its stored workloads. */

@@ -8,7 +8,6 @@ import io.moorage.engine.command.View;
 import io.moorage.engine.effect.Effect;
 import io.moorage.engine.effect.RefusalCode;
 import io.moorage.engine.state.LiveAgent;
-import io.moorage.link.Capabilities;
 import io.moorage.link.ToAgent;
 
 /** Forwards a signal to a task's agent. Unlike a kill it is not stored, so it is never repeated. */
@@ -32,12 +31,6 @@ public final class SignalHandler {
         var agent = view.agent(agentId).filter(LiveAgent::connected);
         if (agent.isEmpty()) {
             return reject(command, RefusalCode.CAPACITY_QUEUE_FULL, "agent '%s' is disconnected".formatted(host));
-        }
-        if (!agent.get().info().capabilities().contains(Capabilities.SIGNAL)) {
-            return reject(
-                    command,
-                    RefusalCode.OPERATOR_UPGRADE_REQUIRED,
-                    "agent '%s' lacks the capability '%s'. Upgrade the agent".formatted(host, Capabilities.SIGNAL));
         }
         var message = new ToAgent.SignalTask(command.task(), command.signal());
         return new Result.Draft()

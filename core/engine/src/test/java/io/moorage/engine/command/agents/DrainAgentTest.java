@@ -73,7 +73,7 @@ class DrainAgentTest {
         drain(CONFIG);
 
         // then
-        assertThat(agent.heard(ToAgent.Drain.class)).containsExactly(new ToAgent.Drain(Optional.of(CONFIG)));
+        assertThat(agent.heard(ToAgent.Drain.class)).containsExactly(new ToAgent.Drain(Optional.of(CONFIG), List.of()));
         assertThat(framework.heard(Rescind.class)).hasSameSizeAs(rest);
         assertThat(framework.offers()).isEmpty();
         assertThat(drained()).contains(DrainInfo.State.DRAINING);
@@ -152,7 +152,7 @@ class DrainAgentTest {
         agent.register();
 
         // then
-        assertThat(agent.heard(ToAgent.Drain.class)).containsExactly(new ToAgent.Drain(Optional.of(CONFIG)));
+        assertThat(agent.heard(ToAgent.Drain.class)).containsExactly(new ToAgent.Drain(Optional.of(CONFIG), List.of()));
         assertThat(drained()).contains(DrainInfo.State.DRAINING);
     }
 
@@ -205,7 +205,7 @@ class DrainAgentTest {
         reactivate();
 
         // then
-        assertThat(agent.heard(ToAgent.Drain.class)).endsWith(new ToAgent.Drain(Optional.empty()));
+        assertThat(agent.heard(ToAgent.Drain.class)).endsWith(new ToAgent.Drain(Optional.empty(), List.of()));
         assertThat(framework.offers()).hasSize(1);
         assertThat(decided().deactivatedAt()).isEmpty();
     }
@@ -221,7 +221,7 @@ class DrainAgentTest {
         agent.register();
 
         // then
-        assertThat(agent.heard(ToAgent.Drain.class)).endsWith(new ToAgent.Drain(Optional.empty()));
+        assertThat(agent.heard(ToAgent.Drain.class)).endsWith(new ToAgent.Drain(Optional.empty(), List.of()));
         assertThat(framework.offers()).hasSize(1);
     }
 
@@ -236,7 +236,7 @@ class DrainAgentTest {
         drain(hurried);
 
         // then
-        assertThat(agent.heard(ToAgent.Drain.class)).endsWith(new ToAgent.Drain(Optional.of(hurried)));
+        assertThat(agent.heard(ToAgent.Drain.class)).endsWith(new ToAgent.Drain(Optional.of(hurried), List.of()));
         assertThat(decided().drain().map(DrainInfo::config)).contains(hurried);
     }
 

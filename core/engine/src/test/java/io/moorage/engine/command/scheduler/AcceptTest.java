@@ -379,7 +379,7 @@ class AcceptTest {
     }
 
     private ToAgent.Launch launch(TaskInfo... tasks) {
-        return new ToAgent.Launch(framework.id(), 1, List.of(tasks), LaunchTerms.of(Role.DEFAULT, info()));
+        return new ToAgent.Launch(framework.id(), 1, List.of(tasks), LaunchTerms.of(Role.DEFAULT, info()), List.of());
     }
 
     private FrameworkInfo info() {

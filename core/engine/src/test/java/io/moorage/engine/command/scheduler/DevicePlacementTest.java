@@ -2,7 +2,6 @@ package io.moorage.engine.command.scheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.api.Devices;
 import io.moorage.api.Filters;
 import io.moorage.api.FrameworkCapability;
 import io.moorage.api.Offer;
@@ -205,7 +204,7 @@ class DevicePlacementTest {
     }
 
     private FakeAgent agent(Resources resources) {
-        return new FakeAgent(scene, "host").advertises(Devices.CAPABILITY).has(resources);
+        return new FakeAgent(scene, "host").has(resources);
     }
 
     private FakeFramework framework(String name) {

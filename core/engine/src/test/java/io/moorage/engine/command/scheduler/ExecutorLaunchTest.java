@@ -34,8 +34,6 @@ class ExecutorLaunchTest {
 
     private final Scene scene = new Scene();
     private final FakeAgent agent = scene.agent("host1")
-            .advertises("executors")
-            .advertises("task-groups")
             .register();
     private final FakeFramework framework = scene.framework("web");
 
@@ -113,12 +111,10 @@ class ExecutorLaunchTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            init    | main | lacks the capabilities [group-lifecycle]
-            sidecar | main | lacks the capabilities [group-lifecycle]
             first   | main | must be init, main or sidecar
             sidecar | init | at least one main task
             """)
-    void shouldRejectAGroupWhoseKindsTheAgentCannotRun(String first, String second, String message) {
+    void shouldRejectAGroupWithInvalidKinds(String first, String second, String message) {
         // given
         var tasks = Stream.of(first, second)
                 .map(kind -> TaskInfo.builder(new TaskId(kind), agent.id())

@@ -84,18 +84,6 @@ class LaunchAuthorizationTest {
     }
 
     @Test
-    void shouldKeepStoredWorkloadsRunningAmongOldMasters() {
-        scene.gatedBy(CapabilityGate.among(Set::of));
-        restart(POLICY);
-        declare("root");
-
-        assertThat(launches("root")).isTrue();
-        assertThat(launches("later")).isFalse();
-        assertThat(scene.state().decided().plugin(plugin.pluginId()).exemption())
-                .isEmpty();
-    }
-
-    @Test
     void shouldRestrictATenantsRoleWithoutAPolicyUnlessThePluginAdmitsWorkloads() {
         restart(LaunchPolicy.NONE);
         assertThat(launches("root")).isTrue();
@@ -146,12 +134,12 @@ class LaunchAuthorizationTest {
     }
 
     @Test
-    void shouldStoreNoRulesAmongOldMasters() {
+    void shouldStoreRulesWhileAMasterIsDown() {
         scene.gatedBy(CapabilityGate.among(Set::of));
 
         store(POLICY);
 
-        assertThat(scene.state().decided().rules().version()).isZero();
+        assertThat(scene.state().decided().rules().version()).isOne();
     }
 
     private void store(LaunchPolicy policy) {

@@ -10,7 +10,6 @@ import io.moorage.engine.effect.Ticket;
 import io.moorage.engine.scene.FakeAgent;
 import io.moorage.engine.scene.FakeFramework;
 import io.moorage.engine.scene.Scene;
-import io.moorage.link.Capabilities;
 import io.moorage.link.ToAgent;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +20,7 @@ class SignalTest {
 
     @Test
     void shouldSendASignalOnceAndStoreNoKill() {
-        var agent = new FakeAgent(scene, "new").advertises(Capabilities.SIGNAL).register();
+        var agent = new FakeAgent(scene, "new").register();
         assertThat(signal().toString()).contains("it is not running");
         framework.runs("t", agent);
 
@@ -32,15 +31,6 @@ class SignalTest {
 
         assertThat(agent.heard(ToAgent.SignalTask.class)).containsExactly(new ToAgent.SignalTask(task, 1));
         assertThat(scene.state().decided().killIntents()).isEmpty();
-    }
-
-    @Test
-    void shouldRejectASignalForAnOlderAgent() {
-        var agent = scene.agent("old");
-        framework.runs("t", agent);
-
-        assertThat(signal().toString()).contains("lacks the capability 'signal'. Upgrade the agent.");
-        assertThat(agent.heard(ToAgent.SignalTask.class)).isEmpty();
     }
 
     private Effect signal() {
