@@ -28,10 +28,12 @@ def path(state):
 
 
 def reply():
-    """An unreliable cloud responds late, and loses every fourth reply."""
+    """An unreliable cloud responds late, and loses its first reply and a quarter of the others."""
     if has("unreliable"):
         time.sleep(1)
-        if os.urandom(1)[0] < 64:
+        with open(f"{cloud}/calls") as calls:
+            first = "lost" not in calls.read()
+        if first or os.urandom(1)[0] < 64:
             append("calls", "lost")
             fail(1, "The connection was reset.")
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.cli.Terminal;
 import io.moorage.testing.Await;
+import io.moorage.testing.Fault;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.condition.OS;
 
 /** The service framework's own zip in a process of its own, under a real {@code up}; its app's task sees none of it. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the keeper of process tasks is Linux' own")
-@Tag("full")
+@Tag("gate")
 @Tag("faults")
 class OutOfProcessEndToEndTest {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -38,7 +39,7 @@ class OutOfProcessEndToEndTest {
 
     @AfterEach
     void end() {
-        terminal.run("down", "--purge", "--data", data.toString());
+        terminal.run("down", "--purge", "--yes", "--data", data.toString());
     }
 
     private static String frameworks(String name) {
@@ -75,6 +76,7 @@ class OutOfProcessEndToEndTest {
 
         // when its process is killed
         kill(first);
+        Fault.PLUGIN_HOST_KILLED.record();
 
         // then
         Await.until("another answers", () -> answers("\"tasksRunning\":1"));

@@ -1,108 +1,142 @@
 package io.moorage.endtoend;
 
+import static io.moorage.endtoend.FaultNetwork.AGENTS;
+import static io.moorage.endtoend.FaultNetwork.MASTERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.testing.Await;
-import io.moorage.testing.JsonClient;
-import io.moorage.testing.Keepers;
-import io.moorage.testing.MoorProcess;
-import io.moorage.testing.Ports;
+import io.moorage.testing.Fault;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A service with one instance on a master that waits 15 seconds for an agent. */
-@Tag("system")
+/**
+ * Agents lose their leader, in a cluster of three masters and two agents with TLS on five hosts. After {@link UnreachableLeader}, a
+ * service's only instance outlasts a pause of its agent and an outage of the masters, and never runs twice when its agent is cut off.
+ */
+@Tag("root")
+@Tag("gate")
+@Tag("faults")
 class CutOffAgentTest {
-
-    private final List<MoorProcess> servers = new ArrayList<>();
-    private final int port = Ports.freeForMaster();
-    private final JsonClient api = new JsonClient("http://127.0.0.1:" + port);
-
-    @TempDir
-    Path home;
-
-    @AfterEach
-    void stop() throws IOException {
-        servers.forEach(MoorProcess::killHard);
-        Keepers.endBelow(home);
+    @Test
+    void shouldKeepTasksUnlessOnlyTheirAgentIsCutOff(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path home)
+            throws Exception {
+        DriverProcess.run(Driver.class, home, List.of());
     }
 
-    @Test
-    void shouldKeepTheInstanceInAnOutageOfTheMasterAndStopItWhenTheAgentIsCutOff() throws IOException {
-        try (var link = new CuttableLink(port)) {
-            var master = start(
-                    "master", "m", "--http=127.0.0.1:" + port, "--agent-ping-timeout=3", "--max-agent-ping-timeouts=5");
-            var first = startAgent("a", link.address());
-            await("the service framework runs", () -> api.has("/ping"));
-            api.put("/moorage/v1/workloads/service", """
-            {"moorage": 1, "kind": "service", "id": "worker", "command":
-             "cd %s; echo $MESOS_TASK_ID >>starts; exec 9>lock; flock -n 9 || touch twice; while sleep 1; do echo >>seconds; done"}
-            """.formatted(home));
-            await("the instance starts", () -> lines("starts") == 1);
-            startAgent("b", "127.0.0.1:" + port);
-            await("both agents are connected", () -> connected() == 2);
+    static final class Driver {
+        private final Path home;
+        private final FaultNetwork network;
+        private final FaultCluster cluster;
+        private final FaultClient client;
+
+        private Driver(Path home, String namespacePrefix) throws Exception {
+            this.home = home;
+            network = new FaultNetwork(namespacePrefix);
+            cluster = new FaultCluster(home, network);
+            cluster.shortenAgentTimeout();
+            client = cluster.start();
+            cluster.startAgent(AGENTS.getLast());
+        }
+
+        /** Takes a directory and the prefix of the namespaces. */
+        public static void main(String[] arguments) throws Exception {
+            DriverProcess.cleanUpOnExit();
+            var driver = new Driver(Path.of(arguments[0]), arguments[1]);
+            new UnreachableLeader(driver.network, driver.cluster, driver.client).run();
+            int agent = driver.startInstance();
+            driver.pause(agent);
+            driver.killMasters();
+            driver.cutOff(agent);
+            System.exit(0);
+        }
+
+        /** Returns the host of the instance. */
+        private int startInstance() throws IOException {
+            Files.writeString(home.resolve("worker.yaml"), """
+                    moorage: 1
+                    kind: service
+                    id: worker
+                    command: |
+                      cd %s
+                      echo $MOORAGE_HOST_IP >>starts
+                      exec 9>lock
+                      flock -n 9 || touch twice
+                      while sleep 1; do echo >>seconds; done
+                    """.formatted(home));
+            cluster.awaitMoor("run ~/worker.yaml");
             letItWork(5);
+            var address = lines("starts").getFirst();
+            return AGENTS.stream()
+                    .filter(host -> CabledHosts.address(host).equals(address))
+                    .findFirst()
+                    .orElseThrow();
+        }
 
-            master.killHard();
-            letItWork(22);
-            master.startAgain();
-            await("both agents are back", () -> connected() == 2);
-            letItWork(2);
-            assertThat(lines("starts")).isOne();
+        private void pause(int agent) throws Exception {
+            cluster.agent(agent).signal("STOP");
+            Fault.AGENT_PAUSED.record();
+            letItWork(10);
+            cluster.agent(agent).signal("CONT");
 
-            link.cut();
-            await("the replacement starts", () -> lines("starts") == 2);
+            awaitBothAgents();
+            letItWork(5);
+            assertThat(lines("starts")).hasSize(1);
+        }
+
+        private void killMasters() throws IOException {
+            MASTERS.forEach(master -> cluster.master(master).killHard());
+            letItWork(FaultCluster.SHORT_AGENT_TIMEOUT.toSeconds() + 7);
+            for (int master : MASTERS) {
+                cluster.restart(master);
+            }
+
+            awaitBothAgents();
+            letItWork(5);
+            assertThat(lines("starts")).hasSize(1);
+        }
+
+        private void cutOff(int agent) throws Exception {
+            network.drop(List.of(agent), MASTERS);
+            network.drop(MASTERS, List.of(agent));
+            Fault.AGENT_PARTITIONED.record();
+
+            Outages.AWAIT_LONG.until(
+                    "the replacement starts", () -> lines("starts").size() == 2);
             letItWork(2);
             assertThat(home.resolve("twice")).doesNotExist();
-            assertThat(first.output()).contains("cut off from the leader, and other agents have a leader");
+            assertThat(cluster.agent(agent).output())
+                    .contains("cut off from the leader, and other agents have a leader");
+
+            network.heal();
+
+            awaitBothAgents();
+            letItWork(3);
+            assertThat(lines("starts")).hasSize(2).doesNotHaveDuplicates();
         }
-    }
 
-    private MoorProcess startAgent(String name, String master) throws IOException {
-        return start("agent", name, "--master=" + master, "--hostname=" + name, "--http=127.0.0.1:" + Ports.free());
-    }
+        private void awaitBothAgents() {
+            FaultCluster.await(
+                    "both agents are connected",
+                    () -> client.get(client.leader(MASTERS), "/moorage/v1/agents")
+                            .filter(agents ->
+                                    agents.findValuesAsText("connected").equals(List.of("true", "true")))
+                            .isPresent());
+        }
 
-    private MoorProcess start(String command, String name, String... flags) throws IOException {
-        var arguments = new ArrayList<>(List.of(command, "--data=" + home.resolve(name)));
-        arguments.addAll(List.of(flags));
-        var server = new MoorProcess(home, name, arguments.toArray(String[]::new));
-        servers.add(server);
-        return server;
-    }
+        private void letItWork(long seconds) throws IOException {
+            long until = lines("seconds").size() + seconds;
+            Outages.AWAIT_LONG.until(
+                    "the instance works for %d s".formatted(seconds),
+                    () -> lines("seconds").size() >= until);
+        }
 
-    private void letItWork(int seconds) throws IOException {
-        int until = lines("seconds") + seconds;
-        await("the instance works for %d s".formatted(seconds), () -> lines("seconds") >= until);
-    }
-
-    private int lines(String file) throws IOException {
-        return Files.exists(home.resolve(file))
-                ? Files.readAllLines(home.resolve(file)).size()
-                : 0;
-    }
-
-    private long connected() {
-        return api.get("/moorage/v1/state")
-                .path("agents")
-                .valueStream()
-                .filter(agent -> agent.path("connected").asBoolean())
-                .count();
-    }
-
-    private void await(String what, Callable<Boolean> condition) {
-        Await.atMost(Duration.ofMinutes(2))
-                .retryingOn(JsonClient.UnreachableException.class)
-                .reporting(() -> servers.stream().map(MoorProcess::output).collect(Collectors.joining("\n")))
-                .until(what, condition);
+        private List<String> lines(String file) throws IOException {
+            return Files.exists(home.resolve(file)) ? Files.readAllLines(home.resolve(file)) : List.of();
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.moorage.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.testing.Await;
+import io.moorage.testing.Fault;
 import io.moorage.testing.LocalCluster;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -55,6 +56,7 @@ class DamagedRegistryTest {
             // when only the registry returns
             cluster.master().killHard();
             shell(copies, "rm -r '%1$s/registry'; cp -a old/registry '%1$s'".formatted(data));
+            Fault.REGISTRY_ROLLED_BACK.record();
             cluster.master().startAgain();
 
             // then the master restores it by itself
@@ -66,6 +68,7 @@ class DamagedRegistryTest {
             shell(
                     data,
                     "printf XXXX | dd of=$(find registry -name 'log_*' | sort | head -n 1) bs=1 seek=20 conv=notrunc");
+            Fault.REGISTRY_DAMAGED.record();
             cluster.master().startAgain();
             assertThat(cluster.master().exitCode()).isNotZero();
             assertThat(cluster.master().output()).contains("is corrupt", "moor restore BACKUP --data DIR");
@@ -98,6 +101,7 @@ class DamagedRegistryTest {
             shell(
                     cluster.agentData(),
                     "for file in journal/segment-*; do printf XXXX | dd of=$file bs=1 seek=200 conv=notrunc; done");
+            Fault.JOURNAL_DAMAGED.record();
             cluster.agent().startAgain();
 
             // then it keeps its ID and its volume

@@ -2,6 +2,8 @@ package io.moorage.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.testing.Fault;
+import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -13,6 +15,8 @@ import org.junit.jupiter.api.Test;
 
 /** A master and two agents as three machines: a cut network, a frozen master, machines that lose their power. */
 @Tag("docker")
+@Tag("gate")
+@Tag("faults")
 class DockerFaultsTest {
     /** Longer than a fault lasts here: whatever happens before it is nobody's giving up. */
     private static final int PATIENT_SECONDS = 120;
@@ -21,6 +25,9 @@ class DockerFaultsTest {
 
     /** Found again on a command line; nobody else sleeps for so long. */
     private static final String SLEEP = "sleep 86417";
+
+    /** For tasks whose processes are not counted. */
+    private static final String OTHER_SLEEP = "sleep 600";
 
     private static final String UNIQUE = ",\"constraints\":[[\"hostname\",\"UNIQUE\"]]";
 
@@ -39,12 +46,26 @@ class DockerFaultsTest {
     }
 
     @Test
-    @Tag("full")
-    @Tag("faults")
-    void shouldReplaceWhatACutOffAgentRunsAndEndTheSurplusWhenItIsBack() throws Exception {
-        // given
+    void shouldReplaceTheTaskOfAHostThatStaysAwayAndStopTheSurplusWhenItIsBack() throws Exception {
         network = new OneNetwork(IMPATIENT_SECONDS);
         network.post(app("lone", 1, ""));
+
+        cutOffHost();
+        killHost();
+    }
+
+    @Test
+    void shouldKeepTasksThroughFaultsOfTheMasterAndReplaceThoseOfARebootedHost() throws Exception {
+        network = new OneNetwork(PATIENT_SECONDS);
+        network.post(app("pair", 2, UNIQUE));
+
+        pauseMaster();
+        replaceMaster();
+        rebootHost();
+    }
+
+    private void cutOffHost() {
+        // given
         var first = network.running("lone", 1);
         String cut = first.keySet().iterator().next();
         String other = otherThan(cut);
@@ -68,60 +89,8 @@ class DockerFaultsTest {
         network.await("one is left, of what runs and of what is known", () -> of(settled("lone", 1)));
     }
 
-    @Test
-    @Tag("full")
-    @Tag("faults")
-    void shouldLeaveTasksAloneWhenTheMasterStandsStill() throws Exception {
+    private void killHost() {
         // given
-        network = new OneNetwork(PATIENT_SECONDS);
-        network.post(app("pair", 2, UNIQUE));
-        var tasks = network.running("pair", 2);
-        var processes = processes();
-
-        // when
-        network.pauseMaster();
-        for (String agent : OneNetwork.AGENTS) {
-            network.awaitLog(agent, "No message received from the master for");
-        }
-        network.unpauseMaster();
-        network.await("all are back", () -> network.ready(2));
-
-        // then
-        assertThat(network.running("pair", 2)).isEqualTo(tasks);
-        assertThat(processes()).isEqualTo(processes);
-        network.post(app("later", 1, ""));
-        assertThat(network.running("later", 1)).hasSize(1);
-    }
-
-    @Test
-    @Tag("full")
-    @Tag("faults")
-    void shouldLeaveTasksAloneWhenAnotherMasterStartsOnTheVolumeOfAKilledOne() throws Exception {
-        // given
-        network = new OneNetwork(PATIENT_SECONDS);
-        network.post(app("pair", 2, UNIQUE));
-        var tasks = network.running("pair", 2);
-        var processes = processes();
-
-        // when
-        network.killMaster();
-        network.startAnotherMaster();
-        network.await("all are back", () -> network.ready(2));
-
-        // then
-        assertThat(network.running("pair", 2)).isEqualTo(tasks);
-        assertThat(processes()).isEqualTo(processes);
-        network.post(app("later", 1, ""));
-        assertThat(network.running("later", 1)).hasSize(1);
-    }
-
-    @Test
-    @Tag("full")
-    @Tag("faults")
-    void shouldReplaceElsewhereWhatAKilledAgentRan() throws Exception {
-        // given
-        network = new OneNetwork(IMPATIENT_SECONDS);
-        network.post(app("lone", 1, ""));
         var killed = network.running("lone", 1).keySet().iterator().next();
 
         // when
@@ -140,18 +109,51 @@ class DockerFaultsTest {
         network.await("one is left, of what runs and of what is known", () -> of(settled("lone", 1)));
     }
 
-    @Test
-    @Tag("full")
-    @Tag("faults")
-    void shouldReplaceAtOnceWhatAKilledAgentRanWhenItIsBack() throws Exception {
+    private void pauseMaster() throws IOException {
         // given
-        network = new OneNetwork(PATIENT_SECONDS);
-        network.post(app("pair", 2, UNIQUE));
+        var tasks = network.running("pair", 2);
+        var processes = processes();
+
+        // when
+        network.pauseMaster();
+        for (String agent : OneNetwork.AGENTS) {
+            network.awaitLog(agent, "No message received from the master for");
+        }
+        network.unpauseMaster();
+        network.await("all are back", () -> network.ready(2));
+
+        // then
+        assertThat(network.running("pair", 2)).isEqualTo(tasks);
+        assertThat(processes()).isEqualTo(processes);
+        network.post(app("after-pause", 1, "").replace(SLEEP, OTHER_SLEEP));
+        assertThat(network.running("after-pause", 1)).hasSize(1);
+    }
+
+    private void replaceMaster() throws IOException {
+        // given
+        var tasks = network.running("pair", 2);
+        var processes = processes();
+
+        // when
+        network.killMaster();
+        network.startAnotherMaster();
+        network.await("all are back", () -> network.ready(2));
+
+        // then
+        assertThat(network.running("pair", 2)).isEqualTo(tasks);
+        assertThat(processes()).isEqualTo(processes);
+        network.post(app("after-kill", 1, "").replace(SLEEP, OTHER_SLEEP));
+        assertThat(network.running("after-kill", 1)).hasSize(1);
+    }
+
+    private void rebootHost() {
+        // given
         var before = network.running("pair", 2);
         assertThat(before.keySet()).as("UNIQUE spreads them").isEqualTo(Set.copyOf(OneNetwork.AGENTS));
 
         // when
         network.killAgent("east");
+        Fault.HOST_REBOOTED.record();
         network.startAgentAgain("east");
         var after = network.await(
                 "another runs on east",

@@ -18,8 +18,15 @@ final class DriverProcess {
         var log = home.resolve("driver.log");
         try (var hosts = new CabledHosts(FaultNetwork.HOSTS.toArray(String[]::new))) {
             var command = new ArrayList<>(hosts.on(FaultNetwork.ROUTER));
-            command.addAll(FaultCluster.JAVA);
             command.addAll(List.of(
+                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                    "-Xmx512m",
+                    "-XX:+UseSerialGC",
+                    "-XX:TieredStopAtLevel=1",
+                    "-XX:MetaspaceSize=256m",
+                    "-Djava.util.concurrent.ForkJoinPool.common.parallelism=4",
+                    "-Dmoorage.test.caches=" + Boolean.getBoolean("moorage.test.caches"),
+                    "--enable-native-access=ALL-UNNAMED",
                     "-cp",
                     System.getProperty("java.class.path"),
                     main.getName(),

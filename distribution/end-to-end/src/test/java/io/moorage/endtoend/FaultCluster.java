@@ -14,27 +14,18 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The processes of three masters and their agents with TLS, each on a host of a {@link FaultNetwork}. */
 final class FaultCluster {
-    static final List<String> JAVA = List.of(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-Xmx512m",
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
-            "-XX:MetaspaceSize=256m",
-            "-Djava.util.concurrent.ForkJoinPool.common.parallelism=4",
-            "--enable-native-access=ALL-UNNAMED");
     static final Duration SHORT_AGENT_TIMEOUT = Duration.ofSeconds(25);
     private static final String ALL_MASTERS =
             FaultNetwork.MASTERS.stream().map(FaultNetwork::address).collect(Collectors.joining(","));
-    private static final Path LAUNCHER =
-            Path.of("../launcher/target").toAbsolutePath().normalize();
+    private static final Path PLUGINS = Path.of("../launcher/target/plugins");
 
     private final Path home;
     private final FaultNetwork network;
     private final Map<Integer, MoorProcess> masters = new HashMap<>();
+    private final Map<Integer, MoorProcess> agents = new HashMap<>();
     private final Map<Integer, String> flags = new HashMap<>();
     private String timeoutFlags = "";
 
@@ -63,37 +54,28 @@ final class FaultCluster {
 
     void startAgent(int host) throws IOException {
         var name = FaultNetwork.HOSTS.get(host);
-        launch(
+        var agent = launch(
                 network.on(host),
                 name,
-                "-Xshare:auto",
                 "agent join %s --data ~/%s --hostname %s --ip %s --runtime process --resources cpus:64;mem:65536;disk:65536"
                         .formatted(
                                 moor("cluster token --cluster-secret ~/secret --master " + ALL_MASTERS),
                                 name,
                                 name,
                                 CabledHosts.address(host)));
+        agents.put(host, agent);
+    }
+
+    MoorProcess agent(int host) {
+        return agents.get(host);
     }
 
     /** Starts a proxy beside the caller, in the router's namespace. */
-    void startProxy() throws IOException {
-        launch(
+    MoorProcess startProxy() throws IOException {
+        return launch(
                 List.of(),
                 "proxy",
-                "-Xshare:auto",
                 "proxy --master https://%s --http %s:8000".formatted(FaultNetwork.address(0), CabledHosts.MASTER));
-    }
-
-    /** Archives the classes that a master has loaded, so that later starts take less CPU time. */
-    void archiveClasses(int master) throws IOException {
-        var loaded = Files.readString(home.resolve("classes" + master));
-        Files.writeString(home.resolve("classes"), loaded.substring(0, loaded.lastIndexOf('\n') + 1));
-        var dump = launch(
-                network.on(master),
-                "cds",
-                "-Xshare:dump -XX:SharedClassListFile=~/classes -XX:SharedArchiveFile=~/cds.jsa",
-                "version");
-        await("the class archive is written", () -> !dump.alive());
     }
 
     void startMaster(int master, String extraFlags) throws IOException {
@@ -103,9 +85,6 @@ final class FaultCluster {
                 launch(
                         network.on(master),
                         "m" + master,
-                        masters.containsKey(master)
-                                ? "-XX:SharedArchiveFile=~/cds.jsa"
-                                : "-XX:DumpLoadedClassList=~/classes" + master,
                         "master --cluster-secret ~/secret --data ~/m%d --http %s%s"
                                 .formatted(master, FaultNetwork.address(master), extraFlags)));
     }
@@ -133,16 +112,8 @@ final class FaultCluster {
                 Files.createTempDirectory(home, "wiped").resolve("m" + master));
     }
 
-    private MoorProcess launch(List<String> inside, String name, String jvmFlags, String arguments) throws IOException {
-        var command = Stream.of(
-                        inside,
-                        JAVA,
-                        client().words(jvmFlags),
-                        List.of("-jar", LAUNCHER.resolve("moor.jar").toString()),
-                        client().words(arguments))
-                .flatMap(List::stream)
-                .toList();
-        return new MoorProcess(home, LAUNCHER.resolve("plugins"), name, command);
+    private MoorProcess launch(List<String> inside, String name, String arguments) throws IOException {
+        return new MoorProcess(home, PLUGINS, name, MoorProcess.command(inside, client().words(arguments)));
     }
 
     static void await(String what, BooleanSupplier condition) {

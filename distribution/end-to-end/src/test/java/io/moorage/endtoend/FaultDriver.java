@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Json;
 import io.moorage.endtoend.HistoryEvent.Restore;
 import io.moorage.endtoend.HistoryEvent.Write;
+import io.moorage.testing.Fault;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -13,19 +14,27 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Injects the faults of {@link MasterFaultsTest}. It is a process of its own, so that it can run in the router's namespace. */
+/**
+ * Injects the faults of {@link MasterFaultsTest} and {@link RareMasterFaultsTest}. It is a process of its own, so that it can run in
+ * the router's namespace.
+ */
 final class FaultDriver {
-    enum Fault {
-        KILL,
-        PAUSE,
-        PARTITION,
-        DROP_OUTGOING,
-        DROP_INCOMING,
-        PARTITION_STANDBY,
-        WIPE,
-        KILL_ALL,
-        RESTORE
-    }
+    /** The faults that CI injects. */
+    static final List<Fault> COMMON = List.of(
+            Fault.LEADER_KILLED,
+            Fault.LEADER_PAUSED,
+            Fault.LEADER_PARTITIONED,
+            Fault.LEADER_DISK_LOST,
+            Fault.ALL_MASTERS_KILLED);
+
+    static final List<Fault> RARE = List.of(
+            Fault.LEADER_STOPPED,
+            Fault.STANDBY_KILLED,
+            Fault.STANDBY_PARTITIONED,
+            Fault.STANDBY_DISK_LOST,
+            Fault.LEADER_CANNOT_SEND,
+            Fault.LEADER_CANNOT_RECEIVE,
+            Fault.ALL_MASTER_DISKS_LOST);
 
     private final Path home;
     private final History history = new History();
@@ -53,9 +62,7 @@ final class FaultDriver {
     }
 
     private void run(List<Fault> faults) throws Exception {
-        int first = awaitService(FaultNetwork.MASTERS);
-        tasks.scheduleCron(first);
-        cluster.archiveClasses(first);
+        tasks.scheduleCron(awaitService(FaultNetwork.MASTERS));
         load.start();
         try {
             awaitRecovery();
@@ -90,50 +97,58 @@ final class FaultDriver {
         log(fault + " while master " + leader + " leads");
         var standbys = FaultNetwork.others(leader);
         // A restore is documented to repeat the batch tasks that started after the backup.
-        if (fault != Fault.RESTORE) {
+        if (fault != Fault.ALL_MASTER_DISKS_LOST) {
             tasks.submitBatch(leader);
         }
         load.write(leader);
+        int victim = fault.name().startsWith("STANDBY_") ? standbys.getFirst() : leader;
+        var others = FaultNetwork.others(victim);
         switch (fault) {
-            case KILL -> {
-                cluster.master(leader).killHard();
-                awaitService(standbys);
-                cluster.restart(leader);
+            case LEADER_KILLED, STANDBY_KILLED -> {
+                cluster.master(victim).killHard();
+                awaitService(others);
+                cluster.restart(victim);
             }
-            case PAUSE -> {
-                cluster.master(leader).signal("STOP");
-                awaitService(standbys);
-                cluster.master(leader).signal("CONT");
-                load.read(leader);
+            case LEADER_STOPPED -> {
+                cluster.master(victim).stop();
+                awaitService(others);
+                cluster.restart(victim);
             }
-            case PARTITION, PARTITION_STANDBY -> {
-                int isolated = fault == Fault.PARTITION ? leader : standbys.getFirst();
-                network.isolate(isolated);
-                serveAndHeal(isolated);
+            case LEADER_PAUSED -> {
+                cluster.master(victim).signal("STOP");
+                awaitService(others);
+                cluster.master(victim).signal("CONT");
+                load.read(victim);
             }
-            case DROP_OUTGOING -> {
-                network.drop(List.of(leader), standbys);
-                serveAndHeal(leader);
+            case LEADER_PARTITIONED, STANDBY_PARTITIONED -> {
+                network.isolate(victim);
+                serveAndHeal(victim);
             }
-            case DROP_INCOMING -> {
-                network.drop(standbys, List.of(leader));
-                serveAndHeal(leader);
+            case LEADER_CANNOT_SEND -> {
+                network.drop(List.of(victim), others);
+                serveAndHeal(victim);
             }
-            case WIPE -> {
-                cluster.master(leader).killHard();
-                cluster.wipe(leader);
-                cluster.startMaster(leader, " --join " + FaultNetwork.address(standbys.getFirst()));
-                awaitService(standbys);
+            case LEADER_CANNOT_RECEIVE -> {
+                network.drop(others, List.of(victim));
+                serveAndHeal(victim);
             }
-            case KILL_ALL -> {
+            case LEADER_DISK_LOST, STANDBY_DISK_LOST -> {
+                cluster.master(victim).killHard();
+                cluster.wipe(victim);
+                cluster.startMaster(victim, " --join " + FaultNetwork.address(others.getFirst()));
+                awaitService(others);
+            }
+            case ALL_MASTERS_KILLED -> {
                 killAll();
                 for (int master : FaultNetwork.MASTERS) {
                     cluster.restart(master);
                 }
                 awaitService(FaultNetwork.MASTERS);
             }
-            case RESTORE -> loseDisksAndRestore();
+            case ALL_MASTER_DISKS_LOST -> loseDisksAndRestore();
+            default -> throw new IllegalArgumentException("Cannot inject '%s' into three masters.".formatted(fault));
         }
+        fault.record();
     }
 
     private void serveAndHeal(int isolated) throws Exception {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
+import io.moorage.testing.Fault;
 import io.moorage.testing.MoorProcess;
 import io.moorage.testing.Ports;
 import java.io.IOException;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The disk of a master is full: it can decide nothing, so its process ends, for whoever keeps it running to know. */
 @Tag("root")
-@Tag("full")
+@Tag("gate")
 @Tag("faults")
 class FullDiskTest {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -107,6 +108,7 @@ class FullDiskTest {
             }
         } catch (IOException full) {
             assertThat(full).hasMessageContaining("No space left");
+            Fault.MASTER_DISK_FULL.record();
         }
     }
 

@@ -2,6 +2,7 @@ package io.moorage.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.testing.Fault;
 import io.moorage.testing.LocalCluster;
 import io.moorage.testing.Processes;
 import java.io.IOException;
@@ -9,8 +10,9 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -18,26 +20,30 @@ import org.junit.jupiter.api.condition.OS;
 
 /** kill -9 of a task, of its agent, of its keeper and of the master, each started separately; then what a client sees. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the keeper of process tasks is Linux' own")
-@Tag("system")
+@Tag("gate")
+@Tag("faults")
 class KillEachProcessTest {
     /** Found again on a command line. */
     private static final String SLEEP = "86411.5";
 
-    private LocalCluster cluster;
+    private static LocalCluster cluster;
 
-    @BeforeEach
-    void start() throws Exception {
+    @BeforeAll
+    static void start() throws Exception {
         cluster = LocalCluster.masterAndAgent();
     }
 
     @AfterEach
-    void end() throws Exception {
+    void deleteApps() {
+        cluster.services().deleteAll();
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
         cluster.close();
     }
 
     @Test
-    @Tag("full")
-    @Tag("faults")
     void shouldServeTheWebExampleAndReplaceItWhenItIsKilled() throws Exception {
         // given
         var app = Files.readString(Path.of("../../examples/web.json")).replace("\"instances\": 2", "\"instances\": 1");
@@ -47,6 +53,7 @@ class KillEachProcessTest {
 
         // when
         process(first.path("ports").path(0).asText()).destroyForcibly();
+        Fault.TASK_KILLED.record();
         var second = cluster.services().awaitTask("web", first.path("id").asText());
 
         // then
@@ -59,8 +66,6 @@ class KillEachProcessTest {
     }
 
     @Test
-    @Tag("full")
-    @Tag("faults")
     void shouldKeepTasksAndAppsWhenTheMasterIsKilled() throws Exception {
         // given
         cluster.services().create(sleeper());
@@ -102,8 +107,6 @@ class KillEachProcessTest {
     }
 
     @Test
-    @Tag("full")
-    @Tag("faults")
     void shouldTellTheSignalOfATaskThatEndedWhileNoAgentRan() throws Exception {
         // given
         cluster.services().create(sleeper());
@@ -128,8 +131,6 @@ class KillEachProcessTest {
     }
 
     @Test
-    @Tag("full")
-    @Tag("faults")
     void shouldKeepTasksWhenTheAgentIsKilled() throws Exception {
         // given
         cluster.services().create(sleeper());
@@ -138,6 +139,7 @@ class KillEachProcessTest {
 
         // when
         cluster.agent().killHard();
+        Fault.AGENT_KILLED.record();
         cluster.agent().startAgain();
         cluster.await("the agent is back", cluster::ready);
 
@@ -148,8 +150,6 @@ class KillEachProcessTest {
     }
 
     @Test
-    @Tag("full")
-    @Tag("faults")
     void shouldKeepTasksWhenTheKeeperIsKilled() throws Exception {
         // given
         cluster.services().create(sleeper());
@@ -159,6 +159,7 @@ class KillEachProcessTest {
 
         // when
         ProcessHandle.of(keeper).orElseThrow().destroyForcibly();
+        Fault.KEEPER_KILLED.record();
         cluster.awaitPresent("another keeper is there", () -> keeperOtherThan(keeper));
 
         // then it is the same task, and when it ends nobody claims to know how

@@ -7,6 +7,7 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
+import io.moorage.testing.Fault;
 import io.moorage.testing.MoorProcess;
 import io.moorage.testing.Ports;
 import java.io.IOException;
@@ -20,34 +21,39 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three masters with small disks of their own, an archive and an agent. */
+/** Three masters with small disks of their own, an archive and an agent. Each test continues with the cluster that the previous one left. */
 @Tag("root")
-@Tag("full")
+@Tag("gate")
 @Tag("faults")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LeaderFaultsTest {
     private static final Path PLUGINS = Path.of("../launcher/target/plugins");
     private static final String BATCH = "/moorage/v1/batch";
     private static final String JOB = """
             {"id": "short", "command": "echo done", "array": 10, "cpus": 0.1, "mem": 16}""";
 
-    @TempDir
-    private Path home;
-
-    private final List<String> addresses = IntStream.range(0, 3)
-            .mapToObj(i -> "127.0.0.1:" + Ports.freeForMaster())
-            .toList();
+    private final List<String> addresses =
+            IntStream.range(0, 3).mapToObj(i -> Ports.masterAddress()).toList();
     private final List<MoorProcess> processes = new ArrayList<>();
+    private Path home;
     private int leader;
     private int standby;
 
-    @BeforeEach
-    void start() throws Exception {
+    @BeforeAll
+    void start(@TempDir Path directory) throws Exception {
+        home = directory;
         var all = String.join(",", addresses);
         for (int i = 0; i < addresses.size(); i++) {
             var disk = Files.createDirectory(disk(i)).toString();
@@ -61,6 +67,10 @@ class LeaderFaultsTest {
                 "agent",
                 "agent --http 127.0.0.1:%d --master %s --data %s --runtime process --resources cpus:4;mem:4096;disk:4096"
                         .formatted(Ports.free(), all, home.resolve("agent")));
+    }
+
+    @BeforeEach
+    void findLeader() {
         for (int i = 0; i < addresses.size(); i++) {
             var master = client(i);
             FaultCluster.await(
@@ -83,7 +93,7 @@ class LeaderFaultsTest {
         standby = (leader + 1) % addresses.size();
     }
 
-    @AfterEach
+    @AfterAll
     void stop() throws Exception {
         processes.reversed().forEach(MoorProcess::stop);
         for (int i = 0; i < addresses.size(); i++) {
@@ -92,6 +102,7 @@ class LeaderFaultsTest {
     }
 
     @Test
+    @Order(1)
     void shouldKeepTheHistoryAndLogsOfALeaderWithAFullDisk() throws Exception {
         // given
         FullDiskTest.fill(disk(leader).resolve("other"));
@@ -114,9 +125,10 @@ class LeaderFaultsTest {
     }
 
     @Test
+    @Order(2)
     void shouldExitWhenTheLeaderCannotWriteItsRegistry() throws Exception {
         // given
-        FullDiskTest.fill(disk(leader).resolve("other"));
+        FullDiskTest.fill(disk(leader).resolve("more"));
 
         // when
         int confirmed = 0;
@@ -130,27 +142,37 @@ class LeaderFaultsTest {
         FaultCluster.await(
                 "another master leads", () -> client(standby).get("/v2/apps").ok());
         assertThat(client(standby).get("/v2/apps").json().path("apps").size()).isBetween(confirmed, confirmed + 1);
+
+        // when there is room again, then it rejoins
+        Files.deleteIfExists(disk(leader).resolve("other"));
+        Files.delete(disk(leader).resolve("more"));
+        processes.get(leader).startAgain();
+        FaultCluster.await(
+                "it serves again", () -> client(leader).get("/v2/apps").ok());
     }
 
     @Test
+    @Order(3)
     void shouldNotCreateADeletedJobFromARequestThatWaitedInAPausedStandby() throws Exception {
+        var job = JOB.replace("short", "deleted");
         try (var socket = new Socket(
                 InetAddress.getLoopbackAddress(), client(standby).address().port())) {
             // given
             processes.get(standby).signal("STOP");
+            Fault.STANDBY_PAUSED.record();
             socket.getOutputStream()
                     .write(
                             "POST %s HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s"
-                                    .formatted(BATCH, JOB.length(), JOB)
+                                    .formatted(BATCH, job.length(), job)
                                     .getBytes(StandardCharsets.US_ASCII));
-            assertThat(client(leader).post(BATCH, Optional.of(Json.read(JOB))).ok())
+            assertThat(client(leader).post(BATCH, Optional.of(Json.read(job))).ok())
                     .isTrue();
             FaultCluster.await(
                     "the standby is missed",
                     () -> client(leader).get("/moorage/v1/masters").text().contains("SILENT"));
             FaultCluster.await(
                     "the job is deleted",
-                    () -> client(leader).delete(BATCH + "/short").notFound());
+                    () -> client(leader).delete(BATCH + "/deleted").notFound());
 
             // when
             processes.get(standby).signal("CONT");
@@ -158,7 +180,7 @@ class LeaderFaultsTest {
             // then
             assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
                     .contains("503", "was paused");
-            assertThat(client(leader).get(BATCH + "/short").notFound()).isTrue();
+            assertThat(client(leader).get(BATCH + "/deleted").notFound()).isTrue();
         }
     }
 

@@ -3,6 +3,7 @@ package io.moorage.endtoend;
 import static io.moorage.endtoend.Outages.AWAIT_LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.testing.Fault;
 import io.moorage.testing.JsonClient;
 import io.moorage.testing.MoorProcess;
 import io.moorage.testing.Ports;
@@ -27,11 +28,11 @@ import org.junit.jupiter.api.io.TempDir;
  * Three real masters rent from two unreliable {@link FileCloud}s, whose machines run no agent. Each leader fails during a call to a
  * cloud. Every fifth is killed; the others are paused until they have been replaced, and then resume their calls.
  */
-@Tag("full")
+@Tag("gate")
 @Tag("python")
 @Tag("faults")
 class PoolFailoverTest {
-    private static final int FAILOVERS = 50;
+    private static final int FAILOVERS = Boolean.getBoolean("moorage.test.full") ? 50 : 5;
     private static final int TASKS = 2;
     private static final String POOLS = "/moorage/v1/workloads/pool";
 
@@ -49,7 +50,7 @@ class PoolFailoverTest {
 
     @Test
     @Timeout(3600)
-    void shouldUseTheOtherCloudWhenOneIsSoldOutAndLeakNoMachineInFiftyFailovers() throws Exception {
+    void shouldUseTheOtherCloudWhenOneIsSoldOutAndLeakNoMachineInFailovers() throws Exception {
         cheap = new FileCloud(directory.resolve("cheap"));
         dear = new FileCloud(directory.resolve("dear"));
         startMasters();
@@ -63,6 +64,7 @@ class PoolFailoverTest {
                         "{\"id\": \"work\", \"command\": \"true\", \"cpus\": 1, \"array\": %d}".formatted(TASKS));
         AWAIT_LONG.until("the other cloud serves", () -> dear.running().size() == TASKS);
         assertThat(cheap.calls()).contains("create");
+        Fault.CLOUD_SOLD_OUT.record();
         assertThat(cheap.running()).isEmpty();
 
         cheap.set("unreliable", true);
@@ -91,6 +93,7 @@ class PoolFailoverTest {
         assertThat(running()).isEmpty();
         assertThat(cheap.ended()).isNotEmpty();
         assertThat(calls()).contains("lost");
+        Fault.CLOUD_REPLY_LOST.record();
         System.out.printf(
                 "%d and %d machines were rented and returned; %d replies were lost.%n",
                 cheap.ended().size(), dear.ended().size(), Collections.frequency(calls(), "lost"));

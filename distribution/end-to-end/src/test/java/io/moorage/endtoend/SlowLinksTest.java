@@ -7,6 +7,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.endtoend.RegisterOperation.Kind;
+import io.moorage.testing.Fault;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,14 +26,16 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("root")
 @Tag("wirefilter")
 @Tag("porcupine")
-@Tag("full")
+@Tag("gate")
 @Tag("faults")
 class SlowLinksTest {
     @Test
     void shouldStayStableAndLinearizable(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path home) throws Exception {
         Porcupine.build(home); // the driver's namespace has no route to a module proxy
-        // By default, the links are slow for twice as long as a silent agent would be kept.
-        long seconds = Long.getLong("moorage.faults.slowSeconds", 2 * FaultCluster.SHORT_AGENT_TIMEOUT.toSeconds());
+        // The links are slow for longer than a silent agent would be kept.
+        long kept = FaultCluster.SHORT_AGENT_TIMEOUT.toSeconds();
+        long seconds = Long.getLong(
+                "moorage.faults.slowSeconds", Boolean.getBoolean("moorage.test.full") ? 2 * kept : kept + 5);
         DriverProcess.run(Driver.class, home, List.of(Long.toString(seconds)));
     }
 
@@ -86,6 +89,7 @@ class SlowLinksTest {
             assertSlow(leader, standbys.getLast());
             assertSlow(standbys.getFirst(), standbys.getLast());
             assertSlow(AGENT, leader);
+            Fault.LINKS_SLOW.record();
             tasks.runApp(standbys.getFirst());
             while (Instant.now().isBefore(end)) {
                 load.awaitService(MASTERS);

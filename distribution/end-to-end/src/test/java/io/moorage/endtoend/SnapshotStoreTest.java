@@ -6,7 +6,9 @@ import io.moorage.cli.client.Json;
 import io.moorage.codec.DiskFiles;
 import io.moorage.protocol.api.StoreApi;
 import io.moorage.testing.Await;
+import io.moorage.testing.Fault;
 import io.moorage.testing.Keepers;
+import io.moorage.testing.LiveFiles;
 import io.moorage.testing.MoorProcess;
 import io.moorage.testing.Ports;
 import java.io.IOException;
@@ -31,8 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** A team's snapshots on their way to the store and back, with real processes, TLS and a confined token. */
 @EnabledOnOs(OS.LINUX)
 @Tag("restic")
-@Tag("full")
-@Tag("scenarios")
+@Tag("gate")
+@Tag("faults")
 @Timeout(900)
 class SnapshotStoreTest {
     private static final Path PLUGINS =
@@ -72,6 +74,7 @@ class SnapshotStoreTest {
         checkExport();
         checkExportEndsWithItsToken();
         checkOutage();
+        takeDamagedSnapshot();
         checkResticDiesWithTheAgent();
 
         // when
@@ -87,7 +90,7 @@ class SnapshotStoreTest {
         startAgent("west", "~/new.secret");
         team.output("volume recover orders --to west --yes");
 
-        // then
+        // then it has the newest snapshot that is intact
         assertThat(data("west").resolve("table")).hasBinaryContent(content);
         assertThat(Json.read(team.output("volume describe orders -o json"))
                         .findValue("generation")
@@ -160,10 +163,33 @@ class SnapshotStoreTest {
 
     private void checkOutage() throws IOException {
         Files.move(home.resolve("mount"), home.resolve("unmounted"));
+        Fault.STORE_UNAVAILABLE.record();
         assertThat(team.run("volume snapshot orders").text())
                 .contains("store is missing: it is unmounted")
                 .doesNotContain(home.toString());
         Files.move(home.resolve("unmounted"), home.resolve("mount"));
+    }
+
+    private void takeDamagedSnapshot() throws IOException {
+        var older = packs();
+        var newer = new byte[content.length];
+        new Random(2).nextBytes(newer);
+        Files.write(data("east").resolve("table"), newer);
+        team.output("volume snapshot orders");
+        var added = packs().stream().filter(pack -> !older.contains(pack)).toList();
+        assertThat(added).isNotEmpty();
+        for (var pack : added) {
+            Files.delete(pack);
+        }
+        Fault.SNAPSHOT_DAMAGED.record();
+    }
+
+    /** Returns the files in which restic keeps the snapshots' data. */
+    private List<Path> packs() throws IOException {
+        try (var paths = LiveFiles.walk(home.resolve("mount/store"))) {
+            return paths.filter(path -> path.toString().matches(".*/volumes/[^/]+/data/.*[0-9a-f]{64}"))
+                    .toList();
+        }
     }
 
     private void checkResticDiesWithTheAgent() {

@@ -2,6 +2,7 @@ package io.moorage.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.testing.Fault;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three masters with 0.16 cores each and pauses of up to 5 s keep their leader and their grid, and log no error. */
 @Tag("root")
-@Tag("full")
+@Tag("gate")
 @Tag("faults")
 class StarvationTest {
     @Test
@@ -20,7 +21,7 @@ class StarvationTest {
         // The driver's network namespace has a /sys without cgroups.
         var cgroups =
                 "/proc/%d/root/sys/fs/cgroup".formatted(ProcessHandle.current().pid());
-        DriverProcess.run(Driver.class, home, List.of(cgroups));
+        DriverProcess.run(Driver.class, home, List.of(cgroups, Boolean.getBoolean("moorage.test.full") ? "2" : "1"));
     }
 
     static final class Driver {
@@ -38,11 +39,11 @@ class StarvationTest {
             client = cluster.start();
         }
 
-        /** Takes a directory, the prefix of the namespaces, and the mount point of the cgroups. */
+        /** Takes a directory, the prefix of the namespaces, the mount point of the cgroups, and the rounds of long pauses. */
         public static void main(String[] arguments) throws Exception {
             DriverProcess.cleanUpOnExit();
             var driver = new Driver(Path.of(arguments[0]), arguments[1]);
-            driver.starve(Path.of(arguments[2]));
+            driver.starve(Path.of(arguments[2]), Integer.parseInt(arguments[3]));
             driver.partition();
             driver.loseTheQuorum();
             assertThat(driver.cluster.masterLines(" ERROR ")).isEmpty();
@@ -51,21 +52,22 @@ class StarvationTest {
         }
 
         @SuppressWarnings("try") // the quotas apply while they are open
-        private void starve(Path cgroups) throws Exception {
+        private void starve(Path cgroups, int rounds) throws Exception {
             client.awaitWholeGrid();
             int elections = cluster.masterLines("is now the leader").size();
             int splits = cluster.masterLines("left the grid").size();
             try (var first = new CpuQuota(cgroups, cluster.master(0).pid(), CORES);
                     var second = new CpuQuota(cgroups, cluster.master(1).pid(), CORES);
                     var third = new CpuQuota(cgroups, cluster.master(2).pid(), CORES)) {
-                for (int seconds : List.of(2, 5, 5)) {
+                for (int round = 0; round <= rounds; round++) {
                     int leader = client.leader(MASTERS);
                     for (var paused : List.of(List.of(leader), FaultNetwork.others(leader), MASTERS)) {
-                        pause(paused, Duration.ofSeconds(seconds));
+                        pause(paused, Duration.ofSeconds(round == 0 ? 2 : 5));
                         write();
                     }
                 }
             }
+            Fault.MASTERS_STARVED.record();
             // Nothing predicts the first pause of a leader.
             assertThat(cluster.masterLines("is now the leader")).hasSizeLessThanOrEqualTo(elections + 1);
             assertThat(cluster.masterLines("left the grid")).hasSize(splits);

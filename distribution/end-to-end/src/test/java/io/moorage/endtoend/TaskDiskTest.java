@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
+import io.moorage.testing.Fault;
 import io.moorage.testing.Keepers;
 import io.moorage.testing.LocalCluster;
 import java.io.IOException;
@@ -17,12 +18,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tasks that write too much, on a real agent. */
-@Tag("full")
+@Tag("gate")
 @Tag("faults")
 class TaskDiskTest {
     private static final String WRITE_DATA = "while :; do head -c 20000000 /dev/zero >> data; sleep 1; done";
 
     @Test
+    @Tag("full")
+    @Tag("faults")
     void shouldTrimOutputAndEnforceTheQuota() throws Exception {
         try (var cluster = LocalCluster.masterAndAgent(
                 "--runtime=process",
@@ -83,6 +86,7 @@ class TaskDiskTest {
             cluster.agent().killHard();
             Files.createFile(writer.resolve("go"));
             cluster.await("the disk is full", () -> disk.toFile().getUsableSpace() == 0);
+            Fault.AGENT_DISK_FULL.record();
             cluster.agent().startAgain();
 
             // then
@@ -120,6 +124,7 @@ class TaskDiskTest {
 
             // then
             awaitFailure(cluster, "creator", "few free inodes");
+            Fault.AGENT_INODES_EXHAUSTED.record();
         } finally {
             Keepers.endBelow(disk);
             assertThat(shell(disk, "umount -l \"$PWD\"")).isZero();

@@ -2,22 +2,24 @@ package io.moorage.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.testing.Fault;
 import io.moorage.testing.Keepers;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs {@code moor up} with {@code ~/.moor} on a loop device, and continues from a copy of the device. As after a power loss, the
  * copy lacks what was only in the page cache, so new files that nobody synced are empty.
  */
 @Tag("root")
-@Tag("full")
+@Tag("gate")
 @Tag("faults")
 class UpPowerLossTest {
     private static final String MOOR = "~/moorage/moor ";
@@ -44,8 +46,12 @@ class UpPowerLossTest {
         shell.close();
     }
 
+    static IntStream masterCounts() {
+        return Boolean.getBoolean("moorage.test.full") ? IntStream.of(1, 3) : IntStream.of(3);
+    }
+
     @ParameterizedTest
-    @ValueSource(ints = {1, 3})
+    @MethodSource("masterCounts")
     void shouldStartAgainWithItsPluginsSecretsAndVolumes(int masters) throws IOException {
         // given
         var up = MOOR + "up --detach --http 127.0.0.1:5050 --masters " + masters;
@@ -70,6 +76,8 @@ class UpPowerLossTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("faults")
     void shouldStartAfterAnInterruptedFirstStartOfSeveralMasters() throws IOException {
         shell.output(MOOR + "cluster init --cluster-secret .moor/data/master/secret");
         shell.output("cd .moor/data; mkdir master-2; touch master-2/secret; ln -s ../master/plugins master-2/plugins");
@@ -90,5 +98,6 @@ class UpPowerLossTest {
         Keepers.endBelow(shell.home().resolve(".moor"));
         shell.output(
                 "touch .moor/cut; sync .moor; cp disk.img cut.img; umount --lazy .moor; mv cut.img disk.img; " + MOUNT);
+        Fault.POWER_LOST.record();
     }
 }

@@ -3,6 +3,7 @@ package io.moorage.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.testing.Fault;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -21,8 +22,8 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A team's PostgreSQL on a named volume keeps its commits through moves with crashes, and through destroyed hosts. */
-@Tag("full")
-@Tag("soak")
+@Tag("gate")
+@Tag("faults")
 @Tag("root")
 @Tag("docker")
 @Tag("hosts")
@@ -31,7 +32,9 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(value = 60, unit = TimeUnit.MINUTES)
 class VolumeSurvivalTest {
-    private static final int ROUNDS = Integer.getInteger("moorage.test.volumeRounds", 20);
+    private static final boolean FULL = Boolean.getBoolean("moorage.test.full");
+    private static final int MOVES = Integer.getInteger("moorage.test.volumeRounds", FULL ? 20 : 3);
+    private static final int LOSSES = Integer.getInteger("moorage.test.volumeRounds", FULL ? 20 : 2);
     private static final long SEED = Long.getLong("moorage.test.volumeSeed", 1);
     private static final String VOLUME = "/moorage/v1/named-volumes/orders";
 
@@ -42,7 +45,7 @@ class VolumeSurvivalTest {
     @BeforeAll
     static void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
         cluster = new MultiHostCluster(directory);
-        cluster.start("--archive " + directory.resolve("store"), "");
+        cluster.start("--agent-ping-timeout 5 --max-agent-ping-timeouts 5 --archive " + directory.resolve("store"), "");
         api = new ClusterApi(cluster);
         Files.writeString(cluster.team().home().resolve("db.yaml"), PgbenchLoad.SERVICE);
         cluster.team().output("moor run db.yaml");
@@ -61,13 +64,14 @@ class VolumeSurvivalTest {
     @Order(1)
     void shouldKeepEveryCommitThroughMovesWithCrashes() throws Exception {
         var random = new Random(SEED);
-        for (int round = 1; round <= ROUNDS; round++) {
+        for (int round = 1; round <= MOVES; round++) {
             load.start();
             var before = ready();
             var source = holder(before);
             var target = cluster.agents().get(1 - cluster.agents().indexOf(source));
-            var victim = List.of(source, target, api.leader()).get(random.nextInt(3));
-            int moment = random.nextInt(3);
+            // The first three rounds have each victim and each moment once.
+            var victim = List.of(source, target, api.leader()).get(round <= 3 ? round - 1 : random.nextInt(3));
+            int moment = round <= 3 ? round % 3 : random.nextInt(3);
 
             startMove();
             api.await(
@@ -77,6 +81,7 @@ class VolumeSurvivalTest {
                             || !volume.has("move")
                             || (moment == 1 && volume.at("/move/lastPass").asBoolean()));
             cluster.restart(victim);
+            Fault.VOLUME_MOVE_INTERRUPTED.record();
 
             boolean committed = holder(ready()).equals(target);
             if (!committed) {
@@ -104,7 +109,7 @@ class VolumeSurvivalTest {
     @Test
     @Order(2)
     void shouldKeepTheCommitsUpToTheSnapshotThroughDestroyedHosts() throws Exception {
-        for (int round = 1; round <= ROUNDS; round++) {
+        for (int round = 1; round <= LOSSES; round++) {
             load.start();
             var volume = ready();
             var snapshotAt = Instant.now();
@@ -112,6 +117,7 @@ class VolumeSurvivalTest {
 
             var host = holder(volume);
             cluster.destroy(host);
+            Fault.HOST_DESTROYED.record();
             api.await(
                     VOLUME,
                     "unreachable",

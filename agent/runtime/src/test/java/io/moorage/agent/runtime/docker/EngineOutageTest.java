@@ -17,6 +17,7 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.testing.Await;
+import io.moorage.testing.Fault;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An engine that is gone or hangs: nothing is told of containers meanwhile, and the truth afterwards. */
 @Tag("docker")
+@Tag("gate")
+@Tag("faults")
 class EngineOutageTest {
     private static final String OWNER = "outage-test";
     private static final String WAIT = "while [ ! -e go ]; do sleep 0.02; done; ";
@@ -87,8 +90,6 @@ class EngineOutageTest {
     }
 
     @Test
-    @Tag("full")
-    @Tag("faults")
     void shouldTellTruthAfterEngineWasKilledAndCameBack() throws Exception {
         // given
         begin("--live-restore");
@@ -102,6 +103,7 @@ class EngineOutageTest {
 
         // when
         own.kill();
+        Fault.DOCKER_KILLED.record();
         go(ending);
         Await.until("the task ended", () -> ProcessHandle.of(pid).isEmpty());
 
@@ -122,8 +124,6 @@ class EngineOutageTest {
     }
 
     @Test
-    @Tag("full")
-    @Tag("faults")
     void shouldTellTruthAfterEngineStoppedItsContainers() throws Exception {
         // given
         begin();
@@ -141,8 +141,6 @@ class EngineOutageTest {
     }
 
     @Test
-    @Tag("full")
-    @Tag("faults")
     void shouldTellNothingWhileEngineHangsAndFailNewLaunchesInTime() throws Exception {
         // given
         begin();
@@ -152,6 +150,7 @@ class EngineOutageTest {
 
         // when
         own.hang();
+        Fault.DOCKER_PAUSED.record();
         go(ending);
         Await.until("the task ended", () -> ended(pid));
         var late = task("late", "sleep 1000");
@@ -174,8 +173,6 @@ class EngineOutageTest {
     }
 
     @Test
-    @Tag("full")
-    @Tag("faults")
     void shouldDeliverSignalAndAdoptWhenEngineComesBack() throws Exception {
         // given
         begin("--live-restore");
@@ -219,8 +216,6 @@ class EngineOutageTest {
     }
 
     @Test
-    @Tag("full")
-    @Tag("faults")
     void shouldNotWaitLongForEngineThatHangs() throws Exception {
         // given
         begin();
