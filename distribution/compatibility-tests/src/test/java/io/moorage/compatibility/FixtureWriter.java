@@ -15,10 +15,10 @@ final class FixtureWriter {
 
     private FixtureWriter() {}
 
-    /** Takes the release's name, its installation directory and an empty working directory. */
+    /** Takes the last release's installation directory and an empty working directory. */
     public static void main(String[] arguments) throws Exception {
-        var release = Release.of(arguments[0]);
-        var installation = Path.of(arguments[1]);
+        var release = Release.last();
+        var installation = Path.of(arguments[0]);
         GoldenRecord.writeAll(release);
         Archives.write(release.fixture(ApiSignatures.API), ApiSignatures.read());
         Archives.write(
@@ -29,7 +29,7 @@ final class FixtureWriter {
         var capabilities = new TreeSet<>(Capabilities.MASTER);
         capabilities.addAll(Capabilities.AGENT);
         Files.write(release.fixture(Release.CAPABILITIES), capabilities);
-        var home = Path.of(arguments[2]);
+        var home = Path.of(arguments[1]);
         StoredHistory.write(release, installation, Files.createDirectory(home.resolveSibling("history")));
         StoredVolumes.write(release, installation, Files.createDirectory(home.resolveSibling("volumes")));
         runCluster(installation, home);

@@ -16,7 +16,7 @@ final class GeneratedDefinitions {
 
     private GeneratedDefinitions() {}
 
-    static List<Submission> of(long seed, int countPerKind) throws IOException {
+    static List<Submission> of(String idPrefix, long seed, int countPerKind) throws IOException {
         var random = new Random(seed);
         var all = new ArrayList<Submission>();
         var kinds = Trees.JSON.readTree(GeneratedDefinitions.class.getResource("/definition-parts.json"));
@@ -24,7 +24,7 @@ final class GeneratedDefinitions {
             var parts = new ArrayList<JsonNode>();
             kind.path("parts").forEach(group -> kinds.path(group.asText()).forEach(parts::add));
             for (int i = 0; i < countPerKind; i++) {
-                var id = "d" + all.size();
+                var id = idPrefix + all.size();
                 var body = kind.path("base")
                         .<ObjectNode>deepCopy()
                         .put(kind.path("idField").asText(), id);

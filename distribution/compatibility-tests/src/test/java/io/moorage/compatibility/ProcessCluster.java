@@ -25,6 +25,9 @@ import java.util.stream.Stream;
 
 /** Masters and an agent on loopback, each a process that can be replaced by one from another installation. */
 final class ProcessCluster implements AutoCloseable {
+    /** The installation of this version. */
+    static final Path CURRENT = Path.of("../launcher/target").toAbsolutePath().normalize();
+
     /** Waits through the restarts of an upgrade. */
     static final Poller AWAIT = Await.atMost(Duration.ofMinutes(3)).retryingOn(IOException.class);
 
@@ -78,13 +81,16 @@ final class ProcessCluster implements AutoCloseable {
 
     void restartMaster(Path installation, String... options) throws IOException, InterruptedException {
         stop("master");
-        launch(
-                installation,
-                "master",
-                "master",
-                Stream.concat(Stream.of("--http", master), Stream.of(options)).toList());
+        startMaster(installation, options);
         AWAIT.untilAsserted("the master is ready", () -> get("/moorage/v1/ready"));
         awaitAgent(processes.containsKey("agent"));
+    }
+
+    /** Starts a master on stored data. It lists no state until it has given up on its agent, which by default takes over a minute. */
+    void startMasterWithoutItsAgent(Path installation, String... options) throws IOException, InterruptedException {
+        restartMaster(
+                installation,
+                Stream.concat(Stream.of("--agent-reregister-timeout=1"), Stream.of(options)).toArray(String[]::new));
     }
 
     void restartAgent(Path installation) throws IOException, InterruptedException {
@@ -92,19 +98,22 @@ final class ProcessCluster implements AutoCloseable {
     }
 
     void restartAgent(Path installation, String masters) throws IOException, InterruptedException {
-        stop("agent");
-        awaitAgent(false);
+        stopAgent();
         startAgent(installation, masters);
     }
 
-    /** Starts a stopped cluster. A master alone would list no state until it has given up on its agent. */
+    void stopAgent() throws InterruptedException {
+        stop("agent");
+        awaitAgent(false);
+    }
+
     void startMasterAndAgent(Path installation, String... options) throws IOException, InterruptedException {
-        launch(
-                installation,
-                "master",
-                "master",
-                Stream.concat(Stream.of("--http", master), Stream.of(options)).toList());
+        startMaster(installation, options);
         startAgent(installation, master);
+    }
+
+    private void startMaster(Path installation, String... options) throws IOException {
+        start(installation, "master", Stream.concat(Stream.of("--http", master), Stream.of(options)).toArray(String[]::new));
     }
 
     private void startAgent(Path installation, String masters) throws IOException, InterruptedException {
@@ -168,6 +177,11 @@ final class ProcessCluster implements AutoCloseable {
                 .toList();
     }
 
+    /** The persistent volumes that a removed app has left. */
+    JsonNode keptVolumes(String app) throws IOException, InterruptedException {
+        return get("/moorage/v1/lists/volumes?status=kept&workload=" + app).required("items");
+    }
+
     void backUp(Path file) throws IOException, InterruptedException {
         var request = HttpRequest.newBuilder(URI.create("http://" + master + "/moorage/v1/backup"))
                 .POST(HttpRequest.BodyPublishers.noBody());
@@ -179,7 +193,7 @@ final class ProcessCluster implements AutoCloseable {
     /** Runs a client command of an installation in the home directory, and returns its output. It must succeed. */
     String client(Path installation, String... arguments) throws IOException, InterruptedException {
         var builder = java(installation, List.of(arguments)).directory(home.toFile());
-        builder.environment().put("MOOR_MASTER", master);
+        builder.environment().putAll(Map.of("MOOR_MASTER", master, "MOOR_WATCH", "0s"));
         var output = Files.createTempFile(home, "client", ".log");
         var process = builder.redirectOutput(output.toFile()).start();
         try {
@@ -193,6 +207,10 @@ final class ProcessCluster implements AutoCloseable {
             process.destroyForcibly();
         }
         return Files.readString(output);
+    }
+
+    Path home() {
+        return home;
     }
 
     Path keeperDirectory() {

@@ -1,6 +1,6 @@
 package io.moorage.compatibility;
 
-import static io.moorage.compatibility.UpgradeTest.CURRENT;
+import static io.moorage.compatibility.ProcessCluster.CURRENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
@@ -14,7 +14,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Starts this version on the {@link StoredHistory} of a release, whose agent is lost. */
 @Tag("system")
-@Tag("upgrade")
 class StoredHistoryTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path home;
@@ -27,7 +26,7 @@ class StoredHistoryTest {
         var expected = Trees.JSON.readTree(home.resolve(StoredHistory.EXPECTED).toFile());
         var task = expected.requiredAt("/tasks/0/id").asText();
         try (var cluster = new ProcessCluster(home)) {
-            cluster.restartMaster(CURRENT, StoredHistory.masterFlags(home));
+            cluster.startMasterWithoutItsAgent(CURRENT, StoredHistory.masterFlags(home));
 
             assertThat(Trees.losses("history", expected, cluster.get(StoredHistory.LIST)))
                     .isEmpty();

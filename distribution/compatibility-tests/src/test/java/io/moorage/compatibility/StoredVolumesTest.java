@@ -1,6 +1,6 @@
 package io.moorage.compatibility;
 
-import static io.moorage.compatibility.UpgradeTest.CURRENT;
+import static io.moorage.compatibility.ProcessCluster.CURRENT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,7 +16,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Starts this version on the {@link StoredVolumes} of a release, whose host lost its power. */
 @Tag("restic")
-@Tag("upgrade")
 class StoredVolumesTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path home;

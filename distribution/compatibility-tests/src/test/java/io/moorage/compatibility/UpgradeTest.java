@@ -1,5 +1,10 @@
 package io.moorage.compatibility;
 
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.BeforeAll;
+import java.util.stream.Stream;
+import io.moorage.testing.ReleaseBuild;
+import static io.moorage.compatibility.ProcessCluster.CURRENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -19,24 +24,25 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** Replaces the processes of a running cluster, one at a time, between each release and this version. */
+/** Replaces the processes of a running cluster, one at a time, between the previous release and this version. */
 @Tag("full")
 @Tag("upgrade")
 class UpgradeTest {
-    static final Path CURRENT = Path.of("../launcher/target").toAbsolutePath().normalize();
+    private static final String MASTERS = "/moorage/v1/masters";
+
+    private static Path release;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path home;
 
-    @ParameterizedTest
-    @EnumSource
-    void shouldKeepTasksWhenTheMasterAndThenTheAgentAreUpgraded(Release from) throws Exception {
-        var release = from.installation();
+    @BeforeAll
+    static void build() throws Exception {
+        release = ReleaseBuild.directory();
+    }
+
+    @Test
+    void shouldKeepTasksWhenTheMasterAndThenTheAgentAreUpgraded() throws Exception {
         try (var cluster = new ProcessCluster(home)) {
             start(cluster, release);
             var keeper = cluster.keeper().orElseThrow();
@@ -44,7 +50,6 @@ class UpgradeTest {
             cluster.restartMaster(CURRENT);
             assertTasksSurviveAndNewOnesStart(cluster, "new-master", 3);
             assertThat(capabilities(cluster, "/masters", "/masters/0")).containsAll(Capabilities.MASTER);
-            assertThat(capabilities(cluster, "/state", "/agents/0")).isSubsetOf(from.capabilities());
 
             cluster.restartAgent(CURRENT);
             assertTasksSurviveAndNewOnesStart(cluster, "new-agent", 6);
@@ -52,7 +57,7 @@ class UpgradeTest {
             assertThat(cluster.keeper()).contains(keeper);
             try (var client =
                     KeeperClient.connect(cluster.keeperDirectory(), new IgnoredEvents(), Duration.ofMinutes(1))) {
-                assertThat(client.capabilities().isEmpty()).isEqualTo(from == Release.FIRST);
+                assertThat(client.capabilities()).isNotEmpty();
                 assertThat(client.list()).hasSize(9);
             }
 
@@ -65,10 +70,8 @@ class UpgradeTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void shouldKeepTasksWhenTheMasterAndThenTheAgentAreRolledBack(Release from) throws Exception {
-        var release = from.installation();
+    @Test
+    void shouldKeepTasksWhenTheMasterAndThenTheAgentAreRolledBack() throws Exception {
         try (var cluster = new ProcessCluster(home)) {
             start(cluster, CURRENT);
 
@@ -80,10 +83,8 @@ class UpgradeTest {
         }
     }
 
-    @ParameterizedTest
-    @MethodSource("io.moorage.compatibility.Release#sinceSecond")
-    void shouldKeepSecretsVolumesPodsDeploymentsWorkflowsAndEngines(Release from) throws Exception {
-        var release = from.installation();
+    @Test
+    void shouldKeepSecretsVolumesPodsDeploymentsWorkflowsAndEngines() throws Exception {
         try (var cluster = new ProcessCluster(home)) {
             var features = new FeatureWorkloads(cluster, home);
             features.installAgentPlugin(release);
@@ -109,78 +110,66 @@ class UpgradeTest {
         }
     }
 
-    @ParameterizedTest
-    @MethodSource("io.moorage.compatibility.Release#sinceSecond")
-    void shouldKeepTheDefaultsOfTheLastReleaseUntilTheOperatorChoosesOthers(Release from) throws Exception {
-        try (var cluster = new ProcessCluster(home)) {
-            cluster.restartMaster(from.installation());
-            cluster.restartMaster(CURRENT);
-            cluster.restartAgent(CURRENT);
-            assertThat(keepsVolumeOnDelete(cluster, "a", "?wipe=false")).isTrue();
+    @Test
+    void shouldGrowTheReleasesSingleMasterAndThenReplaceIt() throws Exception {
+        var masters = Stream.generate(ProcessCluster::freeMasterAddress).limit(4).toList();
+        var first = masters.getFirst();
+        try (var cluster = new ProcessCluster(home);
+                var load = new WriteLoad(cluster, masters)) {
+            cluster.restartMember(release, first);
+            cluster.findLeader(first);
+            cluster.restartAgent(CURRENT, first);
+            cluster.runInEachFramework("first");
+            cluster.restartMember(CURRENT, first);
+            cluster.findLeader(first);
+            var id = cluster.get(MASTERS).required("clusterId");
 
-            cluster.restartMaster(CURRENT);
-            assertThat(keepsVolumeOnDelete(cluster, "b", "")).isEqualTo(from != Release.SECOND);
-            assertThat(cluster.get("/moorage/v1/lists/volumes?status=kept&workload=/a")
-                            .path("items"))
-                    .hasSize(1);
-            assertThat(defaults(cluster)).isEqualTo(from.version());
+            for (var joining : masters.subList(1, 4)) {
+                cluster.restartMember(CURRENT, joining, "--join", first);
+            }
+            for (var joining : masters.subList(1, 4)) {
+                ProcessCluster.AWAIT.untilAsserted(
+                        "the master asks to be added",
+                        () -> assertThat(home.resolve(joining + ".log"))
+                                .content()
+                                .contains("moor masters add " + joining));
+            }
+            changeMasters(cluster, first, "add", masters.get(1) + "," + masters.get(2));
+            cluster.findLeader(masters.get(2));
+            assertTasksSurviveAndNewOnesStart(cluster, "grown", 3);
 
-            cluster.restartMaster(CURRENT, "--defaults", "0.5");
-            cluster.restartMaster(CURRENT);
-            assertThat(keepsVolumeOnDelete(cluster, "c", "")).isTrue();
-            assertThat(defaults(cluster)).isEqualTo("0.5");
+            // The agent is configured with only the master that dies.
+            cluster.kill(first);
+            var leader = cluster.findLeader(masters.get(1));
+            assertThat(cluster.request(leader, "DELETE", MASTERS + "/" + leader, "")
+                            .body())
+                    .contains("lose its quorum");
+            changeMasters(cluster, leader, "remove", first);
+            changeMasters(cluster, leader, "add", masters.get(3));
+            changeMasters(cluster, masters.get(3), "remove", leader);
+            cluster.findLeader(masters.get(3));
+            assertTasksSurviveAndNewOnesStart(cluster, "replaced", 6);
+            cluster.restartAgent(CURRENT, first);
+
+            load.verify();
+            assertThat(cluster.get(MASTERS).required("clusterId")).isEqualTo(id);
+            assertThat(cluster.get(MASTERS).findValuesAsText("address"))
+                    .hasSize(2)
+                    .doesNotContain(first, leader);
         }
-    }
-
-    @ParameterizedTest
-    @CsvSource({"SECOND, 0.2+0.4", "THIRD, 0.3+0.4"})
-    void shouldRememberThatAClusterHasRunRelease04(Release first, String expected) throws Exception {
-        try (var cluster = new ProcessCluster(home)) {
-            cluster.restartMaster(first.installation());
-            cluster.restartMaster(Release.FOURTH.installation());
-
-            cluster.restartMaster(CURRENT);
-            assertThat(defaults(cluster)).isEqualTo(expected);
-
-            cluster.restartMaster(CURRENT, "--defaults", "0.3");
-            assertThat(defaults(cluster)).isEqualTo("0.3+0.4");
-        }
-    }
-
-    private static String defaults(ProcessCluster cluster) throws Exception {
-        return cluster.get("/moorage/v1/allocator").path("clusterDefaults").asText();
-    }
-
-    private static boolean keepsVolumeOnDelete(ProcessCluster cluster, String id, String query) throws Exception {
-        cluster.send("PUT", "/v2/apps/" + id, """
-                {"cmd": "exec sleep 3600", "cpus": 0.1, "mem": 16,
-                 "container": {"volumes": [{"containerPath": "data", "mode": "RW", "persistent": {"size": 8}}]}}""");
-        ProcessCluster.AWAIT.untilAsserted(
-                "the app runs",
-                () -> assertThat(cluster.get("/v2/apps/" + id)
-                                .at("/app/tasksRunning")
-                                .asInt())
-                        .isOne());
-        cluster.send("DELETE", "/v2/apps/" + id + query, "");
-        return !cluster.get("/moorage/v1/lists/volumes?status=kept&workload=/" + id)
-                .path("items")
-                .isEmpty();
     }
 
     /** The bundled frameworks are ordinary plugins, so their released zips stand for those of other authors. */
-    @ParameterizedTest
-    @EnumSource
-    void shouldRunThePluginZipsOfTheRelease(Release from) throws Exception {
+    @Test
+    void shouldRunThePluginZipsOfTheRelease() throws Exception {
         var installation = Files.createDirectory(home.resolve("installation"));
         Files.createSymbolicLink(installation.resolve("moor.jar"), CURRENT.resolve("moor.jar"));
         Files.createSymbolicLink(installation.resolve("lib"), CURRENT.resolve("lib"));
         Files.createSymbolicLink(
-                installation.resolve("plugins"), from.installation().resolve("plugins"));
+                installation.resolve("plugins"), release.resolve("plugins"));
         try (var cluster = new ProcessCluster(home)) {
             var features = new FeatureWorkloads(cluster, home);
-            if (from != Release.FIRST) {
-                features.installAgentPlugin(installation);
-            }
+            features.installAgentPlugin(installation);
 
             start(cluster, installation);
 
@@ -188,10 +177,13 @@ class UpgradeTest {
                 var digest = sha256(zips.iterator().next());
                 assertThat(cluster.get("/moorage/v1/plugins").toString()).contains(digest);
             }
-            if (from != Release.FIRST) {
-                features.start();
-            }
+            features.start();
         }
+    }
+
+    private static void changeMasters(ProcessCluster cluster, String master, String action, String addresses) throws Exception {
+        assertThat(cluster.client(CURRENT, "masters", action, addresses, "--yes", "--master", master))
+                .containsPattern("leader +\\d+ +0");
     }
 
     private static String sha256(Path file) throws Exception {
@@ -205,7 +197,7 @@ class UpgradeTest {
     }
 
     /** A restarted task would leave a dead pid and add another. */
-    static void assertTasksSurviveAndNewOnesStart(ProcessCluster cluster, String name, int tasks) throws Exception {
+    private static void assertTasksSurviveAndNewOnesStart(ProcessCluster cluster, String name, int tasks) throws Exception {
         cluster.runInEachFramework(name);
 
         assertThat(cluster.pids()).hasSize(tasks + 3).allMatch(UpgradeTest::isAlive);
@@ -215,7 +207,7 @@ class UpgradeTest {
         return ProcessHandle.of(pid).isPresent();
     }
 
-    static List<String> capabilities(ProcessCluster cluster, String path, String pointer) throws Exception {
+    private static List<String> capabilities(ProcessCluster cluster, String path, String pointer) throws Exception {
         return cluster.get("/moorage/v1" + path)
                 .requiredAt(pointer + "/capabilities")
                 .valueStream()
@@ -235,7 +227,7 @@ class UpgradeTest {
     }
 
     /** Returns the capabilities that do not depend on the host. */
-    static List<String> ofEveryAgent() {
+    private static List<String> ofEveryAgent() {
         return Capabilities.missing(Capabilities.AGENT, Set.of(PythonEnvironment.CAPABILITY, RuntimeStatus.BUILDAH));
     }
 }

@@ -12,9 +12,6 @@ import java.util.concurrent.TimeUnit;
 
 /** Creates apps through all masters in turn, and records which were acknowledged. */
 final class WriteLoad implements AutoCloseable {
-    /** The 500 of a released standby that is shutting down. Later versions word their internal errors differently. */
-    private static final String RELEASE_SHUTDOWN_ERROR = "The master failed on this request";
-
     private final List<String> acknowledged = new CopyOnWriteArrayList<>();
     private final List<String> errors = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
@@ -44,12 +41,8 @@ final class WriteLoad implements AutoCloseable {
             var response = cluster.request(master, "PUT", "/v2/apps" + id, "{\"cmd\":\"true\",\"instances\":0}");
             switch (response.statusCode()) {
                 case 200, 201 -> acknowledged.add(id);
-                case 404, 503 -> {} // The release responds with 404 while it shuts down.
-                default -> {
-                    if (!response.body().contains(RELEASE_SHUTDOWN_ERROR)) {
-                        errors.add(response + " " + response.body());
-                    }
-                }
+                case 503 -> {}
+                default -> errors.add(response + " " + response.body());
             }
         } catch (IOException down) {
             // The outcome is unknown.

@@ -59,7 +59,7 @@ class ComposeUpgradeTest {
         // given
         site = new BuildHost(home);
         var host = site.host;
-        Release04.install(home);
+        var version = new InstalledVersion(home);
         host.output(AuthorShell.ROOT + "/distribution/end-to-end/src/test/compose/image.sh");
         host.output("mkdir app/www; echo page >app/www/page");
         site.write("app/compose.yaml", PROJECT);
@@ -72,7 +72,7 @@ class ComposeUpgradeTest {
 
         // when
         site.kill();
-        host.output("ln -sfn current moorage");
+        version.selectCurrent();
         site.write("app/compose.override.yaml", "services: {web: {environment: {UNREAD: by 0.4}}}");
         site.up("");
 

@@ -1,5 +1,6 @@
 package io.moorage.vm;
 
+import io.moorage.testing.ReleaseBuild;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.testing.VirtualMachine;
@@ -20,7 +21,7 @@ class CgroupV2Test {
 
     @BeforeAll
     static void startMaster() throws Exception {
-        var release = VirtualMachine.runOnHost("../compatibility-tests/build-release", "1aebc5c1");
+        var release = ReleaseBuild.directory().toString();
         VirtualMachine.runOnHost("../archive/link-runtime.sh", "../archive/target/runtime");
         GUEST.start();
         GUEST.copy("../archive/target", "/opt", "runtime");

@@ -1,6 +1,5 @@
 package io.moorage.compatibility;
 
-import static io.moorage.compatibility.UpgradeTest.CURRENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -15,19 +14,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.CleanupMode;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs the same definitions on a release and on a cluster that was upgraded from it, and compares what their tasks see. Only
- * variables that start with {@code MOORAGE_} may be new.
+ * Runs the same definitions on a release and on this version, and compares what their tasks see. Only variables that start with
+ * {@code MOORAGE_} may be new.
  */
-@Tag("system")
-@Tag("upgrade")
-class SameTasksTest {
+final class TaskComparison {
     /** The generated fields with which a task still starts on the test's agent. */
     private static final Set<String> RUNNABLE = Set.of(
             "id",
@@ -76,37 +68,34 @@ class SameTasksTest {
     private static final Pattern RANDOM_VALUES = Pattern.compile(
             "(?i).*(TASK_ID|TOKEN|MOORAGE_PORTS|FRAMEWORK_ID|EXECUTOR_ID|SANDBOX|DIRECTORY|PWD|RESULT|HOME)");
 
-    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
-    Path home;
+    private TaskComparison() {}
 
-    @ParameterizedTest
-    @MethodSource("io.moorage.compatibility.Release#compared")
-    void shouldGiveTasksWhatTheReleaseGivesThem(Release release) throws Exception {
+    static void assertSame(ProcessCluster old, ProcessCluster current) throws Exception {
         var sample = sample();
 
-        var before = run("old", release.installation(), release.installation(), sample);
-        var now = run("new", release.installation(), CURRENT, sample);
+        var before = run(old, sample);
+        var now = run(current, sample);
 
         assertThat(before).hasSizeGreaterThan(25);
         assertThat(now).containsOnlyKeys(before.keySet());
         var differences = new ArrayList<String>();
         before.forEach((task, seen) -> {
-            var current = now.getOrDefault(task, Map.of());
+            var seenNow = now.getOrDefault(task, Map.of());
             seen.forEach((name, value) -> {
-                if (!value.equals(current.get(name))) {
-                    differences.add("%s: %s was '%s', is now '%s'".formatted(task, name, value, current.get(name)));
+                if (!value.equals(seenNow.get(name))) {
+                    differences.add("%s: %s was '%s', is now '%s'".formatted(task, name, value, seenNow.get(name)));
                 }
             });
-            current.keySet().stream()
+            seenNow.keySet().stream()
                     .filter(name -> !seen.containsKey(name) && !name.startsWith("MOORAGE_"))
                     .forEach(name -> differences.add("%s: %s is new".formatted(task, name)));
         });
         assertThat(differences).isEmpty();
     }
 
-    /** The generated definitions that can run here, and some with a kind, whose keys releases read differently. */
+    /** The generated definitions that can run here, and some with a kind. */
     private static List<Submission> sample() throws IOException {
-        var sample = new ArrayList<>(GeneratedDefinitions.of(3, 60).stream()
+        var sample = new ArrayList<>(GeneratedDefinitions.of("t", 3, 60).stream()
                 .filter(submission -> canRun(submission.body()))
                 .toList());
         for (var given : Trees.resource("definition-parts.json").required("withKind")) {
@@ -125,17 +114,10 @@ class SameTasksTest {
     }
 
     /** Returns what each task saw. Removes the definitions that the cluster rejects from the sample. */
-    private Map<String, Map<String, String>> run(String name, Path first, Path installation, List<Submission> sample)
-            throws Exception {
-        var directory = Files.createDirectory(home.resolve(name));
+    private static Map<String, Map<String, String>> run(ProcessCluster cluster, List<Submission> sample) throws Exception {
+        var directory = cluster.home();
         var seen = Files.createDirectory(directory.resolve("seen"));
         var probe = Files.writeString(directory.resolve("probe"), PROBE);
-        try (var cluster = new ProcessCluster(directory)) {
-            cluster.restartMaster(first);
-            if (!first.equals(installation)) {
-                cluster.restartMaster(installation);
-            }
-            cluster.restartAgent(installation);
             var expected = new ArrayList<String>();
             for (var submission : List.copyOf(sample)) {
                 var body = submission.body();
@@ -156,7 +138,6 @@ class SameTasksTest {
                 assertThat(expected).allMatch(id -> names.stream().anyMatch(file -> file.matches(id + "(-\\w+)?")));
             });
             return read(seen, directory);
-        }
     }
 
     private static Map<String, Map<String, String>> read(Path seen, Path directory) throws IOException {

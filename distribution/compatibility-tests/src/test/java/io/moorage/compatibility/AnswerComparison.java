@@ -5,38 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.CleanupMode;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Posts the same definitions to a release and to this version. What the release accepts must be accepted and read back alike. */
-@Tag("system")
-@Tag("upgrade")
-class SameAnswersTest {
+final class AnswerComparison {
     private static final Pattern TIME = Pattern.compile("20\\d\\d-\\d\\d-\\d\\dT[\\d:.]+Z");
 
     /** What depends on the moment or on chance. */
     private static final List<String> VOLATILE = List.of("deployments", "frameworkId");
 
-    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
-    Path home;
+    private AnswerComparison() {}
 
-    @ParameterizedTest
-    @MethodSource("io.moorage.compatibility.Release#compared")
-    void shouldAcceptAndReturnWhatTheReleaseDoes(Release release) throws Exception {
-        var submissions = GeneratedDefinitions.of(release == Release.SECOND ? 1 : 2, 120);
-        try (var old = new ProcessCluster(Files.createDirectory(home.resolve("old")));
-                var current = new ProcessCluster(Files.createDirectory(home.resolve("current")))) {
-            old.restartMaster(release.installation());
-            current.restartMaster(UpgradeTest.CURRENT);
+    /** The clusters must have the same workloads and no connected agent. */
+    static void assertSame(ProcessCluster old, ProcessCluster current) throws Exception {
+        var submissions = GeneratedDefinitions.of("d", 2, 120);
             var differences = new ArrayList<String>();
             var rejected = new LinkedHashMap<GeneratedDefinitions.Submission, Integer>();
             for (var submission : submissions) {
@@ -64,7 +49,6 @@ class SameAnswersTest {
 
             assertThat(differences).isEmpty();
             assertThat(rejected).hasSizeBetween(submissions.size() / 10, submissions.size() * 2 / 3);
-        }
     }
 
     private static HttpResponse<String> post(ProcessCluster cluster, GeneratedDefinitions.Submission submission)
