@@ -1,5 +1,6 @@
 package io.moorage.endtoend;
 
+import java.util.regex.Pattern;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A Compose project that the real release 0.4 has stored keeps its containers, names and data under this version. */
+/** A Compose project that the previous release stored as Marathon apps keeps running, and keeps its data when a file replaces it. */
 @Tag("full")
 @Tag("upgrade")
 @Tag("root")
@@ -26,7 +27,6 @@ class ComposeUpgradeTest {
               db:
                 <<: *probe
                 command: sh -c 'echo start >>/data/starts; exec httpd -f -p 5432 -h /data'
-                environment: {ROUND: '${ROUND:-1}'}
                 expose: [5432]
                 volumes: ['data:/data']
                 networks: [back]
@@ -63,8 +63,7 @@ class ComposeUpgradeTest {
         host.output(AuthorShell.ROOT + "/distribution/end-to-end/src/test/compose/image.sh");
         host.output("mkdir app/www; echo page >app/www/page");
         site.write("app/compose.yaml", PROJECT);
-        site.up("");
-        assertThat(host.output("moor version")).contains("0.4").doesNotContain("0.5");
+        site.up("--defaults 0.4");
         host.output(RUN);
         host.await(READ, "page\nstart\n");
         var before = containers();
@@ -73,24 +72,23 @@ class ComposeUpgradeTest {
         // when
         site.kill();
         version.selectCurrent();
-        site.write("app/compose.override.yaml", "services: {web: {environment: {UNREAD: by 0.4}}}");
         site.up("");
 
-        // then
-        assertThat(host.output("moor version")).doesNotContain("0.4");
-        assertThat(host.output(RUN))
-                .contains("behavior of Moorage 0.4", "No changes to /shop/db", "No changes to /shop/web", "port 8080");
+        // then the file is refused
+        var refused = host.run(RUN);
+        assertThat(refused.exitCode()).isNotZero();
+        assertThat(refused.output()).contains("persistent volumes", "moor volume adopt /shop/db");
         assertThat(containers()).isEqualTo(before);
+        assertThat(host.output(READ)).isEqualTo("page\nstart\n");
 
-        assertThat(host.output("ROUND=2 " + RUN)).contains("Changed /shop/db", "No changes to /shop/web");
+        // and the steps in the error keep the data
+        var volume = Pattern.compile("\\{name: \\S+, external: true}").matcher(refused.output());
+        assertThat(volume.find()).as(refused.output()).isTrue();
+        host.output("moor volume adopt /shop/db");
         host.await(READ, "page\nstart\nstart\n");
-
-        var updated = containers();
-        site.write("app/compose.yaml", PROJECT + "x-moorage: {defaults: 0.5}\n");
-        var switched = host.run(RUN);
-        assertThat(switched.exitCode()).isNotZero();
-        assertThat(switched.output()).contains("persistent volumes");
-        assertThat(containers()).isEqualTo(updated);
+        site.write("app/compose.yaml", PROJECT.replace("{data: }", "{data: %s}".formatted(volume.group())));
+        host.output(RUN + " --take-over");
+        host.await(READ, "page\nstart\nstart\nstart\n");
     }
 
     private List<String> containers() {
