@@ -52,7 +52,7 @@ export interface DefinitionKind {
 const postWithRevision =
   (path: string, kind: Format): DefinitionKind['write'] =>
   (definition, { base, ...query }) =>
-    call<Stored>('POST', withQuery(path, { revision: base?.revision, ...query }), { ...definition, kind, sharedFields: true });
+    call<Stored>('POST', withQuery(path, { revision: base?.revision, ...query }), { ...definition, kind });
 
 /** Batch definitions and pools have no revisions, so the definition is compared just before it is replaced. */
 async function requireUnchanged(path: string, noun: string, base?: Stored): Promise<void> {

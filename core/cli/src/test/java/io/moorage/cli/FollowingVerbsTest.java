@@ -266,17 +266,6 @@ class FollowingVerbsTest {
         assertThat(writes()).hasSize(writes);
     }
 
-    @ParameterizedTest
-    @CsvSource({"defaults, true", "clusterDefaults, false"})
-    void shouldWarnThatAnOldMasterHoldsNoInstance(String field, boolean warned) throws IOException {
-        master.answer("GET /moorage/v1/allocator", 200, "{\"%s\":\"0.4\"}".formatted(field))
-                .answer("POST /v2/apps", 201, "{}");
-
-        var result = runFile("{id: new, cmd: x, cpus: 0.1, onVolumeLoss: hold}");
-
-        assertThat(result.errors().contains("'onVolumeLoss' is ignored")).isEqualTo(warned);
-    }
-
     private Terminal.Result runFile(String text) throws IOException {
         return terminal.run(
                 "run",

@@ -1,6 +1,5 @@
 package io.moorage.engine;
 
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.tenancy.LaunchPolicy;
 import java.time.Duration;
 import java.util.Optional;
@@ -17,7 +16,6 @@ import java.util.Optional;
  * @param preemptAfter how long a role is starved before tasks of lower priority are ended for it; absent: none ever is
  * @param launchPolicy the limits on the tasks of each role
  * @param fairShareAfter how long a role waits below its fair share before tasks are preempted for it; absent: never
- * @param defaults the release whose behavior applies; a master chooses it when it becomes the leader
  */
 public record EngineConfig(
         Duration agentReregisterTimeout,
@@ -28,8 +26,7 @@ public record EngineConfig(
         int decisionsKept,
         Optional<Duration> preemptAfter,
         LaunchPolicy launchPolicy,
-        Optional<Duration> fairShareAfter,
-        ClusterDefaults defaults) {
+        Optional<Duration> fairShareAfter) {
     public static final int DECISIONS_KEPT = 20;
 
     public static final Duration UNREACHABLE_AGENT_AGE = Duration.ofDays(14);
@@ -46,8 +43,7 @@ public record EngineConfig(
                 DECISIONS_KEPT,
                 Optional.empty(),
                 LaunchPolicy.NONE,
-                Optional.empty(),
-                ClusterDefaults.LATEST);
+                Optional.empty());
     }
 
     public EngineConfig with(AllocationConfig other) {
@@ -60,8 +56,7 @@ public record EngineConfig(
                 decisionsKept,
                 preemptAfter,
                 launchPolicy,
-                fairShareAfter,
-                defaults);
+                fairShareAfter);
     }
 
     /** The same, with agents that have so long to return after a takeover. */
@@ -75,8 +70,7 @@ public record EngineConfig(
                 decisionsKept,
                 preemptAfter,
                 launchPolicy,
-                fairShareAfter,
-                defaults);
+                fairShareAfter);
     }
 
     public EngineConfig preemptingAfter(Duration starved) {
@@ -89,8 +83,7 @@ public record EngineConfig(
                 decisionsKept,
                 Optional.of(starved),
                 launchPolicy,
-                fairShareAfter,
-                defaults);
+                fairShareAfter);
     }
 
     public EngineConfig enforcing(LaunchPolicy policy) {
@@ -103,8 +96,7 @@ public record EngineConfig(
                 decisionsKept,
                 preemptAfter,
                 policy,
-                fairShareAfter,
-                defaults);
+                fairShareAfter);
     }
 
     public EngineConfig sharingFairlyAfter(Duration waited) {
@@ -117,21 +109,6 @@ public record EngineConfig(
                 decisionsKept,
                 preemptAfter,
                 launchPolicy,
-                Optional.of(waited),
-                defaults);
-    }
-
-    public EngineConfig withDefaults(ClusterDefaults chosen) {
-        return new EngineConfig(
-                agentReregisterTimeout,
-                agentAwayMax,
-                unreachableAgentAge,
-                offerTimeout,
-                allocation,
-                decisionsKept,
-                preemptAfter,
-                launchPolicy,
-                fairShareAfter,
-                chosen);
+                Optional.of(waited));
     }
 }

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 
 /** What a master says. Every one may come twice; its frame carries the epoch, and an agent refuses an older one. */
 public sealed interface ToAgent extends LinkMessage {
-    /** Answers {@link ToMaster.Hello}: this master leads in the frame's epoch, and began to at {@code start}. */
+    /** Answers {@link ToMaster.Hello}: this master leads in the frame's epoch, and began to at {@code start}. Only the previous release reads {@code clusterDefaults}. */
     @TypeName("Leading")
     record Leading(
             String masterVersion,
@@ -38,22 +38,13 @@ public sealed interface ToAgent extends LinkMessage {
 
             Optional<RegistryPosition> start,
 
-            String defaults,
-
             Boolean archives,
 
             String clusterDefaults)
             implements ToAgent {
-        public Leading(
-                String masterVersion,
-                SortedSet<String> capabilities,
-                Optional<RegistryPosition> start,
-                String defaults) {
-            this(masterVersion, capabilities, start, defaults, false, "");
-        }
 
         public Leading(String masterVersion, SortedSet<String> capabilities, Optional<RegistryPosition> start) {
-            this(masterVersion, capabilities, start, "");
+            this(masterVersion, capabilities, start, false, "");
         }
 
         public Leading(String masterVersion, SortedSet<String> capabilities) {
@@ -63,7 +54,6 @@ public sealed interface ToAgent extends LinkMessage {
         public Leading {
             capabilities = Capabilities.sorted(capabilities);
             start = start == null ? Optional.empty() : start;
-            defaults = defaults == null ? "" : defaults;
             clusterDefaults = clusterDefaults == null ? "" : clusterDefaults;
             archives = Boolean.TRUE.equals(archives);
         }

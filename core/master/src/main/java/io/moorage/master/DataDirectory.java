@@ -1,7 +1,5 @@
 package io.moorage.master;
 
-import io.moorage.api.scheduler.ClusterDefaults;
-import io.moorage.codec.DiskFiles;
 import io.moorage.trust.AuthorityFormat;
 import io.moorage.trust.Certificates;
 import io.moorage.trust.ClusterSecret;
@@ -29,7 +27,6 @@ import java.util.Optional;
  *   DATA/ports.json        where it listens now
  *   DATA/registry/         the log
  *   DATA/last-commit       how far the log must reach
- *   DATA/first-release     the release that used the directory before 0.5 did, or 0.5; 0.3 stands for earlier ones too
  *   DATA/secret            signs tokens and encrypts secrets, unless a cluster has a secret of its own
  *   DATA/plugins/          the operator's zips
  *   DATA/plugins-unpacked/ ours: their content, by hash
@@ -47,32 +44,21 @@ final class DataDirectory implements AutoCloseable {
 
     private final Path dir;
     private final FileChannel pid;
-    private final ClusterDefaults firstRelease;
+ private final boolean lackedLastCommit;
     private final List<HeldPort> ports = new ArrayList<>();
     private int http;
     private int registry;
 
-    private DataDirectory(Path dir, FileChannel pid) throws IOException {
+    private DataDirectory(Path dir, FileChannel pid) {
         this.dir = dir;
         this.pid = pid;
-        var first = dir.resolve("first-release");
-        if (!Files.exists(first)) {
-            DiskFiles.replace(first, detectRelease() + "\n");
-        }
-        firstRelease = ClusterDefaults.parse(Files.readString(first).strip()).orElse(ClusterDefaults.LATEST);
-    }
+lackedLastCommit = !Files.exists(lastCommit());
+}
 
-    private String detectRelease() {
-        // Release 0.4 was the first to write this file.
-        if (Files.exists(lastCommit())) {
-            return "0.4";
-        }
-        return Files.exists(dir.resolve("ports.json")) ? "0.3" : "0.5";
-    }
-
-    ClusterDefaults firstRelease() {
-        return firstRelease;
-    }
+/** Returns whether the directory was new or from before release 0.4 when it was opened. */
+boolean lackedLastCommit() {
+return lackedLastCommit;
+}
 
     static DataDirectory open(Path dir) throws IOException {
         if (Files.exists(dir.resolve(RESTORING))) {

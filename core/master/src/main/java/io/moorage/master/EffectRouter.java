@@ -1,9 +1,9 @@
 package io.moorage.master;
 
 import io.moorage.api.Epoch;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.engine.effect.Effect;
 import io.moorage.engine.explain.Explanation;
+import io.moorage.engine.state.RecordedDefaults;
 import io.moorage.engine.turn.Released;
 import io.moorage.master.agents.ReachabilityLog;
 import io.moorage.master.explain.ExplainRoutes;
@@ -35,14 +35,14 @@ final class EffectRouter implements LoopOutlet {
     }
 
     @Override
-    public void began(Epoch epoch, ClusterDefaults defaults) {
+    public void began(Epoch epoch) {
         elected = Instant.now();
         features.replication.began(epoch, features.resources.registry().status().appliedIndex());
         features.archive.ifPresent(archive -> archive.began(epoch));
-        features.agents.links().began(epoch, defaults);
-        features.plugins.host().useDefaults(defaults);
-        features.plugins.host().began(epoch, features.image.decided());
-        features.publication.ifPresent(node -> node.began(epoch, defaults.releaseDefaults()));
+        var defaults = RecordedDefaults.of(features.image.decided(), features.resources.data().lackedLastCommit());
+features.agents.links().began(epoch, defaults);
+features.plugins.host().began(epoch, features.image.decided(), defaults);
+        features.publication.ifPresent(node -> node.began(epoch));
     }
 
     @Override

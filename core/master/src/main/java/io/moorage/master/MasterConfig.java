@@ -2,7 +2,6 @@ package io.moorage.master;
 
 import io.moorage.api.PluginId;
 import io.moorage.api.Role;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.endpoints.MesosDuration;
 import io.moorage.engine.EngineConfig;
@@ -81,15 +80,13 @@ public record MasterConfig(
      * @param schedulers hosted from this very process, without a zip
      * @param settings what each plugin gets as its config
      * @param trusted plugins that may call what ends or leaves the process
-     * @param defaults the operator's choice; empty for those of the release that the cluster last ran
      */
     public record Plugins(
             List<Path> bundled,
             Map<PluginId, SchedulerFactory> schedulers,
             Map<PluginId, Map<String, String>> settings,
             Set<PluginId> trusted,
-            List<AllowedDestination> destinations,
-            Optional<ClusterDefaults> defaults) {
+            List<AllowedDestination> destinations) {
         public static final Plugins NONE = new Plugins(List.of(), Map.of(), Map.of(), Set.of());
 
         public Plugins {
@@ -98,15 +95,6 @@ public record MasterConfig(
             settings = Map.copyOf(settings);
             trusted = Set.copyOf(trusted);
             destinations = List.copyOf(destinations);
-        }
-
-        public Plugins(
-                List<Path> bundled,
-                Map<PluginId, SchedulerFactory> schedulers,
-                Map<PluginId, Map<String, String>> settings,
-                Set<PluginId> trusted,
-                List<AllowedDestination> destinations) {
-            this(bundled, schedulers, settings, trusted, destinations, Optional.empty());
         }
 
         /** Allows no outbound HTTP. */

@@ -2,14 +2,12 @@ package io.moorage.master;
 
 import io.moorage.api.Epoch;
 import io.moorage.api.machine.NodeProvider;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.endpoints.ProcessLog;
 import io.moorage.endpoints.SteadyClock;
 import io.moorage.engine.allocation.DrfAllocator;
 import io.moorage.engine.command.CapabilityGate;
 import io.moorage.engine.offer.Allocators;
 import io.moorage.engine.state.Decided;
-import io.moorage.engine.state.LastRelease;
 import io.moorage.engine.turn.DecidedImage;
 import io.moorage.master.agents.AgentFeature;
 import io.moorage.master.agents.AgentLossWatch;
@@ -202,7 +200,6 @@ final class MasterFeatures {
                 image,
                 codec,
                 limits.engine().enforcing(config.identity().launchPolicy()),
-                this::chooseDefaults,
                 CapabilityGate.among(membership::commonCapabilities),
                 this::allocators,
                 new SteadyClock(clock),
@@ -526,15 +523,6 @@ final class MasterFeatures {
                         storeBackups::status,
                         namedVolumes,
                         config.dataDir()));
-    }
-
-    /** Returns the defaults that the operator has chosen, or else those of the release that the cluster last ran. */
-    private ClusterDefaults chooseDefaults() {
-        var last = LastRelease.of(image.decided(), resources.data().firstRelease());
-        return config.plugins()
-                .defaults()
-                .map(chosen -> last.ran04() || last.minor() == 4 ? chosen.afterRunning04() : chosen)
-                .orElse(last);
     }
 
     private void loadPlugins() throws IOException {

@@ -7,8 +7,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class DataDirectoryTest {
     @Test
@@ -24,19 +22,4 @@ class DataDirectoryTest {
         }
     }
 
-    @ParameterizedTest
-    @CsvSource({"'', 0.5", "ports.json, 0.3", "ports.json last-commit, 0.4"})
-    void shouldRememberTheReleaseThatItComesFrom(String files, String release, @TempDir Path directory)
-            throws Exception {
-        for (var name : files.isEmpty() ? new String[0] : files.split(" ", -1)) {
-            Files.createFile(directory.resolve(name));
-        }
-        DataDirectory.open(directory).close();
-        Files.writeString(directory.resolve("ports.json"), "{}");
-        Files.writeString(directory.resolve("last-commit"), "");
-
-        try (var data = DataDirectory.open(directory)) {
-            assertThat(data.firstRelease().text()).isEqualTo(release);
-        }
-    }
 }

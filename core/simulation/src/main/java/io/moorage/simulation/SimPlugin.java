@@ -6,7 +6,6 @@ import io.moorage.api.StatusReason;
 import io.moorage.api.StatusUuid;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.scheduler.Batch;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.scheduler.Delivery;
 import io.moorage.api.scheduler.Incarnation;
 import io.moorage.api.scheduler.IoCall;
@@ -71,7 +70,7 @@ public final class SimPlugin {
                         new TreeMap<>(state.entries()),
                         world.wallClock(),
                         world.bits(),
-                        ClusterDefaults.LATEST.addTo(Map.of(IoCall.AwaitWithdrawal.CONFIG_KEY, "true")))
+                        Map.of(IoCall.AwaitWithdrawal.CONFIG_KEY, "true"))
                 .withClockStep(master.takeClockStep(id)));
         master.submit(
                 new Command.SubscribePlugin(id, incarnation, factory.describe().framework()));

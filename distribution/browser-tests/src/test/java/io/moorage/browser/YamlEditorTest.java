@@ -269,7 +269,7 @@ class YamlEditorTest extends DetailPageTest {
     /** Returns the definition that the editor sends for validation after the action, without the fields that it adds. */
     private JsonNode dryRun(Runnable action) throws IOException {
         var sent = page.waitForRequest(request -> request.url().contains("dryRun=true"), action);
-        return JSON.readValue(sent.postData(), ObjectNode.class).without(List.of("kind", "sharedFields"));
+        return JSON.readValue(sent.postData(), ObjectNode.class).without("kind");
     }
 
     /** The editor renders only the visible lines, so this copies the text. */

@@ -45,7 +45,6 @@ class DefinitionFieldsTest {
                 .toArray(String[]::new));
         // SharedFields handles the first four before the reader sees them.
         fields.assertUnread(
-                "/sharedFields",
                 "/command",
                 "/image",
                 "/workdir",
@@ -67,7 +66,7 @@ class DefinitionFieldsTest {
 
         fields.assertUnlisted();
         // SharedFields handles the first three before the reader sees it.
-        fields.assertUnread("/sharedFields", "/workdir", "/containers/workdir", "/containers/image/labels");
+        fields.assertUnread("/workdir", "/containers/workdir", "/containers/image/labels");
     }
 
     @Test
@@ -78,7 +77,6 @@ class DefinitionFieldsTest {
         fields.assertUnlisted("/networks");
         // SharedFields handles the first four before the reader sees them.
         fields.assertUnread(
-                "/sharedFields",
                 "/id",
                 "/image",
                 "/workdir",

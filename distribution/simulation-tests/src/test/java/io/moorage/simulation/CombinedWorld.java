@@ -8,11 +8,6 @@ import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.RolePriority;
 import io.moorage.api.Value;
-import io.moorage.api.scheduler.ClusterDefaults;
-import io.moorage.api.scheduler.Scheduler;
-import io.moorage.api.scheduler.SchedulerDescription;
-import io.moorage.api.scheduler.SchedulerFactory;
-import io.moorage.api.scheduler.Start;
 import io.moorage.batch.BatchSchedulerFactory;
 import io.moorage.binpacking.BinPackingAllocator;
 import io.moorage.engine.EngineConfig;
@@ -62,20 +57,6 @@ final class CombinedWorld {
 
     private int machinesSeen;
 
-    private record WithDefaults(SchedulerFactory factory, String release) implements SchedulerFactory {
-        @Override
-        public SchedulerDescription describe() {
-            return factory.describe();
-        }
-
-        @Override
-        public Scheduler create(Start start) {
-            var config = new HashMap<>(start.config());
-            config.putAll(ClusterDefaults.parse(release).orElseThrow().addTo(Map.of()));
-            return factory.create(new Start(start.incarnation(), start.state(), start.now(), start.entropy(), config));
-        }
-    }
-
     CombinedWorld(long seed) {
         var config = EngineConfig.DEFAULT.preemptingAfter(Duration.ofSeconds(15));
         boolean fair = seed % 4 != 0;
@@ -92,9 +73,8 @@ final class CombinedWorld {
         reclaim = world.chance(0.35);
         guaranteed = world.chance(0.3);
         crowded = world.chance(0.35);
-        var release = pick("0.3", "0.4", "0.5");
-        cluster.host(SharedPool.SERVICE, new WithDefaults(new ServiceSchedulerFactory(), release))
-                .host(BatchWatch.BATCH, new WithDefaults(new BatchSchedulerFactory(), release))
+        cluster.host(SharedPool.SERVICE, new ServiceSchedulerFactory())
+                .host(BatchWatch.BATCH, new BatchSchedulerFactory())
                 .host(PoolWorld.POOLS, provider);
         if (world.chance(0.3)) {
             cluster.allocatedBy(new BinPackingAllocator());

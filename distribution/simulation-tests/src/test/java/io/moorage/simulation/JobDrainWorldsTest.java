@@ -3,11 +3,6 @@ package io.moorage.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.DrainConfig;
-import io.moorage.api.scheduler.ClusterDefaults;
-import io.moorage.api.scheduler.Scheduler;
-import io.moorage.api.scheduler.SchedulerDescription;
-import io.moorage.api.scheduler.SchedulerFactory;
-import io.moorage.api.scheduler.Start;
 import io.moorage.batch.BatchSchedulerFactory;
 import io.moorage.cron.CronSchedulerFactory;
 import io.moorage.engine.command.Command;
@@ -26,20 +21,18 @@ class JobDrainWorldsTest {
     @ParameterizedTest
     @CsvSource({
         // kind, defaults, deadline in seconds, event during the drain, seconds until the task has left
-        "batch, 0.5, 600, none, 24",
-        "batch, 0.5, 600, failover, 24",
-        "batch, 0.5, 600, cancel, 6",
-        "batch, 0.5, 10, none, 10",
-        "batch, 0.5, 0, none, 0",
-        "batch, 0.4, 600, none, 0",
-        "cron, 0.5, 600, none, 24",
-        "cron, 0.5, 600, failover, 24",
-        "cron, 0.5, 10, none, 10",
-        "cron, 0.4, 600, none, 0"
+        "batch,  600, none, 24",
+        "batch,  600, failover, 24",
+        "batch,  600, cancel, 6",
+        "batch,  10, none, 10",
+        "batch,  0, none, 0",
+        "cron,  600, none, 24",
+        "cron,  600, failover, 24",
+        "cron,  10, none, 10",
     })
-    void shouldLetAJobUseTheTimeUntilTheDeadline(String kind, String defaults, int deadline, String event, int left) {
+    void shouldLetAJobUseTheTimeUntilTheDeadline(String kind, int deadline, String event, int left) {
         // given
-        start(defaults);
+        start();
         if (kind.equals("batch")) {
             submit("'command':'exit 0 30'");
         } else {
@@ -83,7 +76,7 @@ class JobDrainWorldsTest {
     @Test
     void shouldStopASlotAfterItsCurrentIndex() {
         // given
-        start("0.5");
+        start();
         var slots = new SimSlots(cluster, index -> Duration.ofSeconds(10));
         submit("'command':'x','array':8,'reuse':true,'concurrency':1");
         var agent = busyAgent();
@@ -98,11 +91,10 @@ class JobDrainWorldsTest {
         assertThat(slots.runs.values()).hasSize(8).containsOnly(1);
     }
 
-    private void start(String defaults) {
-        var chosen = ClusterDefaults.parse(defaults).orElseThrow();
+    private void start() {
         cluster = new SimCluster(1, 2)
-                .host(BatchWatch.BATCH, new WithDefaults(new BatchSchedulerFactory(), chosen))
-                .host(CronWatch.CRON, new WithDefaults(new CronSchedulerFactory(), chosen))
+                .host(BatchWatch.BATCH, new BatchSchedulerFactory())
+                .host(CronWatch.CRON, new CronSchedulerFactory())
                 .boot();
         cluster.run(Duration.ofSeconds(3));
     }
@@ -137,18 +129,5 @@ class JobDrainWorldsTest {
                                 new DrainConfig(Optional.empty(), false),
                                 Duration.ofSeconds(deadlineSeconds)),
                         () -> {});
-    }
-
-    private record WithDefaults(SchedulerFactory factory, ClusterDefaults defaults) implements SchedulerFactory {
-        @Override
-        public SchedulerDescription describe() {
-            return factory.describe();
-        }
-
-        @Override
-        public Scheduler create(Start start) {
-            return factory.create(new Start(
-                    start.incarnation(), start.state(), start.now(), start.entropy(), defaults.addTo(start.config())));
-        }
     }
 }

@@ -195,10 +195,7 @@ class ScheduledWorkTest {
         var file = work + ",'schedule':'0 3 * * *'";
         apply(file);
         var shown = cron.get(SCHEDULER + "definition/j");
-        var body = ((ObjectNode) shown.get("definition"))
-                .put("disabled", true)
-                .put("kind", "cron")
-                .put("sharedFields", true);
+        var body = ((ObjectNode) shown.get("definition")).put("disabled", true).put("kind", "cron");
 
         var response = cron.requestExactly(
                 "POST",

@@ -4,13 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.VolumeUse;
 import io.moorage.api.scheduler.Batch;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.Start;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.batch.engine.BatchEngine;
+import io.moorage.batch.engine.EarlierGangs;
 import io.moorage.batch.engine.JobCapacity;
 import io.moorage.batch.engine.JobClaims;
 import io.moorage.batch.engine.StateLoader;
@@ -18,7 +18,6 @@ import io.moorage.batch.http.Api;
 import io.moorage.batch.http.BatchKind;
 import io.moorage.batch.model.StoredDefinition;
 import io.moorage.framework.BundledScheduler;
-import io.moorage.framework.JobDrains;
 import io.moorage.workload.Turn;
 import io.moorage.workload.kind.KindRoutes;
 import io.moorage.workload.kind.ListEntry;
@@ -47,12 +46,11 @@ final class BatchScheduler extends BundledScheduler {
                 StateLoader.load(correctedState(start, StateLoader.TIMES)),
                 framework,
                 HomeRegion.of(start),
-                start.archives(),
-                JobDrains.of(start));
+                start.archives());
         api = new BatchKind(engine, new Api(engine));
         engine.state().use(Packing.of(start));
         engine.state().use(volumeClaims());
-        engine.state().use(ClusterDefaults.of(start));
+        EarlierGangs.migrate(engine.state(), start);
         addParticipant(engine.state()
                 .notifier()
                 .start(start, (turn, id) -> api.listEntry(turn, id).map(ListEntry::placementObservation)));

@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.api.DockerOptions;
 import io.moorage.api.Resources;
 import io.moorage.api.Value;
-import io.moorage.api.scheduler.ClusterDefaults;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What tasks get under the defaults of each release. */
+/** What tasks get by default. */
 class DefaultsTest {
     private final BatchHost host = new BatchHost(1);
 
@@ -27,20 +27,12 @@ class DefaultsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            0.2     | 'gpus':0                       |   |   |
-            0.3     | 'gpus':0                       |   |   |
-            0.3     | 'torchVariables':true          | 2 | 0 |
-            0.3     | 'outputs':['m'],'outputsFrom':0| 2 | 0 |
-            0.3     | 'ports':1                      | 2 | 0 |
-            0.3+0.4 | 'gpus':4                       | 2 | 0 |
-            0.4     | 'gpus':4                       | 2 | 0 |
-            0.5     | 'gpus':1                       | 2 | 0 |
-            0.5     | 'gpus':4                       | 2 |   | 4
-            0.5     | 'gpus':4,'env':{'PET_NPROC_PER_NODE':'1'} | 2 | | 1
-            0.5     | 'gpus':4,'torchVariables':false|   |   |
+             'gpus':1                       | 2 | 0 |
+             'gpus':4                       | 2 |   | 4
+             'gpus':4,'env':{'PET_NPROC_PER_NODE':'1'} | 2 | | 1
+             'gpus':4,'torchVariables':false|   |   |
             """)
-    void shouldSetTheVariablesOfTorch(String defaults, String fields, String size, String localRank, String processes) {
-        use(defaults);
+    void shouldSetTheVariablesOfTorch(String fields, String size, String localRank, String processes) {
         host.submit("{'id':'j','command':'x','array':2,'gang':true,%s}".formatted(fields));
         host.world().restart();
         host.start();
@@ -54,31 +46,15 @@ class DefaultsTest {
         });
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"0.3", "0.3+0.4", "0.4", "0.5"})
-    void shouldKeepTheDefaultsUnderWhichAWorkloadWasCreated(String defaults) {
-        var stored = "{'id':'stored','command':'x','image':'i','reuse':true,'parameters':[]}";
-        var flow = "{'id':'flow','image':'i','steps':[{'name':'a','command':'x'}%s]}";
-        use(defaults);
+    @Test
+    void shouldGiveTasksUnbufferedPythonLargeSharedMemoryAndProcessGroups() {
         host.submit("{'id':'job','command':'x','image':'i','reuse':true}");
-        host.submit(flow.formatted(""));
-        host.request("PUT", "/_stored/stored", stored);
+        host.start();
 
-        use("0.5");
-        host.request("PUT", "/_stored/stored", stored);
-        host.request("POST", "/_stored/stored/runs", "{'id':'run'}");
-        host.request("PUT", "/flow", flow.formatted(",{'name':'b','command':'x'}"));
-        host.submit("{'id':'new','command':'x','image':'i','reuse':true}");
-
-        assertThat(host.start()).containsExactlyInAnyOrder("job", "run", "flow--a", "flow--b", "new");
-        assertThat(host.live()).allSatisfy(task -> {
-            boolean current = defaults.equals("0.5") || task.job().equals("new");
-            assertThat(task.variable("PYTHONUNBUFFERED")).isEqualTo(current ? "1" : null);
-            assertThat(task.info().labels().containsKey(DockerOptions.LARGE_SHM_LABEL))
-                    .isEqualTo(current);
-            assertThat(task.info().command().value().contains("setsid"))
-                    .isEqualTo(current && !task.job().startsWith("flow"));
-        });
+        var task = host.live().getFirst();
+        assertThat(task.variable("PYTHONUNBUFFERED")).isEqualTo("1");
+        assertThat(task.info().labels()).containsKey(DockerOptions.LARGE_SHM_LABEL);
+        assertThat(task.info().command().value()).contains("setsid");
     }
 
     @ParameterizedTest
@@ -88,9 +64,5 @@ class DefaultsTest {
         host.start();
 
         assertThat(host.live().getFirst().variable("PYTHONUNBUFFERED")).isEqualTo("own");
-    }
-
-    private void use(String defaults) {
-        host.world().withDefaults(ClusterDefaults.parse(defaults).orElseThrow());
     }
 }

@@ -20,7 +20,6 @@ import io.moorage.cron.http.BatchChecks;
 import io.moorage.cron.http.CronKind;
 import io.moorage.cron.model.JobName;
 import io.moorage.framework.BundledScheduler;
-import io.moorage.framework.JobDrains;
 import io.moorage.workload.Turn;
 import io.moorage.workload.kind.KindRoutes;
 import io.moorage.workload.kind.ListEntry;
@@ -54,8 +53,7 @@ final class CronScheduler extends BundledScheduler {
                 retryAfter,
                 framework,
                 HomeRegion.of(start),
-                rerunPreempted,
-                JobDrains.of(start));
+                rerunPreempted);
         routes = new Api(engine, start.config());
         api = new CronKind(engine, routes, checks, retryAfter);
         engine.state().use(Packing.of(start));

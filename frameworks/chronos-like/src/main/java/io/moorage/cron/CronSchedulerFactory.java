@@ -4,7 +4,6 @@ import io.moorage.api.Devices;
 import io.moorage.api.FrameworkCapability;
 import io.moorage.api.demand.SharingLabels;
 import io.moorage.api.machine.MachineLabels;
-import io.moorage.api.scheduler.ReleaseDefaults;
 import io.moorage.api.scheduler.Scheduler;
 import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.api.scheduler.SchedulerFactory;
@@ -16,7 +15,6 @@ import io.moorage.cron.http.Api;
 import io.moorage.workload.TurnScheduler;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.pf4j.Extension;
 
@@ -30,12 +28,11 @@ public final class CronSchedulerFactory implements SchedulerFactory, Configurabl
                     "failure_retry", "milliseconds before a failed attempt is retried", 0, Integer.MAX_VALUE)
             .withDefault(String.valueOf(RETRY_MILLIS_DEFAULT));
 
-    private static final Setting<Optional<Boolean>> RERUN_PREEMPTED = Setting.flag(
-                    "rerun_preempted",
-                    "whether a preempted run starts again without using a retry (default: true, unless the cluster has the defaults of 0.2)")
-            .optional();
+    private static final Setting<Boolean> RERUN_PREEMPTED = Setting.flag(
+                    "rerun_preempted", "whether a preempted run starts again without using a retry ")
+            .withDefault("true");
 
-    private Optional<Boolean> rerunPreempted = Optional.empty();
+    private boolean rerunPreempted = true;
     private long retryMillis = RETRY_MILLIS_DEFAULT;
 
     @Override
@@ -64,10 +61,6 @@ public final class CronSchedulerFactory implements SchedulerFactory, Configurabl
 
     @Override
     public Scheduler create(Start start) {
-        return new CronScheduler(
-                start,
-                describe().framework(),
-                Duration.ofMillis(retryMillis),
-                rerunPreempted.orElse(ReleaseDefaults.of(start) != ReleaseDefaults.V0_2));
+        return new CronScheduler(start, describe().framework(), Duration.ofMillis(retryMillis), rerunPreempted);
     }
 }

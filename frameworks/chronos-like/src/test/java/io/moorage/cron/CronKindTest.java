@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.FetchUri;
 import io.moorage.api.Role;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.scheduler.ClusterVolume;
 import io.moorage.testkit.SchedulerHost;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CronKindTest {
@@ -53,29 +51,23 @@ class CronKindTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            0.3     | "'name':'nightly'"                     | false
-            0.3     | "'name':'nightly','sharedFields':true" | true
-            0.3     | "'id':'nightly'"                       | true
-            0.3+0.4 | "'name':'nightly'"                     | true
-            """)
-    void shouldIgnoreTheSharedFieldsAsRelease03Did(String defaults, String name, boolean read) {
-        var host = host(defaults);
-
+    @ValueSource(strings = {"'name':'nightly'", "'name':'nightly','sharedFields':true", "'id':'nightly'"})
+    void shouldReadTheSharedFields(String name) {
+        var host = host();
         var definition = DEFINITION.replace("'name':'nightly'", name + ",'image':'img','env':{'A':'b'}");
+
         assertThat(host.request("POST", KIND, definition).status()).isEqualTo(201);
 
         var job = host.get(ONE).path("definition");
-        assertThat(job.at("/container/image").asText()).isEqualTo(read ? "img" : "");
-        assertThat(job.path("environmentVariables")).hasSize(read ? 1 : 0);
+        assertThat(job.at("/container/image").asText()).isEqualTo("img");
+        assertThat(job.path("environmentVariables")).hasSize(1);
     }
 
     @Test
-    void shouldReportAnInvalidEnvAloneAndOnlyWhereItIsRead() {
+    void shouldReportAnInvalidEnvAlone() {
         var definition = DEFINITION.replace("}", ",'env':'production'}");
 
-        assertThat(host("0.3").request("POST", KIND, definition).status()).isEqualTo(201);
-        assertThat(host("0.5").request("POST", KIND, definition).body().toUtf8())
+        assertThat(host().request("POST", KIND, definition).body().toUtf8())
                 .contains("Must be an object")
                 .doesNotContain("Unknown field");
     }
@@ -83,7 +75,7 @@ class CronKindTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "'type':'MESOS',", "'image':'img',"})
     void shouldRejectAPersistentVolumeButAcceptAHostPath(String type) {
-        var host = host("0.5");
+        var host = host();
         var definition =
                 DEFINITION.replace("}", ",'container':{" + type + "'volumes':[{'containerPath':'/data',%s}]}}");
 
@@ -97,9 +89,8 @@ class CronKindTest {
                 .isEqualTo(201);
     }
 
-    private static SchedulerHost host(String defaults) {
-        return new SchedulerHost(new CronSchedulerFactory(), 1)
-                .withDefaults(ClusterDefaults.parse(defaults).orElseThrow());
+    private static SchedulerHost host() {
+        return new SchedulerHost(new CronSchedulerFactory(), 1);
     }
 
     @Test

@@ -8,9 +8,7 @@ import io.moorage.api.demand.SharingLabels;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.machine.MachineLabels;
 import io.moorage.api.scheduler.ClusterAgent;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.scheduler.Delivery;
-import io.moorage.api.scheduler.ReleaseDefaults;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.RequestId;
 import io.moorage.api.scheduler.Scheduler;
@@ -43,12 +41,11 @@ public final class ServiceSchedulerFactory implements SchedulerFactory, Configur
                     "volume_retention", "how long the persistent volumes of a removed app or pod are kept")
             .withDefault(DetachedVolumes.RETENTION_DEFAULT.toHours() + "h");
 
-    private static final Setting<Optional<Boolean>> DELETE_KEEPS_VOLUMES = Setting.flag(
-                    "delete_keeps_volumes",
-                    "whether a DELETE without 'wipe' keeps persistent volumes (default: true, unless the cluster has the defaults of 0.2)")
-            .optional();
+    private static final Setting<Boolean> DELETE_KEEPS_VOLUMES = Setting.flag(
+                    "delete_keeps_volumes", "whether a DELETE without 'wipe' keeps persistent volumes ")
+            .withDefault("true");
 
-    private Optional<Boolean> deleteKeepsVolumes = Optional.empty();
+    private boolean deleteKeepsVolumes = true;
     private Optional<DefaultNetwork> defaultNetwork = Optional.empty();
     private Duration volumeRetention = DetachedVolumes.RETENTION_DEFAULT;
 
@@ -81,18 +78,7 @@ public final class ServiceSchedulerFactory implements SchedulerFactory, Configur
 
     @Override
     public Scheduler create(Start start) {
-        boolean old = ReleaseDefaults.of(start) == ReleaseDefaults.V0_2;
-        var cluster = ClusterDefaults.of(start);
-        // Releases 0.2 and 0.4 gave a route to the lowest ID, while 0.3 left it with the app that had it.
-        boolean routesQueue = cluster.atLeast(5) || !(old || cluster.hasBehaviorOf04());
-        var defaults = new ServiceDefaults(
-                volumeRetention,
-                !deleteKeepsVolumes.orElse(!old),
-                old,
-                routesQueue,
-                cluster.atLeast(5),
-                cluster.atLeast(5),
-                Packing.of(start));
+        var defaults = new ServiceDefaults(volumeRetention, deleteKeepsVolumes, Packing.of(start));
         return new ServiceScheduler(start, describe().framework(), defaultNetwork, defaults);
     }
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
 import io.moorage.api.Role;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.LaunchRules;
 import io.moorage.api.tenancy.Requester;
@@ -125,22 +124,9 @@ class HostRoutesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "0.5, api, false",
-        "0.5, /, false",
-        "0.4, api, false",
-        "0.4, /, true",
-        "0.3+0.4, /, true",
-        "0.3, api, false",
-        "0.3, /, false",
-        "0.2, api, false",
-        "0.2, /, true"
-    })
-    void shouldLeaveARouteWithTheAppThatServesIt(String defaults, String path, boolean lowestIdWins) {
-        host = new SchedulerHost(
-                new ConfiguredFactory(
-                        ClusterDefaults.parse(defaults).orElseThrow().addTo(Map.of())),
-                1);
+    @ValueSource(strings = {"api", "/"})
+    void shouldLeaveARouteWithTheAppThatServesIt(String path) {
+        host = new SchedulerHost(new ServiceSchedulerFactory(), 1);
         put("site", "blue", "'a':'b'");
         assertThat(put("api", "blue", "'HAPROXY_0_PATH':'%s'".formatted(path))).startsWith("201");
         put("site", "blue", "'a':'changed'");
@@ -148,12 +134,10 @@ class HostRoutesTest {
         host.restart();
 
         assertThat(port("site").path("hosts")).hasSize(1);
-        assertThat(port("api").path("hosts")).hasSize(lowestIdWins ? 1 : 0);
-        assertThat(host.get("/v2/discovery?view=ingress").findValues("host")).hasSize(lowestIdWins ? 2 : 1);
-        assertThat(host.get("/v2/discovery/apps/" + (lowestIdWins ? "site" : "api"))
-                        .path("routeConflicts")
-                        .toString())
-                .contains(lowestIdWins ? "of '/api'" : "of '/site'");
+        assertThat(port("api").path("hosts")).isEmpty();
+        assertThat(host.get("/v2/discovery?view=ingress").findValues("host")).hasSize(1);
+        assertThat(host.get("/v2/discovery/apps/api").path("routeConflicts").toString())
+                .contains("of '/site'");
     }
 
     @Test

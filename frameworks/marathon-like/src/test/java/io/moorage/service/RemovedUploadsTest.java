@@ -2,7 +2,6 @@ package io.moorage.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.api.scheduler.ClusterDefaults;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -50,21 +49,6 @@ final class RemovedUploadsTest extends FormatScenario {
         host.advance(Duration.ofHours(25));
 
         assertThat(isKept(FIRST) || isKept(SECOND)).isFalse();
-    }
-
-    @Test
-    void shouldKeepEveryVersionInAnUpgradedCluster() {
-        host.withDefaults(new ClusterDefaults(4, true));
-        host.restart();
-        deploy("shop/db", SECOND);
-        deploy("shop/web", FIRST);
-        remove("shop/web");
-        var before = versions("shop");
-
-        host.advance(Duration.ofDays(8));
-
-        assertThat(isKept(FIRST)).isTrue();
-        assertThat(versions("shop")).isEqualTo(before);
     }
 
     @Test

@@ -3,7 +3,6 @@ package io.moorage.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.scheduler.AgentFate;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.testkit.SchedulerHost;
 import java.time.Duration;
 import java.util.Map;
@@ -102,27 +101,22 @@ class ResidentAppsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            0.2 | /v2/apps/shop/db           | application/json, */*;q=0.5 | true
-            0.2 | /v2/groups/shop?force=true | application/json, */*;q=0.5 | true
-            0.2 | /v2/apps/shop/db?wipe=true | application/json, */*;q=0.5 | false
-            0.2 | /v2/apps/shop/db           | application/json            | false
-            0.3 | /v2/apps/shop/db           | application/json            | true
+            false | /v2/apps/shop/db?wipe=false | true
+            false | /v2/apps/shop/db            | false
+            true  | /v2/apps/shop/db            | true
+            true  | /v2/groups/shop?force=true  | true
+            true  | /v2/apps/shop/db?wipe=true  | false
             """)
-    void shouldKeepVolumesUnlessTheClientExpectsTheirDeletion(
-            String defaults, String path, String accept, boolean kept) {
+    void shouldKeepVolumesUnlessTheClientExpectsTheirDeletion(String keeps, String path, boolean kept) {
         var old = new SchedulerHost(
-                new ConfiguredFactory(
-                        ClusterDefaults.parse(defaults).orElseThrow().addTo(Map.of())),
-                1);
+                new ConfiguredFactory(Map.of("delete_keeps_volumes", keeps, "cluster_defaults", "0.2")), 1);
         var agent = old.addAgent("a", 4);
         var none = old.reserved(agent);
         old.request("PUT", "/v2/apps/shop/db", VALID);
         old.settle(3);
         assertThat(old.reserved(agent)).isNotEqualTo(none);
 
-        assertThat(old.requestExactly("DELETE", path, Map.of("accept", accept), "")
-                        .status())
-                .isEqualTo(200);
+        assertThat(old.request("DELETE", path, "").status()).isEqualTo(200);
         old.settle(10);
 
         assertThat(old.reserved(agent).equals(none)).isEqualTo(!kept);

@@ -3,7 +3,6 @@ package io.moorage.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.testkit.SchedulerHost;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -32,24 +31,13 @@ class SharedFieldsTest {
     }
 
     @Test
-    void shouldIgnoreThemAsRelease03DidUnlessTheDefinitionOptsIn() {
-        host.withDefaults(new ClusterDefaults(3, false));
-
-        assertThat(run("'cmd':'old','image':'img','workdir':'/srv/app'").toString())
-                .doesNotContain("img", "bundle");
-        assertThat(run("'cmd':'old','image':'a','sharedFields':true")
-                        .at("/container/docker/image")
-                        .asText())
+    void shouldReadThemBesideMarathonsFields() {
+        assertThat(run("'cmd':'old','image':'a'").at("/container/docker/image").asText())
                 .isEqualTo("a");
-        assertThat(run("'command':'new','image':'b'")
+        assertThat(run("'cmd':'old','image':'b','sharedFields':true")
                         .at("/container/docker/image")
                         .asText())
                 .isEqualTo("b");
-        assertThat(uris(run("'cmd':'old','workdir':'%s'".formatted(NEW)))).containsExactly("bundle:" + NEW);
-
-        host.withDefaults(new ClusterDefaults(3, true));
-        assertThat(run("'cmd':'old','image':'c'").at("/container/docker/image").asText())
-                .isEqualTo("c");
     }
 
     @Test

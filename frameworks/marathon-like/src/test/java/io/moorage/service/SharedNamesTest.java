@@ -3,7 +3,6 @@ package io.moorage.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Role;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.tenancy.IdPrefix;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.Requester;
@@ -18,13 +17,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SharedNamesTest {
     private static final Role BLUE = new Role("blue");
 
-    private SchedulerHost host = host("0.5");
+    private final SchedulerHost host = host();
 
-    private static SchedulerHost host(String defaults) {
-        var host = new SchedulerHost(
-                new ConfiguredFactory(
-                        ClusterDefaults.parse(defaults).orElseThrow().addTo(Map.of())),
-                1);
+    private static SchedulerHost host() {
+        var host = new SchedulerHost(new ServiceSchedulerFactory(), 1);
         host.actAs(blue(new IdPrefix("/billing", BLUE)));
         return host;
     }
@@ -88,12 +84,5 @@ class SharedNamesTest {
         host.actAs(blue(new IdPrefix("/blue/db", new Role("red"))));
 
         assertThat(put("blue/db", "'visibleTo':['red']")).isEqualTo(403);
-    }
-
-    @Test
-    void shouldShareAnyIdWithEarlierDefaults() {
-        host = host("0.4");
-
-        assertThat(put("db", "'cmd':'run','visibleTo':'*'")).isEqualTo(201);
     }
 }

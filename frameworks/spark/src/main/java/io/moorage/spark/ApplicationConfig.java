@@ -101,9 +101,6 @@ final class ApplicationConfig {
         get(DRIVER_ATTEMPT).ifPresent(attempt -> label(framework, DriverAttempt.LABEL, attempt));
         if (elastic()) {
             label(framework, ELASTIC_LABEL, "true");
-            if (get(PREFIX + "elastic").isEmpty()) {
-                label(framework, ELASTIC_LABEL + "ByDefault", "true");
-            }
         }
         if (webUi.isDefined()) {
             framework.setWebuiUrl(webUi.get());

@@ -33,7 +33,6 @@ import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.discovery.ServiceConnections;
 import io.moorage.api.scheduler.AgentFate;
 import io.moorage.api.scheduler.Batch;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.scheduler.Delivery;
 import io.moorage.api.scheduler.Incarnation;
 import io.moorage.api.scheduler.IoCall;
@@ -129,8 +128,7 @@ public final class SchedulerHost {
     private long number;
     private boolean applying;
     private Filters lastFilters = Filters.NONE;
-    private final Map<String, String> config =
-            new TreeMap<>(ClusterDefaults.LATEST.addTo(Map.of("hostname", "localhost")));
+    private final Map<String, String> config = new TreeMap<>(Map.of("hostname", "localhost"));
 
     public SchedulerHost(SchedulerFactory factory, long seed) {
         this.factory = factory;
@@ -182,13 +180,6 @@ public final class SchedulerHost {
     /** Gives the masters an archive, and restarts the scheduler. */
     public SchedulerHost withArchive() {
         config.put("master_archives", "true");
-        restart();
-        return this;
-    }
-
-    /** Gives the cluster other defaults than those of a new one, and restarts the scheduler. */
-    public SchedulerHost withDefaults(ClusterDefaults defaults) {
-        config.putAll(defaults.addTo(Map.of()));
         restart();
         return this;
     }

@@ -45,7 +45,6 @@ import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.Containerizer;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.discovery.ServiceConnections;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.codec.RecordCodec;
 import io.moorage.endpoints.SteadyClock;
 import io.moorage.link.AddressReceiver;
@@ -127,7 +126,6 @@ public final class Agent implements AutoCloseable {
     private Optional<ToAgent.Protection> protection = Optional.empty();
     private Consumer<ToAgent.Protection> onProtection = first -> {};
     private volatile Supplier<Predicate<Withdrawal>> addressUse = () -> withdrawal -> false;
-    private final KnownDefaults defaults;
     private volatile Consumer<ToAgent.MeshPeers> onMeshPeers = unasked -> {};
     private volatile Runnable onRegistered = () -> {};
 
@@ -171,8 +169,6 @@ public final class Agent implements AutoCloseable {
             throws IOException, InterruptedException {
         this.settings = settings;
         this.health = health;
-        defaults = new KnownDefaults(settings.dataDirectory());
-        closers.push(defaults::flush);
         NativeCrypto.useSpareDirectory(settings.dataDirectory());
         rotation = new LogRotation(requests, settings.dataDirectory());
         var random = new SecureRandom();
@@ -418,11 +414,6 @@ public final class Agent implements AutoCloseable {
         link.sendIfConnected(new ToMaster.ConnectionReport(services));
     }
 
-    /** Returns the defaults that the last leader has announced. */
-    public ClusterDefaults defaults() {
-        return defaults.get();
-    }
-
     /** Returns the values of a container's secrets, or throws with the reason to wait. Blocks. */
     public List<Blob> resolveSecrets(ContainerConfig container, List<SecretReference> references)
             throws IOException, InterruptedException {
@@ -664,7 +655,6 @@ public final class Agent implements AutoCloseable {
             }
             if (message instanceof ToAgent.Leading leading) {
                 rotation.leading(leading.archives());
-                defaults.update(ClusterDefaults.of(leading.clusterDefaults(), leading.defaults()));
             }
             if (message instanceof ToAgent.DeleteVolumeCopy order) {
                 namedVolumes.delete(order);

@@ -3,13 +3,11 @@ package io.moorage.agent.runtime;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.Containerizer;
-import io.moorage.api.scheduler.ClusterDefaults;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,21 +20,17 @@ public final class GangContainerizer extends ForwardingContainerizer {
     private static final String INTERFACE = "GLOO_SOCKET_IFNAME";
 
     private final String ip;
-    private final Supplier<ClusterDefaults> defaults;
 
     /** Takes the address under which other hosts reach the agent. */
-    public GangContainerizer(Containerizer runtime, String ip, Supplier<ClusterDefaults> defaults) {
+    public GangContainerizer(Containerizer runtime, String ip) {
         super(runtime);
         this.ip = ip;
-        this.defaults = defaults;
     }
 
     @Override
     public void launch(ContainerConfig config) {
         var environment = new TreeMap<>(config.environment());
-        // With the behavior of 0.3, only a gang that has asked for PyTorch's variables gets this one.
-        boolean wanted = defaults.get().hasBehaviorOf04() || environment.containsKey("PET_NNODES");
-        if (wanted && environment.containsKey("GANG_PEERS") && isOnHostNetwork(config)) {
+        if (environment.containsKey("GANG_PEERS") && isOnHostNetwork(config)) {
             interfaceName().ifPresent(name -> environment.putIfAbsent(INTERFACE, name));
             runtime.launch(config.withEnvironment(environment));
         } else {

@@ -27,12 +27,6 @@ public final class SharingLabels {
     public static final String ELASTIC = "moorage.tasks.elastic";
 
     /**
-     * Marks {@link #ELASTIC} as a client's default and not its user's choice. A cluster with the defaults of release 0.2 then
-     * ignores that label.
-     */
-    public static final String ELASTIC_BY_DEFAULT = "moorage.tasks.elasticByDefault";
-
-    /**
      * A task label. Tasks of one framework and role with the same value are lost together, so the master preempts one of them only
      * if nothing cheaper makes room.
      */

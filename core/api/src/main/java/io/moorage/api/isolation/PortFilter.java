@@ -47,12 +47,9 @@ public interface PortFilter extends Isolator {
         /** Returns whether the agent knows that services are protected. */
         boolean enabled();
 
-        /**
-         * Returns whether every protected task must be killed if its rules are lost and cannot be restored. A container
-         * with {@link ContainerConfig#hasImageUser} is never left open, whatever this returns.
-         */
+        /** Returns true. The firewall plugin of 0.5 calls this, and stays on an upgraded agent until it is installed again. */
         default boolean failsClosed() {
-            return false;
+            return true;
         }
 
         /** Returns who may connect to a container, or empty if everyone may. May block to look up a user. */

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.MasterDefaults;
 import io.moorage.cli.client.Outage;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
@@ -158,12 +157,11 @@ public final class DrainVerb extends AskingVerb implements LossConfirmation.Flag
                         "moor drain AGENT %s 5m".formatted(option)));
     }
 
-    /** Where jobs may use the time until the deadline, the wait must outlast it. */
-    private Duration defaultTimeout(AgentApi.DrainRequest request) {
+    /** Jobs may use the time until the deadline, so the wait must outlast it. */
+    private static Duration defaultTimeout(AgentApi.DrainRequest request) {
         return request.deadlineSeconds()
                 .map(TIME_FOR_KILLS::plus)
-                .filter(wait -> wait.compareTo(TIMEOUT) > 0
-                        && MasterDefaults.read(master()).atLeast(5))
+                .filter(wait -> wait.compareTo(TIMEOUT) > 0)
                 .orElse(TIMEOUT);
     }
 

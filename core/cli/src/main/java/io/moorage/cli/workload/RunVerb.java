@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.MasterDefaults;
 import io.moorage.cli.client.Outage;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.client.UserFile;
@@ -20,7 +19,6 @@ import io.moorage.cli.workload.definition.VariableOptions;
 import io.moorage.cli.workload.kind.ChangeOptions;
 import io.moorage.cli.workload.kind.Submission;
 import io.moorage.cli.workload.prepare.Preparations;
-import io.moorage.workload.spec.SharedFieldsOptIn;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -123,7 +121,6 @@ public final class RunVerb extends AskingVerb {
                     "The file defines a batch job, and batch jobs have no deployments.",
                     "Retry without --force.");
         }
-        definitions.forEach(this::removeIgnoredFields);
         var sequence = sequence(definitions);
         var results = dryRun
                 ? sequence.submissions().stream().map(Submission::preview).toList()
@@ -188,37 +185,6 @@ public final class RunVerb extends AskingVerb {
                 : ExitCode.OK;
     }
 
-    /** The master would ignore these fields too, but a {@code workdir} must not be uploaded first. */
-    private void removeIgnoredFields(Definition definition) {
-        var keys = SharedFieldsOptIn.keysWithoutOptIn(definition.kindName(), definition.json());
-        if (!definition.namesKind()
-                || definition.isNative()
-                || keys.isEmpty()
-                || MasterDefaults.read(master()).hasBehaviorOf04()) {
-            return;
-        }
-        for (var key : keys) {
-            warn(
-                    "%s, line %d: '%s' is ignored, because this cluster keeps the behavior of release 0.3. To use it, add '%s: true'."
-                            .formatted(
-                                    file,
-                                    definition.source().line(key.parent(), key.name()),
-                                    key.name(),
-                                    SharedFieldsOptIn.FIELD));
-            key.remove();
-        }
-    }
-
-    private void warnOfIgnoredHold(Definition definition) {
-        if (!definition.isNative()
-                && definition.json().path("onVolumeLoss").asText().equalsIgnoreCase("hold")
-                && !MasterDefaults.hasRelease05(master())) {
-            warn(
-                    "'onVolumeLoss' is ignored by masters before release 0.5, so '%s' starts empty if its volume is lost. Upgrade the masters and run the file again."
-                            .formatted(definition.id()));
-        }
-    }
-
     private Outage outage() {
         return new Outage(master(), Outage.SUBMIT_MAX, line -> warn(line.strip()));
     }
@@ -236,7 +202,6 @@ public final class RunVerb extends AskingVerb {
         var watchTime = watchTime();
         master().get("/health"); // Without any master, the command fails at once.
         outage().bridge(() -> {
-            definitions.forEach(this::warnOfIgnoredHold);
             definitions.forEach(definition -> new HostWarnings(master())
                     .of(definition.kindName(), definition.json())
                     .forEach(this::warn));

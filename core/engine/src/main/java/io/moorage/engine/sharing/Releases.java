@@ -204,31 +204,26 @@ final class Releases {
 
     boolean anyElastic(View view) {
         return reported.values().stream().anyMatch(own -> !own.isEmpty())
-                || view.live().frameworks().values().stream().anyMatch(framework -> labelled(view, framework));
+                || view.live().frameworks().values().stream().anyMatch(Releases::labelled);
     }
 
-    private static boolean labelled(View view, LiveFramework framework) {
-        var labels = framework.info().profile().labels();
+    private static boolean labelled(LiveFramework framework) {
         return framework.connected()
                 && !framework.tasks().isEmpty()
-                && labels.containsKey(SharingLabels.ELASTIC)
-                && !(labels.containsKey(SharingLabels.ELASTIC_BY_DEFAULT)
-                        && !view.config().defaults().atLeast(3));
+                && framework.info().profile().labels().containsKey(SharingLabels.ELASTIC);
     }
 
     /** Returns the tasks that their frameworks would stop. Those that are already leaving use up their workload's spare count. */
     Map<TaskKey, Elastic> elastic(View view, Predicate<LiveTask> leaving) {
         var found = new HashMap<TaskKey, Elastic>();
-        view.live().frameworks().values().stream()
-                .filter(framework -> labelled(view, framework))
-                .forEach(framework -> {
-                    var all = new Elastic(new Group(Integer.MAX_VALUE), 0);
-                    for (var id : framework.tasks().keySet()) {
-                        view.task(new TaskKey(framework.id(), id))
-                                .filter(task -> SharingLabels.elastic(framework.info(), task.info()))
-                                .ifPresent(task -> found.put(task.key(), all));
-                    }
-                });
+        view.live().frameworks().values().stream().filter(Releases::labelled).forEach(framework -> {
+            var all = new Elastic(new Group(Integer.MAX_VALUE), 0);
+            for (var id : framework.tasks().keySet()) {
+                view.task(new TaskKey(framework.id(), id))
+                        .filter(task -> SharingLabels.elastic(framework.info(), task.info()))
+                        .ifPresent(task -> found.put(task.key(), all));
+            }
+        });
         reported.forEach((frameworkId, own) -> own.values().forEach(workload -> {
             var group = new Group(workload.spare());
             for (int rank = 0; rank < workload.tasks().size(); rank++) {

@@ -207,8 +207,7 @@ final class RevocablePlanner {
     private boolean mayHoldFor(Claimant claimant, List<Waiting> line) {
         return line.stream().anyMatch(waiting -> RevocableHolds.isOverdue(waiting, now))
                 && takesIdle(claimant)
-                && !plan.getsNoOrdinaryOffers(claimant.role())
-                && view.config().defaults().atLeast(5);
+                && !plan.getsNoOrdinaryOffers(claimant.role());
     }
 
     private void offer(Hold hold) {

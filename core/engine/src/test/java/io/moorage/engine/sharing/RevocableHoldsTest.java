@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.api.AgentId;
 import io.moorage.api.OfferTerms;
 import io.moorage.api.Resources;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.engine.EngineConfig;
 import io.moorage.engine.explain.Question;
 import io.moorage.engine.scene.FakeAgent;
@@ -63,16 +62,6 @@ class RevocableHoldsTest {
         pool.run(85);
 
         assertThat(gang.starts()).hasSize(3);
-    }
-
-    @Test
-    void shouldHoldNothingWithEarlierDefaults() {
-        pool = new Pool(0, EngineConfig.DEFAULT.withDefaults(new ClusterDefaults(4, false)));
-        pool.addLending(AGENT);
-        busy = pool.revocableTeam("a");
-        stream(20);
-
-        assertNeverHeld(large(pool.revocableTeam("b")));
     }
 
     @Test

@@ -11,8 +11,6 @@ public final class PreviousRelease {
     /** The oldest release that works beside this version. */
     public static final String VERSION = "0.5";
 
-    /** The cluster's defaults, as 0.5 reads them. Without this value it assumes older ones, which do not separate teams. */
-    public static final String DEFAULTS = "0.5";
 
     /** The SPI version that a plugin host requires of its master. */
     public static final String SPI_VERSION = VERSION + ".0";

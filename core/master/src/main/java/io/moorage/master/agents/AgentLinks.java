@@ -2,10 +2,10 @@ package io.moorage.master.agents;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.Epoch;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.engine.command.Command;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
+import io.moorage.link.previous.PreviousDefaults;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.secrets.SecretResolver;
 import io.moorage.master.usage.UsageTable;
@@ -42,7 +42,7 @@ public final class AgentLinks {
     private final SharedEncoding shared = new SharedEncoding();
     private final AtomicLong numbers = new AtomicLong();
     private volatile List<String> masters = List.of();
-    private volatile ClusterDefaults defaults = new ClusterDefaults(3, false);
+    private volatile String previousDefaults = PreviousDefaults.CURRENT;
     private volatile Optional<Epoch> epoch = Optional.empty();
 
     private volatile Optional<LogArchive> archive = Optional.empty();
@@ -182,8 +182,8 @@ public final class AgentLinks {
     }
 
     /** On the loop. */
-    public void began(Epoch begun, ClusterDefaults chosen) {
-        defaults = chosen;
+    public void began(Epoch begun, String recordedDefaults) {
+        previousDefaults = recordedDefaults;
         epoch = Optional.of(begun);
     }
 
@@ -274,8 +274,8 @@ public final class AgentLinks {
         return config;
     }
 
-    ClusterDefaults defaults() {
-        return defaults;
+    String previousDefaults() {
+        return previousDefaults;
     }
 
     String masterVersion() {

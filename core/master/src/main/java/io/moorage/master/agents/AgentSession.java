@@ -448,9 +448,8 @@ final class AgentSession implements FrameSender.Port<ToAgent> {
                 links.masterVersion(),
                 PreviousRelease.advertisedByMaster(),
                 Optional.of(links.loop().startPosition()),
-                links.defaults().releaseDefaults().release(),
                 links.archive().isPresent(),
-                links.defaults().text()));
+                links.previousDefaults()));
     }
 
     private void register(ToMaster.Register register) {

@@ -45,7 +45,7 @@ public record BackupSources(
         if (clusterSecret.isPresent()) {
             writer.add(BackupIndex.CLUSTER_SECRET, clusterSecret.get().encoded().getBytes(StandardCharsets.US_ASCII));
         }
-        addFiles(writer, "", "{secret,first-release}");
+        addFiles(writer, "", "secret");
         addFiles(writer, "secret-keys", "*.key");
         for (var directory : ZIP_DIRECTORIES) {
             addFiles(writer, directory, "*.zip");

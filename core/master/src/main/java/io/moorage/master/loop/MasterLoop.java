@@ -1,7 +1,6 @@
 package io.moorage.master.loop;
 
 import io.moorage.api.Epoch;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.endpoints.SteadyClock;
 import io.moorage.engine.EngineConfig;
 import io.moorage.engine.change.DurableChange;
@@ -25,7 +24,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,7 +54,6 @@ public final class MasterLoop implements AutoCloseable {
     private final DecidedImage image;
     private final ChangeCodec codec;
     private final EngineConfig config;
-    private final Supplier<ClusterDefaults> defaults;
     private final CapabilityGate capabilities;
     private final Function<Epoch, Allocators> allocators;
     private final SteadyClock clock;
@@ -89,7 +86,6 @@ public final class MasterLoop implements AutoCloseable {
             DecidedImage image,
             ChangeCodec codec,
             EngineConfig config,
-            Supplier<ClusterDefaults> defaults,
             CapabilityGate capabilities,
             Function<Epoch, Allocators> allocators,
             SteadyClock clock,
@@ -98,7 +94,6 @@ public final class MasterLoop implements AutoCloseable {
         this.image = image;
         this.codec = codec;
         this.config = config;
-        this.defaults = defaults;
         this.capabilities = capabilities;
         this.allocators = allocators;
         this.clock = clock;
@@ -345,11 +340,10 @@ public final class MasterLoop implements AutoCloseable {
         position = LeaderPosition.start(epoch.term());
         start = new RegistryPosition(now, registry.status().appliedIndex());
         committed = start;
-        var chosen = defaults.get();
         var beginning = new Leadership(
                 epoch,
                 image.decided(),
-                config.withDefaults(chosen),
+                config,
                 allocators.apply(epoch),
                 codec,
                 command -> append(number, epoch, command),
@@ -357,7 +351,7 @@ public final class MasterLoop implements AutoCloseable {
                 released -> released(epoch, inherited.addTo(released)),
                 capabilities);
         leadership = beginning;
-        outlet.began(epoch, chosen);
+        outlet.began(epoch);
         beginning.begin(now);
     }
 

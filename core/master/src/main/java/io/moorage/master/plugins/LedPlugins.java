@@ -66,6 +66,7 @@ public final class LedPlugins {
         return decided().plugin(id).entries();
     }
 
+
     long stateBytes() {
         long bytes = 0;
         for (var plugin : decided().plugins().values()) {

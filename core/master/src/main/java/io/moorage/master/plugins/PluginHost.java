@@ -5,7 +5,6 @@ import io.moorage.api.FaultDomain;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.PluginId;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.scheduler.Incarnation;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoEvent;
@@ -18,9 +17,9 @@ import io.moorage.endpoints.SteadyClock;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.UnrenderedOffers;
 import io.moorage.engine.state.Decided;
-import io.moorage.engine.state.LastRelease;
 import io.moorage.hosting.ExtensionZips;
 import io.moorage.hosting.SettingChanges;
+import io.moorage.link.previous.PreviousDefaults;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.loop.Published;
 import io.moorage.master.outbound.OutboundHttp;
@@ -81,7 +80,8 @@ public final class PluginHost implements AutoCloseable {
     private final Map<String, HostedPlugin> byId = new ConcurrentSkipListMap<>();
     private final WantedPlugins wanted;
     private final PluginActions actions;
-    private volatile Optional<PluginReplication> replication = Optional.empty();
+    private volatile String previousDefaults = PreviousDefaults.CURRENT;
+    private volatile  Optional<PluginReplication> replication = Optional.empty();
     private final PluginPaths paths = new PluginPaths();
     private final LedPlugins led;
     private final OutboundHttp outbound;
@@ -94,7 +94,6 @@ public final class PluginHost implements AutoCloseable {
     private volatile Optional<BiConsumer<IoCall.AwaitWithdrawal, Consumer<IoEvent>>> withdrawals = Optional.empty();
     private volatile Function<Request, CompletableFuture<Response>> kinds =
             request -> CompletableFuture.failedFuture(new IllegalStateException("No kinds are served."));
-    private volatile ClusterDefaults defaults = new ClusterDefaults(3, false);
     private volatile @Nullable HostLinks hosts;
     private volatile @Nullable NodeProviders providers;
     private volatile Supplier<List<ExtensionZips.Loaded>> loadedProviders = List::of;
@@ -210,20 +209,12 @@ public final class PluginHost implements AutoCloseable {
         return led.leads() && loop.offer(led.epoch(), command);
     }
 
-    public ClusterDefaults defaults() {
-        return defaults;
-    }
-
     // ---- from the loop
 
-    /** Sets the defaults of the leadership that is about to begin. */
-    public void useDefaults(ClusterDefaults chosen) {
-        defaults = chosen;
-    }
-
     /** A leadership began, with this decided. */
-    public void began(Epoch begun, Decided decided) {
-        electedAt = clock.instant();
+    public void began(Epoch begun, Decided decided, String recordedDefaults) {
+ previousDefaults = recordedDefaults;
+ electedAt = clock.instant();
         led.began(begun, decided);
         expected.clear();
         expected.addAll(led.subscribedWithoutZip());
@@ -530,10 +521,10 @@ public final class PluginHost implements AutoCloseable {
         };
     }
 
-    /** Gives a plugin's framework this master's address, from which Mesos-DNS derives its record, and the cluster's defaults. */
+    /** Gives a plugin's framework this master's address, from which Mesos-DNS derives its record. */
     FrameworkInfo subscription(PluginId id, FrameworkInfo framework) {
         var own = address.get();
-        return LastRelease.recorded(id, framework, defaults)
+        return PreviousDefaults.label(id, framework, previousDefaults)
                 .withDefaultAddress(own.getOrDefault("hostname", ""), own.getOrDefault("leader_url", ""));
     }
 
@@ -542,7 +533,8 @@ public final class PluginHost implements AutoCloseable {
         var own = new HashMap<>(address.get());
         withdrawals.ifPresent(any -> own.put(IoCall.AwaitWithdrawal.CONFIG_KEY, "true"));
         own.put(IoCall.SendHttp.ALLOWED_CONFIG_KEY, outbound.allowedFor(source.id()));
-        return SettingChanges.overlay(defaults.addTo(own), source.settings());
+        own.putAll(PreviousDefaults.pluginSettings(previousDefaults));
+        return SettingChanges.overlay(own, source.settings());
     }
 
     Duration callbackTimeout() {

@@ -2,7 +2,6 @@ package io.moorage.master.zookeeper;
 
 import io.moorage.api.Epoch;
 import io.moorage.api.FaultDomain;
-import io.moorage.api.scheduler.ReleaseDefaults;
 import io.moorage.master.server.HttpConfig;
 import io.moorage.wire.Encoding;
 import io.moorage.wire.WireCodec;
@@ -24,7 +23,6 @@ public final class LeaderPublication implements AutoCloseable {
     private final boolean tls;
     private final Optional<FaultDomain> domain;
     private volatile int port;
-    private volatile boolean ignored;
 
     public LeaderPublication(ZooKeeperConfig config, HttpConfig http, boolean tls, Optional<FaultDomain> domain) {
         publisher = new LeaderPublisher(config.address(), config.sessionTimeout());
@@ -39,11 +37,8 @@ public final class LeaderPublication implements AutoCloseable {
         publisher.start();
     }
 
-    public void began(Epoch epoch, ReleaseDefaults defaults) {
-        ignored = defaults == ReleaseDefaults.V0_2;
-        if (!ignored) {
-            publisher.publish(() -> masterInfo(epoch));
-        }
+    public void began(Epoch epoch) {
+        publisher.publish(() -> masterInfo(epoch));
     }
 
     public void ended() {
@@ -51,10 +46,7 @@ public final class LeaderPublication implements AutoCloseable {
     }
 
     public Optional<String> problem() {
-        return ignored
-                ? Optional.of(
-                        "The masters ignore --zk, as release 0.2 did. Start them with --defaults 0.3, or without --zk.")
-                : publisher.problem();
+        return publisher.problem();
     }
 
     private String masterInfo(Epoch epoch) throws IOException {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.api.ClusterId;
 import io.moorage.api.Epoch;
 import io.moorage.api.Role;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.endpoints.SteadyClock;
 import io.moorage.engine.EngineConfig;
 import io.moorage.engine.allocation.DrfAllocator;
@@ -62,7 +61,6 @@ class LostAppendTest {
                 new DecidedImage(codec),
                 codec,
                 EngineConfig.DEFAULT,
-                () -> ClusterDefaults.LATEST,
                 CapabilityGate.among(Set::of),
                 epoch -> new Allocators(new DrfAllocator(), Optional.empty()),
                 new SteadyClock(time, () -> time.millis() * 1_000_000, () -> 0),
@@ -99,7 +97,7 @@ class LostAppendTest {
 
     private final class Outlet implements LoopOutlet {
         @Override
-        public void began(Epoch epoch, ClusterDefaults defaults) {}
+        public void began(Epoch epoch) {}
 
         @Override
         public void perform(Effect effect) {}

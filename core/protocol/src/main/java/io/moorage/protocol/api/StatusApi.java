@@ -65,11 +65,10 @@ public final class StatusApi {
             String name,
             String state,
 
-            @Field("The release whose defaults the cluster has, but at most 0.4.")
+            @Field("A constant for the previous release's CLI.")
             String defaults,
 
-            @Field(
-                    "The release whose defaults the cluster has, such as 0.5. 0.3+0.4 is a cluster with those of 0.3 that has run 0.4.")
+            @Field("A constant for the previous release's CLI.")
             String clusterDefaults,
 
             @Field(inline = true) Optional<AllocatorPlugin> plugin) {}

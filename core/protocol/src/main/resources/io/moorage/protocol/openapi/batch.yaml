@@ -390,7 +390,7 @@ components:
         tasks: {type: array, items: {type: string}}
         matrix: {type: object, additionalProperties: {type: array, items: {type: [string, number]}}}
         gang: {type: boolean}
-        torchVariables: {type: boolean, description: A gang gets the variables of PyTorch. By default the cluster's defaults decide.}
+        torchVariables: {type: boolean, description: A gang gets the variables of PyTorch.  The default is true.}
         revocable: {type: boolean}
         priority: {type: integer}
         concurrency: {type: integer}

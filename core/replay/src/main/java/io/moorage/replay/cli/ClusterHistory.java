@@ -1,6 +1,5 @@
 package io.moorage.replay.cli;
 
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
@@ -64,9 +63,7 @@ record ClusterHistory(MasterClient master) {
         notes.addAll(recording.gaps());
         var allocator = get(ApiRequest.of(StatusApi.GET_ALLOCATOR));
         var header = header(from, now, allocator, notes);
-        var traits = new Traits(
-                ClusterDefaults.of(allocator.clusterDefaults(), allocator.defaults()),
-                header.pools().isEmpty() ? Map.of() : bootTimes());
+        var traits = new Traits(header.pools().isEmpty() ? Map.of() : bootTimes());
         return new History(header, recording.changes(), recording.tasks(), traits);
     }
 
@@ -110,7 +107,6 @@ record ClusterHistory(MasterClient master) {
                 from,
                 Math.max(0, Duration.between(from, to).toMillis()) / 1000.0,
                 allocator.name(),
-                allocator.defaults(),
                 shares.preemption().flatMap(SharingApi.PreemptionFlags::preemptAfterSeconds),
                 shares.preemption().flatMap(SharingApi.PreemptionFlags::fairShareAfterSeconds),
                 get(ApiRequest.of(RoleApi.LIST_PRIORITIES)).priorities(),

@@ -5,7 +5,6 @@ import io.moorage.api.Epoch;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.allocation.SnapshotAllocator;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.scheduler.Incarnation;
 import io.moorage.api.scheduler.RequestId;
 import io.moorage.api.scheduler.Response;
@@ -40,7 +39,6 @@ public final class ReplayCluster {
     private final Leadership leadership;
     private final SpareAgents spare;
     private final Duration sampleInterval;
-    private final ClusterDefaults defaults;
     private final Map<Incarnation, ReplayScheduler> schedulers = new HashMap<>();
     private final Map<RequestId, Consumer<Response>> requests = new HashMap<>();
     private final List<ReplayAgent> agents = new ArrayList<>();
@@ -57,17 +55,12 @@ public final class ReplayCluster {
 
     /** @param sampleInterval how often agents read the CPU use of their tasks */
     public ReplayCluster(Optional<SnapshotAllocator> allocator, Duration sampleInterval) {
-        this(allocator, sampleInterval, EngineConfig.DEFAULT, ClusterDefaults.LATEST);
+        this(allocator, sampleInterval, EngineConfig.DEFAULT);
     }
 
-    public ReplayCluster(
-            Optional<SnapshotAllocator> allocator,
-            Duration sampleInterval,
-            EngineConfig config,
-            ClusterDefaults defaults) {
+    public ReplayCluster(Optional<SnapshotAllocator> allocator, Duration sampleInterval, EngineConfig config) {
         this.sampleInterval = sampleInterval;
-        this.defaults = defaults;
-        spare = new SpareAgents(defaults.atLeast(4));
+        spare = new SpareAgents();
         var outside = allocator.map(plugin -> new Allocators.Outside(
                 "replay",
                 snapshot -> {
@@ -78,7 +71,7 @@ public final class ReplayCluster {
         leadership = new Leadership(
                 EPOCH,
                 Decided.EMPTY,
-                config.withDefaults(defaults),
+                config,
                 new Allocators(spare, outside),
                 new DiscardingCodec(),
                 command -> appending = true,
@@ -107,10 +100,6 @@ public final class ReplayCluster {
 
     SpareAgents spare() {
         return spare;
-    }
-
-    ClusterDefaults defaults() {
-        return defaults;
     }
 
     /** Sends an operator's command. If the master rejects it, the replay fails. */

@@ -51,8 +51,7 @@ public final class ReplayScheduler {
         entropy = new Random(incarnation.startNumber());
         var framework = factory.describe().framework();
         id = new PluginId(framework.name() + "-" + incarnation.startNumber());
-        var config = cluster.defaults().addTo(Map.of());
-        scheduler = factory.create(new Start(incarnation, new TreeMap<>(), clock.now(), entropy.nextLong(), config));
+        scheduler = factory.create(new Start(incarnation, new TreeMap<>(), clock.now(), entropy.nextLong(), Map.of()));
         cluster.send(new Command.SubscribePlugin(id, incarnation, framework));
     }
 

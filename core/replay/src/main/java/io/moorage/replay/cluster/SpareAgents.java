@@ -28,7 +28,6 @@ import java.util.Set;
  */
 final class SpareAgents implements Allocator {
     private final Allocator allocator = new DrfAllocator();
-    private final boolean packs;
     private final Map<List<?>, Kind> kinds = new HashMap<>();
     private final Map<AgentId, Kind> kindByAgent = new HashMap<>();
     private final Map<Claimant, Map<String, Demand>> demands = new HashMap<>();
@@ -36,11 +35,6 @@ final class SpareAgents implements Allocator {
     private boolean skipped;
 
     private record Kind(int number, Resources resources) {}
-
-    /** @param packs whether the schedulers pack tasks instead of taking the agents in turn */
-    SpareAgents(boolean packs) {
-        this.packs = packs;
-    }
 
     void add(AgentId id, AgentInfo agent) {
         var key = List.of(agent.resources(), agent.attributes());
@@ -104,7 +98,7 @@ final class SpareAgents implements Allocator {
 
     private boolean isPlain(Demand demand, int demandCount) {
         // When agents are taken in turn, one workload continues where another stopped.
-        boolean inTurn = demandCount > 1 && (demand.together() || !packs);
+        boolean inTurn = demandCount > 1 && demand.together();
         return !inTurn && !demand.revocable() && demand.shapes().size() == 1 && !constrained.contains(demand.id());
     }
 

@@ -2,8 +2,6 @@ package io.moorage.replay.history;
 
 import io.moorage.api.Role;
 import io.moorage.api.machine.MachineAttributes;
-import io.moorage.api.scheduler.ClusterDefaults;
-import io.moorage.api.scheduler.ReleaseDefaults;
 import io.moorage.protocol.api.RoleApi;
 import java.time.Instant;
 import java.util.Comparator;
@@ -31,7 +29,6 @@ public record History(Header header, List<Change> changes, List<PastTask> tasks,
             Instant from,
             double seconds,
             String allocator,
-            String defaults,
             Optional<Long> preemptAfterSeconds,
             Optional<Long> fairShareAfterSeconds,
             List<RoleApi.Priority> priorities,
@@ -44,9 +41,6 @@ public record History(Header header, List<Change> changes, List<PastTask> tasks,
             checkSeconds(
                     "fairShareAfterSeconds", fairShareAfterSeconds.orElse(0L).doubleValue());
             prices.forEach(History::checkAmount);
-            if (ReleaseDefaults.parse(defaults).isEmpty()) {
-                throw new IllegalArgumentException("The defaults of release '%.20s' are unknown.".formatted(defaults));
-            }
         }
 
         /** Returns the header of a new cluster without settings. */
@@ -55,7 +49,6 @@ public record History(Header header, List<Change> changes, List<PastTask> tasks,
                     Instant.EPOCH,
                     seconds,
                     "drf",
-                    ClusterDefaults.LATEST.releaseDefaults().release(),
                     Optional.empty(),
                     Optional.empty(),
                     List.of(),
@@ -115,7 +108,7 @@ public record History(Header header, List<Change> changes, List<PastTask> tasks,
 
     /** Creates the history of a new cluster. */
     public History(Header header, List<Change> changes, List<PastTask> tasks) {
-        this(header, changes, tasks, new Traits(ClusterDefaults.LATEST, Map.of()));
+        this(header, changes, tasks, Traits.NONE);
     }
 
     /** Returns whether the history has what really happened, which a trace has not. */

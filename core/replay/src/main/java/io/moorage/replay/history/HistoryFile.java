@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.protocol.json.RecordReader;
 import io.moorage.protocol.json.RecordWriter;
 import io.moorage.replay.cluster.ReplayException;
@@ -83,7 +84,7 @@ public final class HistoryFile {
                     lines.add(lines.isEmpty() ? firstLine(json) : entry(json));
                     if (lines.getLast() instanceof History.Change change
                             && change.subject().equals(Traits.SUBJECT)) {
-                        traits = Optional.of(Traits.of(((FirstLine) lines.getFirst()).header(), change));
+                        traits = Optional.of(Traits.of(change));
                     }
                 }
                 if (lines.size() > 2 * TASKS_MAX) {
@@ -111,6 +112,9 @@ public final class HistoryFile {
                             ? "The format needs a later release."
                             : "It is not the first line of an exported history.");
         }
+        if (json.path("header") instanceof ObjectNode header) {
+            header.remove("defaults"); // Exports of 0.4 and 0.5 have it.
+        }
         return RecordReader.REQUEST.read(json, FirstLine.class);
     }
 
@@ -137,7 +141,7 @@ public final class HistoryFile {
                         .filter(change -> !change.subject().equals(Traits.SUBJECT))
                         .toList(),
                 tasks,
-                traits.orElse(Traits.of(first.header())));
+                traits.orElse(Traits.NONE));
     }
 
     private static <T> List<T> only(Class<T> type, List<Record> lines) {

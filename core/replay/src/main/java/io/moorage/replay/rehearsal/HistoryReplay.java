@@ -57,11 +57,7 @@ final class HistoryReplay {
         reclaims = scenario.history.tasks().stream().anyMatch(scenario::isRevocable);
         var sample = Duration.ofSeconds(Math.max(1, (long) header.seconds() / SAMPLES));
         tick = Collections.min(List.of(sample, ReplayAgent.SAMPLE_INTERVAL));
-        cluster = new ReplayCluster(
-                extensions.allocator(),
-                reclaims ? tick : sample,
-                config,
-                scenario.history.traits().defaults());
+        cluster = new ReplayCluster(extensions.allocator(), reclaims ? tick : sample, config);
         cluster.clock().every(sample, () -> {});
         cluster.slowPlanning(scenario.passTime);
         time = new Timeline(cluster.clock());

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Resources;
 import io.moorage.api.Value;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.scheduler.Scheduler;
 import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.api.scheduler.SchedulerEvent;
@@ -21,26 +20,25 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SpareAgentsTest {
     private static final int JOBS = 15;
 
     @Test
     void shouldMakeNoMoreOffersOnMoreIdleAgents() {
-        var small = new Run(40, true, ClusterDefaults.LATEST).jobs(1, false);
-        var large = new Run(160, true, ClusterDefaults.LATEST).jobs(1, false);
+        var small = new Run(40, true).jobs(1, false);
+        var large = new Run(160, true).jobs(1, false);
 
         assertThat(large.launches).hasSizeGreaterThan(JOBS).hasSameSizeAs(small.launches);
         assertThat(large.offers).isEqualTo(small.offers);
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 5", "2, 5", "4, 3"})
-    void shouldLaunchEachTaskWhereAndWhenItWouldWithAllOffers(int seed, int release) {
-        var defaults = new ClusterDefaults(release, false);
-        var alike = new Run(24, true, defaults).jobs(seed, true);
-        var distinct = new Run(24, false, defaults).jobs(seed, true);
+    @ValueSource(ints = {1, 2, 4})
+    void shouldLaunchEachTaskWhereAndWhenItWouldWithAllOffers(int seed) {
+        var alike = new Run(24, true).jobs(seed, true);
+        var distinct = new Run(24, false).jobs(seed, true);
 
         assertThat(alike.launches).isEqualTo(distinct.launches);
         assertThat(alike.offers).isLessThan(distinct.offers);
@@ -53,8 +51,8 @@ class SpareAgentsTest {
         private final SchedulerFactory batch = new BatchSchedulerFactory();
         private final ReplayCluster cluster;
 
-        Run(int agents, boolean alike, ClusterDefaults defaults) {
-            cluster = new ReplayCluster(Optional.empty(), ReplayAgent.SAMPLE_INTERVAL, EngineConfig.DEFAULT, defaults);
+        Run(int agents, boolean alike) {
+            cluster = new ReplayCluster(Optional.empty(), ReplayAgent.SAMPLE_INTERVAL, EngineConfig.DEFAULT);
             for (int i = 0; i < agents; i++) {
                 var host = "host" + i;
                 cluster.addAgent(

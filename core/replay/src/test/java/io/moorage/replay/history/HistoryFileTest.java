@@ -3,8 +3,6 @@ package io.moorage.replay.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.moorage.api.scheduler.ClusterDefaults;
-import io.moorage.cli.client.Json;
 import io.moorage.replay.cluster.ReplayException;
 import io.moorage.replay.rehearsal.Histories;
 import java.io.IOException;
@@ -70,28 +68,18 @@ class HistoryFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.2", "0.3", "0.3+0.4", "0.4", "0.5"})
-    void shouldKeepTheTraitsInAFormThatTheReleaseBeforeReads(String text) throws IOException {
-        var defaults = ClusterDefaults.parse(text).orElseThrow();
-        var release = defaults.releaseDefaults().release();
-        var traits = new Traits(defaults, Map.of("burst", Duration.ofMillis(8200)));
+    @ValueSource(strings = {"0.2", "0.3", "0.4"})
+    void shouldReadAnExportThatNamesTheDefaultsOfItsCluster(String release) throws IOException {
+        var traits = new Traits(Map.of("burst", Duration.ofMillis(8200)));
+        var written = new History(history.header(), history.changes(), history.tasks(), traits);
         var file = directory.resolve("file");
-        HistoryFile.write(new History(history.header(), history.changes(), history.tasks(), traits), file);
-        Files.writeString(
-                file, Files.readString(file).replace("\"defaults\":\"0.4\"", "\"defaults\":\"" + release + "\""));
-        var lines = Files.readAllLines(file);
+        HistoryFile.write(written, file);
+        var older = Files.readString(file)
+                .replace("\"allocator\":", "\"defaults\":\"" + release + "\",\"allocator\":")
+                .replace("\"bootMillis.", "\"clusterDefaults\":\"0.3+0.4\",\"bootMillis.");
+        assertThat(older).contains("\"defaults\"", "\"clusterDefaults\"");
 
-        assertThat(HistoryFile.read(file).traits()).isEqualTo(traits);
-        assertThat(Json.read(lines.getFirst()).path("header").fieldNames())
-                .toIterable()
-                .containsExactly("from", "seconds", "allocator", "defaults", "priorities", "pools", "prices", "notes");
-        assertThat(lines.getLast())
-                .startsWith("{\"at\":0.0,\"type\":\"agent\",\"subject\":\"moorage.traits\",\"amounts\":{},");
-
-        Files.writeString(
-                file, String.join("\n", lines.subList(0, lines.size() - 1)).replace("\"changes\":2", "\"changes\":1"));
-        assertThat(HistoryFile.read(file).traits())
-                .isEqualTo(new Traits(ClusterDefaults.parse(release + "+0.4").orElseThrow(), Map.of()));
+        assertThat(HistoryFile.read(Files.writeString(file, older))).isEqualTo(written);
     }
 
     @Test

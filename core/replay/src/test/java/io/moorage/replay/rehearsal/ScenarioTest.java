@@ -9,7 +9,6 @@ import io.moorage.api.allocation.Grant;
 import io.moorage.api.allocation.SnapshotAllocator;
 import io.moorage.api.reclaim.HostSample;
 import io.moorage.api.reclaim.ResourceEstimator;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.replay.history.History;
 import io.moorage.replay.history.Traits;
 import java.time.Duration;
@@ -187,7 +186,7 @@ class ScenarioTest {
         var pool = new History.Pool(
                 "p", List.of(type), Optional.empty(), Optional.empty(), 1, Optional.empty(), Optional.empty());
         var history = new Histories(0).job("ml", 1, 4, 1, 60).build();
-        var traits = new Traits(ClusterDefaults.LATEST, Map.of("p", Duration.ofSeconds(bootSeconds)));
+        var traits = new Traits(Map.of("p", Duration.ofSeconds(bootSeconds)));
 
         var outcome = new Scenario(new History(history.header(), history.changes(), history.tasks(), traits))
                 .withPool(pool)

@@ -3,7 +3,6 @@ package io.moorage.server.agent;
 import io.moorage.agent.daemon.Agent;
 import io.moorage.agent.daemon.AgentSettings;
 import io.moorage.agent.daemon.Host;
-import io.moorage.agent.daemon.KnownDefaults;
 import io.moorage.agent.daemon.disk.DiskSpace;
 import io.moorage.agent.daemon.http.HostView;
 import io.moorage.agent.daemon.plugins.AgentPlugins;
@@ -35,7 +34,6 @@ import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.Value;
 import io.moorage.api.containerizer.Containerizer;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.Surroundings;
@@ -55,7 +53,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** An agent in this process, with the runtimes that it was asked to have. */
@@ -77,7 +74,6 @@ public final class AgentPart {
     private final ImageBuilds builds;
     private final TaskModels models;
     private final List<Containerizer> runtimes;
-    private volatile Supplier<ClusterDefaults> defaults;
     private boolean meshed;
     private final CompletableFuture<Function<ContainerId, Optional<Role>>> roles = new CompletableFuture<>();
 
@@ -89,12 +85,10 @@ public final class AgentPart {
     public AgentPart(AgentFlags flags, Path data, boolean keeperAhead) {
         this.flags = flags;
         this.data = data;
-        defaults = new KnownDefaults(data)::get;
         users = flags.switchUser() ? HostUsers.named() : HostUsers.agentAlone();
         fetcher = new Fetcher(flags.fetcher().apply(data), System.getenv());
         var ip = flags.ip().orElse(LOOPBACK);
         var extensions = new AgentExtensions(data, ip);
-        access.follow(() -> defaults.get());
         extensions.filterPortsBy(access);
         var plugins = new PluginIsolation(extensions, users);
         secrets = new TaskSecrets(data, users, fileUpdates);
@@ -113,13 +107,10 @@ public final class AgentPart {
             processes.ifPresent(ProcessContainerizer::startKeeperAhead);
         }
         var docker = DockerPart.runtime(flags, data, ip, plugins.prepared(), secrets, names.source(), runtime -> {
-            runtime.imageAccess().enableIf(this::separatesTeams);
-            runtime.useDefaultsOf05If(() -> defaults.get().atLeast(5));
             runtime.imageAccess().findRolesWith(id -> roles.join().apply(id));
             runtime.storedImages().connect(fetcher.imageDownloads(), fetcher.images());
         });
         views = processes.map(ProcessContainerizer::views);
-        views.ifPresent(own -> own.enableIf(this::separatesTeams));
         var python = PythonPart.in(data.resolve("work").toAbsolutePath().normalize(), TASK_PATH, users);
         host = new HostRuntimes(cgroups, docker, extensions, plugins, names, python, ImageBuilds.canRunBuildah(users));
         layers = new LayerCaches(data.resolve("builds"));
@@ -140,10 +131,6 @@ public final class AgentPart {
                 () -> -DiskSpace.read(work).missingBytes(),
                 new TaskModels.Sources(
                         fetcher.transport(), hub, secrets::resolve, (time, cause) -> Thread.sleep(time)));
-    }
-
-    private boolean separatesTeams() {
-        return defaults.get().atLeast(5);
     }
 
     /** Passes the membership to the mesh's plugin. Call it before {@link #start}. */
@@ -203,9 +190,7 @@ public final class AgentPart {
             var agent = Agent.start(
                     settings,
                     runtimes,
-                    new ProbedHealth(
-                            settings,
-                            plugins.probes(new SandboxCommands(users, names::hostsFile, views), () -> defaults.get())),
+                    new ProbedHealth(settings, plugins.probes(new SandboxCommands(users, names::hostsFile, views))),
                     new HostView(
                             host::usage,
                             fetcher::metrics,
@@ -224,12 +209,10 @@ public final class AgentPart {
                                     data.resolve(PrivateViews.VAR_TMP_DIRECTORY),
                                     flags.retention().limits().manageDisk()),
                             meshed));
-            defaults = agent::defaults;
             names.connect(agent);
             secrets.connect(agent::resolveSecrets, agent::secretVersions);
             Function<ContainerId, Optional<Role>> roleOf = id -> agent.image().roleOf(InstallContainer.taskOf(id));
             fileUpdates.connect(roleOf, agent::filesChanged);
-            fetcher.cache().follow(() -> agent.defaults().releaseDefaults());
             fetcher.connect(roleOf);
             models.connect(roleOf);
             roles.complete(roleOf);
@@ -279,7 +262,7 @@ public final class AgentPart {
         if (flags.capCpus()) {
             runtimes.replaceAll(CappedContainerizer::new);
         }
-        runtimes.replaceAll(runtime -> new GangContainerizer(runtime, ip, () -> defaults.get()));
+        runtimes.replaceAll(runtime -> new GangContainerizer(runtime, ip));
         runtimes.replaceAll(secrets::attach);
         runtimes.replaceAll(builds::attach);
         runtimes.replaceAll(runtime -> models.attach(runtime, users));

@@ -70,7 +70,6 @@ final class NamesPart {
 
     void connect(Agent agent) {
         service.ifPresent(names -> names.reportConnectionsTo(agent::reportConnections));
-        service.ifPresent(names -> names.follow(agent::defaults));
         service.ifPresent(names -> names.connect(id -> agent.image().roleOf(InstallContainer.taskOf(id))));
     }
 

@@ -8,7 +8,6 @@ import io.moorage.api.Role;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.isolation.PortFilter;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.tenancy.RoleUser;
 import io.moorage.api.tenancy.ServiceProtection;
 import io.moorage.link.LaunchTerms;
@@ -21,7 +20,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Decides which users may connect to the instances of services and the confined containers on this agent. Thread-safe. */
@@ -29,7 +27,6 @@ final class ServiceAccess implements PortFilter.Rules {
     private final AddressBook book;
     private final Map<String, Optional<Integer>> userIds = new ConcurrentHashMap<>();
     private volatile Function<ContainerId, Optional<LaunchTerms>> terms = id -> Optional.empty();
-    private volatile Supplier<ClusterDefaults> defaults = () -> new ClusterDefaults(4, false);
     private volatile Optional<Protection> received = Optional.empty();
 
     ServiceAccess(AddressBook book) {
@@ -39,15 +36,6 @@ final class ServiceAccess implements PortFilter.Rules {
     /** Sets the source of each container's role and framework. Call it before {@link #receive}. */
     void connect(Function<ContainerId, Optional<LaunchTerms>> source) {
         terms = source;
-    }
-
-    void follow(Supplier<ClusterDefaults> source) {
-        defaults = source;
-    }
-
-    @Override
-    public boolean failsClosed() {
-        return defaults.get().atLeast(5);
     }
 
     void receive(Protection protection) {
@@ -71,7 +59,7 @@ final class ServiceAccess implements PortFilter.Rules {
     public Optional<PortFilter.Access> of(ContainerConfig container) {
         var protection = received.filter(known -> known.setting().isPresent());
         var name = container.environment().get("MARATHON_APP_ID");
-        boolean ownNetwork = container.hasImageUser() || (failsClosed() && isBridgedWithoutPorts(container));
+        boolean ownNetwork = container.hasImageUser() || isBridgedWithoutPorts(container);
         var launch = terms.apply(container.containerId()).orElse(LaunchTerms.UNSTATED);
         var role = launch.role().orElse(Role.DEFAULT);
         if ((name == null && !ownNetwork)

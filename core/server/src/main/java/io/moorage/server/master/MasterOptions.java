@@ -4,7 +4,6 @@ import io.moorage.api.FaultDomain;
 import io.moorage.api.MinAllocatable;
 import io.moorage.api.PluginId;
 import io.moorage.api.mesh.MeshRange;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterAddress;
@@ -65,13 +64,6 @@ public final class MasterOptions {
             split = ",",
             description = "let a plugin send HTTP requests to URLs with this prefix; may be repeated (default: none)")
     private List<String> destinations = List.of();
-
-    @Option(
-            names = "--defaults",
-            paramLabel = "0.2|0.3|0.4|0.5",
-            description =
-                    "release whose behavior applies where releases differ (default: the one that the cluster last ran)")
-    private Optional<String> defaults = Optional.empty();
 
     @Option(
             names = "--offer-timeout",
@@ -240,8 +232,7 @@ public final class MasterOptions {
                     Map.of(),
                     pluginSettings,
                     trusted.stream().map(PluginId::new).collect(Collectors.toSet()),
-                    destinations.stream().map(AllowedDestination::parse).toList(),
-                    defaults.map(MasterOptions::releaseDefaults));
+                    destinations.stream().map(AllowedDestination::parse).toList());
             var config = MasterConfig.in(data)
                     .listeningOn(listening)
                     .withGridPort(gridPort)
@@ -287,8 +278,7 @@ public final class MasterOptions {
                         Math.clamp(decisionsKept, 0, 1_000),
                         preemptAfter.map(said -> HostVerb.seconds("--preempt-after", said)),
                         LaunchPolicy.NONE,
-                        fairShareAfter.map(seconds -> HostVerb.seconds("--fair-share-after", seconds)),
-                        ClusterDefaults.LATEST),
+                        fairShareAfter.map(seconds -> HostVerb.seconds("--fair-share-after", seconds))),
                 new AgentLinkConfig(
                         patience.pingTimeout(),
                         patience.pingsMissedMax(),
@@ -311,14 +301,5 @@ public final class MasterOptions {
                     String.valueOf(malformed.getMessage()),
                     "Choose a network that no site uses.");
         }
-    }
-
-    private static ClusterDefaults releaseDefaults(String release) {
-        return ClusterDefaults.parse(release)
-                .filter(known -> ClusterDefaults.LATEST.atLeast(known.minor()))
-                .orElseThrow(() -> FailedException.usage(
-                        "Invalid value for --defaults: '%s'.".formatted(release),
-                        "Expected 0.2, 0.3, 0.4 or 0.5.",
-                        "Example: --defaults 0.5"));
     }
 }

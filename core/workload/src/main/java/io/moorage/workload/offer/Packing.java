@@ -6,7 +6,6 @@ import io.moorage.api.Resources;
 import io.moorage.api.allocation.AllocationSnapshot;
 import io.moorage.api.allocation.Stranding;
 import io.moorage.api.demand.Shape;
-import io.moorage.api.scheduler.ReleaseDefaults;
 import io.moorage.api.scheduler.Start;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -21,7 +20,7 @@ import java.util.stream.Stream;
  */
 @Experimental
 public final class Packing {
-    /** Tries the agents in turn, as release 0.3 did. */
+    /** Tries the agents in turn. */
     public static final Packing OFF = new Packing(false);
 
     /** After this many launches, the earlier ones count half. */
@@ -45,9 +44,9 @@ public final class Packing {
         this.enabled = enabled;
     }
 
-    /** Packs unless the cluster keeps the defaults of an earlier release. */
+    /** Returns the packing for one run of a scheduler. */
     public static Packing of(Start start) {
-        return ReleaseDefaults.of(start).compareTo(ReleaseDefaults.V0_4) < 0 ? OFF : new Packing(true);
+        return new Packing(true);
     }
 
     boolean enabled() {

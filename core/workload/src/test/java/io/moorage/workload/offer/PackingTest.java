@@ -18,7 +18,6 @@ import io.moorage.api.UnitLayout;
 import io.moorage.api.UnitPolicy;
 import io.moorage.api.Value;
 import io.moorage.api.scheduler.Incarnation;
-import io.moorage.api.scheduler.ReleaseDefaults;
 import io.moorage.api.scheduler.Start;
 import io.moorage.workload.Deliveries;
 import java.util.ArrayList;
@@ -28,31 +27,26 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class PackingTest implements Placement<String, String, Sizes> {
     private static final Resources MACHINE = Resources.of(8, 8192, 0);
 
     private final List<String> launched = new ArrayList<>();
-    private Packing packing = packing(ReleaseDefaults.LATEST);
+    private final Packing packing = packing();
     private Sizes sizes = new Sizes(1, 1024, 0);
     private Optional<List<Packing.Replica>> replicas = Optional.empty();
 
-    private static Packing packing(ReleaseDefaults defaults) {
+    private static Packing packing() {
         var incarnation = new Incarnation(new Epoch(new ClusterId("test"), 1), 1);
-        var config = Map.of(ReleaseDefaults.CONFIG_KEY, defaults.release());
-        return Packing.of(new Start(incarnation, new TreeMap<>(), Deliveries.NOW, 1, config));
+        return Packing.of(new Start(incarnation, new TreeMap<>(), Deliveries.NOW, 1, Map.of()));
     }
 
-    @ParameterizedTest
-    @CsvSource({"V0_4, full half half half", "V0_3, idle half full idle"})
-    void shouldFillTheAgentsInUseOnlyInANewCluster(ReleaseDefaults defaults, String agents) {
-        packing = packing(defaults);
+    @Test
+    void shouldFillTheAgentsInUse() {
 
         play(4, 1, offer("idle", 8, ""), offer("half", 4, ""), offer("full", 1, ""));
 
-        assertThat(launched).containsExactly(agents.split(" "));
+        assertThat(launched).containsExactly("full", "half", "half", "half");
     }
 
     @Test

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The plugin with a fake nft. {@code ProtectedPortsTest} gives its rules to the kernel. */
 class FirewallTest extends IsolatorContract {
@@ -73,11 +74,10 @@ class FirewallTest extends IsolatorContract {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, 1900000001, true", "false, 1900000001, false", "true, 1000, false"})
-    void shouldGuardATeamsFixedPortsInANewClusterAlsoAfterARestart(boolean newCluster, int uid, boolean guarded) {
+    @CsvSource({"1900000001, true", "1000, false"})
+    void shouldGuardATeamsFixedPortsAlsoAfterARestart(int uid, boolean guarded) {
         var task = task(uid, 31_000, Map.of(Protection.REQUEST, "true", Protection.OPEN_PORTS, "8000"));
         var rules = new FakeRules();
-        rules.failsClosed = newCluster;
         rules.enabled = false;
         var first = (PortFilter) start();
         first.follow(rules);
@@ -193,12 +193,10 @@ class FirewallTest extends IsolatorContract {
 
     /** The real kernel never has the fake's table, so the rules count as lost as soon as nft fails. */
     @ParameterizedTest
-    @CsvSource({"false, false, false", "true, false, true", "false, true, true"})
-    void shouldKillATaskThatLostItsRulesOnlyIfItOrTheClusterIsNew(
-            boolean newCluster, boolean imageUser, boolean killed) {
+    @ValueSource(booleans = {false, true})
+    void shouldKillATaskThatLostItsRules(boolean imageUser) {
         var firewall = (PortFilter) start();
         var rules = new FakeRules();
-        rules.failsClosed = newCluster;
         firewall.follow(rules);
         var task = imageUser ? confined() : task(1000, 31_000, Map.of());
         firewall.prepare(task);
@@ -207,7 +205,7 @@ class FirewallTest extends IsolatorContract {
         broken = true;
         nanos.addAndGet(HostTable.CHECK_NANOS);
 
-        assertThat(firewall.watch(task.config().containerId()).isPresent()).isEqualTo(killed);
+        assertThat(firewall.watch(task.config().containerId())).isPresent();
     }
 
     @ParameterizedTest
@@ -229,7 +227,6 @@ class FirewallTest extends IsolatorContract {
                 config,
                 new Ruleset.Task(1000, none, Optional.empty(), Optional.empty(), false),
                 new Ruleset("host", 20_000, none),
-                true,
                 true);
 
         assertThat(kernel.contains("tcp ackseq set 1000")).isEqualTo(loaded);
@@ -250,12 +247,6 @@ class FirewallTest extends IsolatorContract {
                 new PortFilter.Access(List.of(7), List.of(31_000), List.of(8), List.of("10.0.0.0/8"));
         boolean complete = true;
         boolean enabled = true;
-        boolean failsClosed;
-
-        @Override
-        public boolean failsClosed() {
-            return failsClosed;
-        }
 
         @Override
         public boolean complete() {

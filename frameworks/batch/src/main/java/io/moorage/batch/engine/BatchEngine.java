@@ -3,7 +3,6 @@ package io.moorage.batch.engine;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.scheduler.SchedulerEvent;
-import io.moorage.framework.JobDrains;
 import io.moorage.workload.Turn;
 import io.moorage.workload.offer.WaitingWork;
 import io.moorage.workload.spec.HomeRegion;
@@ -28,14 +27,14 @@ public final class BatchEngine {
     private final Submissions submissions;
 
     /** @param framework as it subscribes */
-    public BatchEngine(BatchState state, FrameworkInfo framework, HomeRegion home, boolean archived, JobDrains drains) {
+    public BatchEngine(BatchState state, FrameworkInfo framework, HomeRegion home, boolean archived) {
         this.state = state;
         state.archived(archived);
         queue = new JobQueue(state, framework, home);
         slots = new Slots(state, queue::otherJobWaits);
         reconciliation = new Reconciliation<>(state.tracker(), slots);
         var outputs = new KeptOutputs(state, archived);
-        steering = new Steering(state, reconciliation, queue, outputs, slots, drains);
+        steering = new Steering(state, reconciliation, queue, outputs, slots);
         var updates = new StatusUpdates<>(state.tracker(), reconciliation, slots, state::unreadable);
         dispatcher = new EventDispatcher<>(reconciliation, updates, steering);
         commands = new Commands(state, reconciliation, queue);

@@ -5,7 +5,6 @@ import io.moorage.api.ClusterLineage;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskStatus;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.batch.model.JobDefinition;
 import io.moorage.framework.state.Quarantine;
@@ -50,8 +49,7 @@ public final class BatchState {
     private final Notifier notifier = new Notifier();
     private ClaimReporter claims = new ClaimReporter();
     private final Quarantine quarantine = new Quarantine(writer, StateCodec.VERSION);
-    private final JobDefaults defaults = new JobDefaults();
-    private final StoredDefinitions stored = new StoredDefinitions(writer, quarantine, defaults);
+    private final StoredDefinitions stored = new StoredDefinitions(writer, quarantine);
     private final Set<ChunkName> changedChunks = new LinkedHashSet<>();
     private final Set<String> changedCourses = new LinkedHashSet<>();
     private final Set<String> touched = new TreeSet<>();
@@ -543,23 +541,6 @@ public final class BatchState {
 
     public void use(Packing chosen) {
         packing = chosen;
-    }
-
-    public void use(ClusterDefaults current) {
-        defaults.use(current);
-        defaults.forEarlierGangs().ifPresent(earlier -> {
-            stored.recordInEarlierGangs(earlier);
-            for (var job : jobs.values()) {
-                if (job.definition().gang() && job.recordedDefaults().isEmpty()) {
-                    job.recordDefaults(earlier);
-                    changedCourses.add(job.id());
-                }
-            }
-        });
-    }
-
-    JobDefaults defaults() {
-        return defaults;
     }
 
     /** Sets whether the cluster has an archive. */

@@ -1,7 +1,6 @@
 package io.moorage.batch.engine;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.batch.model.DefinitionReader;
 import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.Step;
@@ -31,15 +30,10 @@ public final class Commands {
         capacity = new JobCapacity(state);
     }
 
-    /**
-     * Creates a job, or the jobs of a workflow. Unless {@code keep} is set, they are only validated.
-     *
-     * @param runOf the ID of the stored definition, if this is one of its runs
-     */
-    public Result<List<Job>> create(Turn turn, JsonNode body, Optional<String> runOf, boolean keep) {
-        var defaults = runOf.map(state.stored()::recordedDefaults).orElseGet(state.defaults()::current);
+    /** Creates a job, or the jobs of a workflow. Unless {@code keep} is set, they are only validated. */
+    public Result<List<Job>> create(Turn turn, JsonNode body, boolean keep) {
         return DefinitionReader.read(body)
-                .flatMap(given -> newJobs(turn, given, List.of(), defaults))
+                .flatMap(given -> newJobs(turn, given, List.of()))
                 .map(jobs -> {
                     if (keep) {
                         add(turn, jobs);
@@ -49,8 +43,7 @@ public final class Commands {
     }
 
     /** Validates new jobs, which take the place of {@code replaced}, without adding them. */
-    Result<List<Job>> newJobs(
-            Turn turn, List<JobDefinition> definitions, List<Job> replaced, Optional<ClusterDefaults> defaults) {
+    Result<List<Job>> newJobs(Turn turn, List<JobDefinition> definitions, List<Job> replaced) {
         var id = definitions
                 .getFirst()
                 .step()
@@ -69,7 +62,7 @@ public final class Commands {
                 .flatMap(given -> checkIds(ids, given))
                 .flatMap(given -> capacity.check(turn, given, replaced))
                 .map(given -> given.stream()
-                        .map(job -> new Job(job, turn.entropy().hex(), turn.now(), defaults))
+                        .map(job -> new Job(job, turn.entropy().hex(), turn.now()))
                         .toList())
                 .flatMap(jobs -> checkDependencies(turn, jobs));
     }
@@ -121,7 +114,7 @@ public final class Commands {
                         : otherId(id))
                 .flatMap(given -> JobAdmission.checkPrefixes(turn.caller(), given, previous))
                 .flatMap(given -> capacity.check(turn, given, jobs))
-                .flatMap(given -> Correction.plan(workflow.get(), given))
+                .flatMap(given -> Correction.plan(workflow.get(), EarlierGangs.resubmitted(given, previous)))
                 .flatMap(correction -> checkIds(
                         correction.added().stream().map(JobDefinition::id).toList(), correction))
                 .map(correction -> {

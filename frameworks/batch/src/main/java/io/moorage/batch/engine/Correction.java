@@ -120,11 +120,10 @@ public final class Correction {
         }
         // A new tag keeps the task IDs apart from those of an erased step.
         var createdAt = before.getFirst().createdAt();
-        var defaults =
-                before.stream().flatMap(job -> job.recordedDefaults().stream()).findFirst();
+
         after.values().stream()
                 .filter(step -> state.job(step.id()).isEmpty())
-                .forEach(step -> state.add(new Job(step, turn.entropy().hex(), createdAt, defaults)));
+                .forEach(step -> state.add(new Job(step, turn.entropy().hex(), createdAt)));
         var first = state.job(definitions().getFirst().id()).orElseThrow();
         state.workflowOf(first).ifPresent(state::evaluate);
     }

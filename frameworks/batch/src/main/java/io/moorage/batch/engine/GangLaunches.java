@@ -85,7 +85,7 @@ final class GangLaunches implements GangLauncher {
         var job = state.job(gang.id()).orElseThrow();
         ready.remove(job);
         var launches = new Launches(state, turn);
-        var gangVariables = new GangVariables(job.definition(), state.defaults().of(job));
+        var gangVariables = new GangVariables(job.definition());
         var tasks = new ArrayList<TaskInfo>();
         boolean revocable = gang.members().getFirst().spec().claim().revocable();
         for (var member : members) {

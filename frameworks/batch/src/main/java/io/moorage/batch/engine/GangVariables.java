@@ -1,6 +1,5 @@
 package io.moorage.batch.engine;
 
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.batch.model.JobDefinition;
 import io.moorage.workload.gang.Assignment;
 import java.util.HashMap;
@@ -8,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The variables with which the members of a gang find each other. A definition's own variables override them. */
-record GangVariables(JobDefinition job, ClusterDefaults defaults) {
+record GangVariables(JobDefinition job) {
     /** A member's last port is the one for its peers, and the others are the job's {@code ports}. */
     Map<String, String> of(Assignment member, List<Assignment> gang) {
         var peers = member.ports().size() == 1
@@ -18,7 +17,7 @@ record GangVariables(JobDefinition job, ClusterDefaults defaults) {
         if (member.ports().size() > 1) {
             variables.put("PORT", member.ports().getFirst().toString());
         }
-        if (job.options().hasTorchVariables(defaults)) {
+        if (job.options().hasTorchVariables()) {
             addTorch(variables, member, peers);
         }
         return variables;
@@ -36,7 +35,7 @@ record GangVariables(JobDefinition job, ClusterDefaults defaults) {
         variables.putAll(Map.of(
                 "PET_MASTER_ADDR", first.ip(), "PET_MASTER_PORT", port, "PET_NODE_RANK", rank, "PET_NNODES", size));
         int gpus = job.spec().sizes().gpus();
-        if (gpus > 1 && defaults.atLeast(5)) {
+        if (gpus > 1) {
             // Launchers start one process for each GPU. Lightning would take LOCAL_RANK as a sign that this has been
             // done.
             variables.put("PET_NPROC_PER_NODE", Integer.toString(gpus));

@@ -3,7 +3,6 @@ package io.moorage.batch.engine;
 import io.moorage.api.AgentId;
 import io.moorage.api.ClusterId;
 import io.moorage.api.TaskId;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.Step;
 import io.moorage.workload.launch.Backoff;
@@ -43,7 +42,6 @@ public final class Job {
 
     private final String tag;
     private final Instant createdAt;
-    private Optional<ClusterDefaults> recordedDefaults;
     private final NavigableMap<Integer, String> laterTags = new TreeMap<>();
     private final @Nullable OutcomeChunk[] chunks;
     private final BitSet waiting = new BitSet();
@@ -82,11 +80,10 @@ public final class Job {
     public record Failure(int index, TaskId taskId, AgentId agentId, String sentence, Instant at) {}
 
     /** @param tag of eight characters, so that the tasks of two jobs of one id differ */
-    Job(JobDefinition definition, String tag, Instant createdAt, Optional<ClusterDefaults> recordedDefaults) {
+    Job(JobDefinition definition, String tag, Instant createdAt) {
         this.definition = definition;
         this.tag = tag;
         this.createdAt = createdAt;
-        this.recordedDefaults = recordedDefaults;
         chunks = new OutcomeChunk[(tasks() + OutcomeChunk.SIZE - 1) / OutcomeChunk.SIZE];
         waiting.set(0, tasks());
         waitingCount = tasks();
@@ -119,15 +116,6 @@ public final class Job {
 
     public Instant createdAt() {
         return createdAt;
-    }
-
-    /** See {@link JobDefaults}. */
-    Optional<ClusterDefaults> recordedDefaults() {
-        return recordedDefaults;
-    }
-
-    void recordDefaults(ClusterDefaults defaults) {
-        recordedDefaults = Optional.of(defaults);
     }
 
     /** Returns whether an index of a job with {@code reuse} has written {@code $MOORAGE_RESULT}. */

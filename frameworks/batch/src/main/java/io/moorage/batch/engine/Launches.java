@@ -7,7 +7,6 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskMailbox;
 import io.moorage.api.demand.SharingLabels;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.JobLimits;
 import io.moorage.batch.model.JobVariable;
@@ -79,10 +78,9 @@ final class Launches {
                         Optional.empty(),
                         revocable && (slot.isPresent() || !job.prefersRevocable(ordinal)),
                         slot));
-        var defaults = state.defaults().of(job);
         var given = job.definition().spec().command();
-        var task = builder.apply(variables(job, ordinal, taskId, defaults))
-                .command(given.shell() ? TaskCommand.ofShell(command(job.definition(), ordinal, defaults)) : given)
+        var task = builder.apply(variables(job, ordinal, taskId))
+                .command(given.shell() ? TaskCommand.ofShell(command(job.definition(), ordinal)) : given)
                 .submitted(
                         job.createdAt(),
                         job.definition()
@@ -96,7 +94,7 @@ final class Launches {
                                 .filter(limit ->
                                         limit < job.definition().work().range().count()))
                 .build(taskId, job.id(), agentId);
-        var built = task.toBuilder().labels(labels(job.definition(), ordinal, defaults));
+        var built = task.toBuilder().labels(labels(job.definition(), ordinal));
         if (slot.isPresent()) {
             // An archive keeps the logs and results of the indexes as the slot's outputs.
             var outputs = new TaskFiles(List.of(), List.of(SlotScript.DIRECTORY));
@@ -112,7 +110,7 @@ final class Launches {
                 .build();
     }
 
-    private static SortedMap<String, String> labels(JobDefinition job, int ordinal, ClusterDefaults defaults) {
+    private static SortedMap<String, String> labels(JobDefinition job, int ordinal) {
         var labels = new TreeMap<String, String>();
         if (job.gang()) {
             labels.put(SharingLabels.GANG, job.id());
@@ -123,7 +121,7 @@ final class Launches {
         if (job.savesOutputs(ordinal) && !job.needsAllOutputs(ordinal)) {
             labels.put(TaskFiles.OPTIONAL_LABEL, "true");
         }
-        if (job.spec().image().isPresent() && defaults.atLeast(5)) {
+        if (job.spec().image().isPresent()) {
             labels.put(DockerOptions.LARGE_SHM_LABEL, "true");
         }
         return labels;
@@ -147,14 +145,12 @@ final class Launches {
         return exchanged;
     }
 
-    private static String command(JobDefinition job, int ordinal, ClusterDefaults defaults) {
-        var line = job.reuse()
-                ? SlotScript.program(job, defaults.atLeast(5))
-                : job.work().command(ordinal);
+    private static String command(JobDefinition job, int ordinal) {
+        var line = job.reuse() ? SlotScript.program(job) : job.work().command(ordinal);
         return usesFiles(job) ? SandboxCommand.inSandbox(job.spec(), line) : line;
     }
 
-    private static Map<String, String> variables(Job job, int ordinal, TaskId taskId, ClusterDefaults defaults) {
+    private static Map<String, String> variables(Job job, int ordinal, TaskId taskId) {
         var work = job.definition().work();
         var variables = new HashMap<>(work.parameters(ordinal));
         var step = job.definition().step();
@@ -176,10 +172,8 @@ final class Launches {
             variables.remove(JobVariable.MOORAGE_INDEX.name());
             variables.remove(JobVariable.MOORAGE_TRY.name());
         }
-        if (defaults.atLeast(5)) {
-            // Python buffers output to a file, so it would appear late, and never if the task is killed.
-            variables.putIfAbsent("PYTHONUNBUFFERED", "1");
-        }
+        // Python buffers output to a file, so it would appear late, and never if the task is killed.
+        variables.putIfAbsent("PYTHONUNBUFFERED", "1");
         return variables;
     }
 }

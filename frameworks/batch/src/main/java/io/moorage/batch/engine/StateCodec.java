@@ -32,11 +32,8 @@ import java.util.Optional;
 final class StateCodec {
     static final int VERSION = 1;
 
-    /**
-     * The fields that {@code moor batch run --nodes} sets by itself. They are stored beside the definition, where release
-     * 0.4 ignores them after a rollback instead of rejecting the job.
-     */
-    private static final List<String> IMPLIED_FIELDS = List.of("torchVariables", "partialOutputs");
+    /** Fields of a definition that release 0.5 stored beside it. */
+    private static final List<String> OUTER_FIELDS = List.of("torchVariables", "partialOutputs");
 
     private StateCodec() {}
 
@@ -45,9 +42,7 @@ final class StateCodec {
         var definition = job.definition().inFormat()
                 ? JobFormatWriter.EXACT.write(List.of(job.definition()))
                 : JobWriter.write(job.definition());
-        if (!job.definition().inFormat()) {
-            IMPLIED_FIELDS.stream().filter(definition::has).forEach(field -> json.set(field, definition.remove(field)));
-        }
+
         json.set("definition", definition);
         job.definition()
                 .step()
@@ -55,7 +50,7 @@ final class StateCodec {
                         "step", step.toJson().put("workflow", step.workflow()).put("position", step.position())));
         json.put("tag", job.tag());
         time(json, "createdAt", job.createdAt());
-        return JobDefaults.write(json, job.recordedDefaults());
+        return EarlierGangs.mark(json);
     }
 
     static Job readJob(JsonNode json) {
@@ -66,10 +61,9 @@ final class StateCodec {
                         new Cursor(stored, new Problems(Dialect.NATIVE))));
         var definition = json.path("definition");
         if (definition instanceof ObjectNode fields) {
-            IMPLIED_FIELDS.stream().filter(json::has).forEach(field -> fields.set(field, json.get(field)));
+            OUTER_FIELDS.stream().filter(json::has).forEach(field -> fields.set(field, json.get(field)));
         }
-        return new Job(
-                readDefinition(definition, step), text(json, "tag"), time(json, "createdAt"), JobDefaults.read(json));
+        return new Job(readDefinition(definition, step), text(json, "tag"), time(json, "createdAt"));
     }
 
     private static JobDefinition readDefinition(JsonNode json, Optional<Step> step) {
@@ -100,10 +94,7 @@ final class StateCodec {
         if (job.hasResultFiles()) {
             json.put("resultFiles", true);
         }
-        if (job.definition().gang()) {
-            // One from before 0.5 gets its defaults later, and its own record stays as its release wrote it.
-            JobDefaults.write(json, job.recordedDefaults());
-        }
+
         job.preemptions().write(json, "preemptions");
         job.laterEvictions().write(json, "laterEvictions");
         var agents = json.putArray("agents");
@@ -121,7 +112,6 @@ final class StateCodec {
         into.slotsLaunched(json.path("slots").asInt());
         into.stopped(json.path("stopped").asBoolean());
         into.hasResultFiles(json.path("resultFiles").asBoolean());
-        JobDefaults.read(json).ifPresent(into::recordDefaults);
         into.preemptions().read(json.path("preemptions"));
         into.laterEvictions().read(json.path("laterEvictions"));
         into.start(optionalTime(json, "startedAt"));

@@ -32,7 +32,6 @@ final class Steering implements EventDispatcher.Planner {
     private final KeptOutputs outputs;
     private final Leases leases;
     private final Slots slots;
-    private final JobDrains drains;
     private final WakeTimer timer = new WakeTimer();
     /** When jobs that are over are forgotten by themselves. */
     private final Alarms<String> forgetting = new Alarms<>();
@@ -46,9 +45,7 @@ final class Steering implements EventDispatcher.Planner {
             Reconciliation<LiveTask> reconciliation,
             JobQueue queue,
             KeptOutputs outputs,
-            Slots slots,
-            JobDrains drains) {
-        this.drains = drains;
+            Slots slots) {
         this.slots = slots;
         this.state = state;
         this.reconciliation = reconciliation;
@@ -79,7 +76,7 @@ final class Steering implements EventDispatcher.Planner {
 
     @Override
     public void asked(Turn turn, List<InverseOffer> offers) {
-        var others = drains.postpone(
+        var others = JobDrains.postpone(
                 turn, offers, agent -> state.tracker().on(agent).stream().anyMatch(this::shouldFinish));
         offers.stream().filter(offer -> !others.contains(offer)).forEach(offer -> slots.leave(offer.agentId()));
         if (!others.isEmpty()) {
@@ -90,9 +87,7 @@ final class Steering implements EventDispatcher.Planner {
     private boolean shouldFinish(LiveTask task) {
         boolean revocable =
                 task.slot().isPresent() ? task.fallback() : state.jobOf(task).revocable(task.ordinal());
-        return drains.covers(state.jobOf(task).definition().spec())
-                && !slots.stopping(task)
-                && JobDrains.waitsFor(task.location(), revocable);
+        return !slots.stopping(task) && JobDrains.waitsFor(task.location(), revocable);
     }
 
     void settle(Turn turn) {

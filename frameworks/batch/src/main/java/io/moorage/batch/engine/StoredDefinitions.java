@@ -2,7 +2,6 @@ package io.moorage.batch.engine;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Role;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.JobLimits;
@@ -16,9 +15,7 @@ import io.moorage.workload.spec.Admission;
 import io.moorage.workload.spec.Origin;
 import io.moorage.workload.state.StateWriter;
 import io.moorage.workload.state.StoredJson;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -32,13 +29,10 @@ public final class StoredDefinitions {
     private static final SharedLimit LIMIT = new SharedLimit(JobLimits.STORED_MAX, "stored definitions");
 
     private final SortedMap<String, StoredDefinition> byId = new TreeMap<>();
-    private final Map<String, Optional<ClusterDefaults>> recordedDefaults = new HashMap<>();
-    private final JobDefaults defaults;
     private final StateWriter writer;
     private final Quarantine quarantine;
 
-    StoredDefinitions(StateWriter writer, Quarantine quarantine, JobDefaults defaults) {
-        this.defaults = defaults;
+    StoredDefinitions(StateWriter writer, Quarantine quarantine) {
         this.writer = writer;
         this.quarantine = quarantine;
     }
@@ -88,9 +82,7 @@ public final class StoredDefinitions {
                 .map(stored -> {
                     if (keep) {
                         quarantine.discard(key);
-                        byId.put(id, stored);
-                        recordedDefaults.putIfAbsent(id, defaults.current());
-                        write(stored);
+                        store(stored);
                     }
                     return stored;
                 });
@@ -104,7 +96,6 @@ public final class StoredDefinitions {
                 : get(caller, id).map(StoredDefinition::id);
         return found.map(same -> {
             byId.remove(id);
-            recordedDefaults.remove(id);
             quarantine.delete(key);
             return id;
         });
@@ -112,27 +103,11 @@ public final class StoredDefinitions {
 
     void restore(String id, JsonNode record) {
         byId.put(id, StoredDefinition.readEither(record.path("definition")).orElseThrow());
-        recordedDefaults.put(id, JobDefaults.read(record));
     }
 
-    /** See {@link JobDefaults}. */
-    Optional<ClusterDefaults> recordedDefaults(String id) {
-        return recordedDefaults.getOrDefault(id, Optional.empty());
-    }
-
-    /** Gives these defaults to the definitions from before 0.5 that have a gang. */
-    void recordInEarlierGangs(ClusterDefaults earlier) {
-        for (var stored : byId.values()) {
-            if (recordedDefaults(stored.id()).isEmpty()
-                    && stored.jobs().stream().anyMatch(JobDefinition::gang)) {
-                recordedDefaults.put(stored.id(), Optional.of(earlier));
-                write(stored);
-            }
-        }
-    }
-
-    private void write(StoredDefinition stored) {
-        var record = JobDefaults.write(StoredJson.begin(StateCodec.VERSION), recordedDefaults(stored.id()));
+    void store(StoredDefinition stored) {
+        byId.put(stored.id(), stored);
+        var record = EarlierGangs.mark(StoredJson.begin(StateCodec.VERSION));
         writer.put(StateKey.STORED.of(stored.id()), record.<JsonNode>set("definition", stored.storedForm()));
     }
 

@@ -1,7 +1,6 @@
 package io.moorage.batch.engine;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.JobFormatWriter;
 import io.moorage.framework.model.Refusal.Kind;
@@ -42,7 +41,7 @@ public final class Submissions {
         if (existing.isEmpty()
                 || existing.getFirst().removing()
                 || !existing.getFirst().submissionId().equals(id)) {
-            return commands.newJobs(turn, given, List.of(), state.defaults().current())
+            return commands.newJobs(turn, given, List.of())
                     .map(jobs -> new Plan(definitions(jobs), () -> commands.add(turn, jobs), List.of()));
         }
         var previous = definitions(existing);
@@ -52,19 +51,9 @@ public final class Submissions {
                         : correct(turn, id, jobs).orElseGet(() -> replace(turn, id, given)));
     }
 
-    /** Returns the defaults that apply to the job, workflow or stored definition with this ID, or else to a new one. */
-    public ClusterDefaults defaults(String id) {
-        return state.members(id).stream()
-                .findFirst()
-                .map(state.defaults()::of)
-                .or(() -> state.stored().recordedDefaults(id))
-                .or(state.defaults()::current)
-                .orElseThrow();
-    }
-
     private boolean hasSameTasks(List<Job> existing, List<JobDefinition> given) {
         var lost = new ArrayList<String>();
-        var writer = new JobFormatWriter(state.defaults().of(existing.getFirst()), lost::add);
+        var writer = new JobFormatWriter(lost::add);
         Function<List<JobDefinition>, Map<String, ObjectNode>> tasks =
                 jobs -> jobs.stream().collect(Collectors.toMap(JobDefinition::id, writer::tasks));
         return tasks.apply(definitions(existing)).equals(tasks.apply(given))
@@ -139,7 +128,7 @@ public final class Submissions {
                         "'%s' has finished with another definition. It runs again, and its earlier results are discarded."
                                 .formatted(id))
                 : List.<String>of();
-        return commands.newJobs(turn, given, existing, state.defaults().current())
+        return commands.newJobs(turn, given, existing)
                 .map(jobs -> new Plan(
                         definitions(jobs),
                         () -> {

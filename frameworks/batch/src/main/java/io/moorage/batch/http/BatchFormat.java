@@ -3,6 +3,7 @@ package io.moorage.batch.http;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.batch.engine.BatchEngine;
+import io.moorage.batch.engine.EarlierGangs;
 import io.moorage.batch.engine.Job;
 import io.moorage.batch.model.DefinitionReader;
 import io.moorage.batch.model.JobDefinition;
@@ -61,7 +62,7 @@ record BatchFormat(BatchEngine engine) implements KindFormat {
     @Override
     public Optional<Described> describe(Turn turn, String id) {
         var lost = new ArrayList<String>();
-        var writer = new JobFormatWriter(engine.submissions().defaults(id), lost::add);
+        var writer = new JobFormatWriter(lost::add);
         var jobs = jobs(id);
         return jobs.isEmpty()
                 ? stored(id).map(stored -> new Described(writer.write(stored), !stored.inFormat(), lost))
@@ -91,11 +92,12 @@ record BatchFormat(BatchEngine engine) implements KindFormat {
     public Described convert(Turn turn, ObjectNode older) {
         var body = older.deepCopy().<ObjectNode>without("kind");
         var lost = new ArrayList<String>();
-        var writer = new JobFormatWriter(
-                engine.submissions().defaults(body.path("id").asText()), lost::add);
+        var writer = new JobFormatWriter(lost::add);
         var definition = body.has("parameters")
                 ? writer.write(StoredDefinition.read(body).orReject())
-                : writer.write(DefinitionReader.read(body).orReject());
+                : writer.write(EarlierGangs.resubmitted(
+                        DefinitionReader.read(body).orReject(),
+                        jobs(body.path("id").asText())));
         return new Described(definition, true, lost);
     }
 

@@ -81,7 +81,7 @@ record JobRoutes(BatchEngine engine) {
         turn.volumes().rejection(uses, submission).ifPresent(message -> {
             throw reject(Kind.CONFLICT, message);
         });
-        var jobs = require(engine.commands().create(turn, definition, runOf, !dryRun));
+        var jobs = require(engine.commands().create(turn, definition, !dryRun));
         var id = jobs.getFirst().submissionId();
         if (!dryRun && !uses.isEmpty()) {
             turn.volumes().claims().submitted(id, submission.orElseThrow());

@@ -163,14 +163,18 @@ public record JobDefinition(
     }
 
     public JobDefinition withSpec(TaskSpec changed) {
-        return with(concurrency, changed);
+        return with(concurrency, changed, options);
+    }
+
+    public JobDefinition withoutTorchVariables() {
+        return with(concurrency, spec, options.withoutTorchVariables());
     }
 
     JobDefinition withConcurrencyAtMost(int max) {
-        return with(Math.min(concurrency, max), spec);
+        return with(Math.min(concurrency, max), spec, options);
     }
 
-    private JobDefinition with(int newConcurrency, TaskSpec newSpec) {
+    private JobDefinition with(int newConcurrency, TaskSpec newSpec, JobOptions newOptions) {
         return new JobDefinition(
                 id,
                 work,
@@ -183,7 +187,7 @@ public record JobDefinition(
                 priority,
                 gang,
                 unreachable,
-                options,
+                newOptions,
                 step);
     }
 }

@@ -1,7 +1,6 @@
 package io.moorage.batch.model;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.batch.model.JobDefinition.Work;
 import io.moorage.framework.model.AttemptFields;
 import io.moorage.workload.format.Units;
@@ -17,12 +16,11 @@ import java.util.function.Consumer;
 /**
  * Writes jobs of either syntax as {@link JobFormatReader} reads them.
  *
- * @param defaults those with which the jobs were created
  * @param lost receives a message for each setting that the format cannot express
  */
-public record JobFormatWriter(ClusterDefaults defaults, Consumer<String> lost) {
-    /** For jobs that were read from the format, which depend on no defaults and lose nothing. */
-    public static final JobFormatWriter EXACT = new JobFormatWriter(ClusterDefaults.LATEST, message -> {});
+public record JobFormatWriter(Consumer<String> lost) {
+    /** For jobs that were read from the format, which  lose nothing. */
+    public static final JobFormatWriter EXACT = new JobFormatWriter(message -> {});
 
     /** Writes one job, or steps of one workflow. */
     public ObjectNode write(List<JobDefinition> jobs) {
@@ -103,7 +101,7 @@ public record JobFormatWriter(ClusterDefaults defaults, Consumer<String> lost) {
     private void options(ObjectNode json, JobDefinition job) {
         var options = job.options();
         json.put("gang", job.gang() && (options.ports() == 0 || job.tasks() > 1))
-                .put("torchVariables", !job.gang() || options.hasTorchVariables(defaults));
+                .put("torchVariables", !job.gang() || options.hasTorchVariables());
         if (job.step().isEmpty()) {
             json.put("ports", options.ports())
                     .put("reuse", options.reuse())

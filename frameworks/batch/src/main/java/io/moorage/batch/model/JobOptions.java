@@ -1,7 +1,6 @@
 package io.moorage.batch.model;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.workload.json.Cursor;
 import java.util.Collections;
 import java.util.List;
@@ -17,7 +16,7 @@ import java.util.TreeMap;
  * @param outputsFrom the index that saves the outputs
  * @param partialOutputs whether the other indexes also save those outputs that they have
  * @param reuse whether each task is a slot, which runs many indexes
- * @param torchVariables whether a gang gets the variables of PyTorch; if absent, the cluster's defaults decide
+ * @param torchVariables whether a gang gets the variables of PyTorch; true if absent
  * @param retryDisrupted whether a task that is stopped for a drain or for other work runs again without using an attempt
  * @param labels notes that have no effect
  */
@@ -73,14 +72,13 @@ public record JobOptions(
         }
     }
 
-    /** Returns whether a gang gets the variables of PyTorch. One that was written for 0.3 may use their names for something else. */
-    public boolean hasTorchVariables(ClusterDefaults defaults) {
-        return torchVariables.orElse(defaults.hasBehaviorOf04() || needsRelease04());
+    public boolean hasTorchVariables() {
+        return torchVariables.orElse(true);
     }
 
-    /** Returns whether the job has a field that release 0.3 rejected. */
-    private boolean needsRelease04() {
-        return ports > 0 || leaseSeconds.isPresent() || outputsFrom.isPresent();
+    JobOptions withoutTorchVariables() {
+        return new JobOptions(
+                ports, leaseSeconds, outputsFrom, partialOutputs, reuse, Optional.of(false), retryDisrupted, labels);
     }
 
     private static boolean contains(IndexRange range, int index) {

@@ -119,14 +119,13 @@ public final class SlotScript {
 
     private SlotScript() {}
 
-    /** Returns the program. Without {@code ownGroups} or without setsid, the indexes share the slot's process group. */
-    public static String program(JobDefinition job, boolean ownGroups) {
+    /** Returns the program. Without setsid, the indexes share the slot's process group. */
+    public static String program(JobDefinition job) {
         var limit = job.timeoutSeconds().map(TIME_LIMIT::formatted);
         var groups = OWN_GROUPS + (limit.isPresent() ? RECORD_GROUP : "");
-        boolean forward =
-                ownGroups && SigtermScope.SESSION.equals(job.spec().env().get(SigtermScope.VARIABLE));
+        boolean forward = SigtermScope.SESSION.equals(job.spec().env().get(SigtermScope.VARIABLE));
         return SETUP
-                + (ownGroups ? groups : "")
+                + groups
                 + limit.orElse("")
                 + (forward ? FORWARD_SIGNALS : "")
                 + LOOP.formatted(forward ? AWAIT_IN_BACKGROUND : AWAIT, Slot.RESULT_LINE);

@@ -35,21 +35,17 @@ class SlotScriptTest {
     void shouldSurviveIndexesThatSignalTheirGroupAndReportTheFirstResult() throws Exception {
         var result = CLEANUP + "echo 1 >$MOORAGE_RESULT";
 
-        assertThat(run(true, 60, CLEANUP + "exit 3", result, result + "; " + CLOSE))
+        assertThat(run( 60, CLEANUP + "exit 3", result, result + "; " + CLOSE))
                 .isZero();
 
         assertThat(outbox())
                 .containsExactly("start 0", "exit 0 3", "start 1", Slot.RESULT_LINE, "exit 1 0", "start 2", "exit 2 0");
     }
 
-    @Test
-    void shouldShareTheGroupUnderEarlierDefaults() throws Exception {
-        assertThat(run(false, 60, CLEANUP + CLOSE)).isEqualTo(128 + 15);
-    }
 
     @Test
     void shouldKillTheGroupOfALateIndexWithoutAMaster() throws Exception {
-        assertThat(run(true, 1, "sleep 60 & echo $! >child; wait")).isEqualTo(128 + 9);
+        assertThat(run( 1, "sleep 60 & echo $! >child; wait")).isEqualTo(128 + 9);
 
         assertThat(outbox()).containsExactly("start 0", "late 0");
         var child = ProcessHandle.of(
@@ -66,7 +62,7 @@ class SlotScriptTest {
         var wrapper = "trap 'echo TERM >>got; kill -USR2 $PPID' TERM; trap 'echo USR2 >>got; exit' USR2; "
                 + "kill $PPID; while [ $((n += 1)) -le 100 ]; do sleep 0.1; done";
 
-        assertThat(run(true, 60, "exit 3", wrapper, "true")).isEqualTo(128 + 15);
+        assertThat(run( 60, "exit 3", wrapper, "true")).isEqualTo(128 + 15);
 
         assertThat(sandbox.resolve("got")).hasContent("TERM\nUSR2");
         assertThat(outbox()).containsExactly("start 0", "exit 0 3", "start 1");
@@ -85,12 +81,12 @@ class SlotScriptTest {
                 alias [=counted
                 """.formatted(TaskMailbox.INBOX, earlierTests);
 
-        assertThat(run(false, 60, CLOSE)).isZero();
+        assertThat(run( 60, CLOSE)).isZero();
 
         assertThat(outbox()).containsExactly("start 0", "exit 0 0");
     }
 
-    private int run(boolean ownGroups, int limitSeconds, String... commands) throws Exception {
+    private int run( int limitSeconds, String... commands) throws Exception {
         var json = JsonText.object().put("id", "j").put("reuse", true).put("timeoutSeconds", limitSeconds);
         json.set("env", env);
         var slot = new Slot();
@@ -103,7 +99,7 @@ class SlotScriptTest {
                 sandbox.resolve(TaskMailbox.INBOX),
                 SlotScript.inbox(job.work(), slot, ordinal -> 0).toBytes());
         // The trap stands in for the agent, which kills what the slot leaves behind.
-        var program = "trap 'trap \"\" TERM; kill 0' EXIT\n" + prelude + SlotScript.program(job, ownGroups);
+        var program = "trap 'trap \"\" TERM; kill 0' EXIT\n" + prelude + SlotScript.program(job);
         var builder = new ProcessBuilder("setsid", "/bin/sh", "-c", program).directory(sandbox.toFile());
         builder.environment().put("MESOS_SANDBOX", sandbox.toString());
         return builder.start().waitFor();

@@ -4,7 +4,6 @@ import io.moorage.api.FrameworkId;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.SchedulerEvent;
-import io.moorage.framework.JobDrains;
 import io.moorage.workload.Turn;
 import io.moorage.workload.mount.KnownVolumes;
 import io.moorage.workload.offer.WaitingWork;
@@ -37,12 +36,7 @@ public final class CronEngine {
      * @param rerunPreempted whether a preempted run starts again without using a retry
      */
     public CronEngine(
-            CronState state,
-            Duration retryAfter,
-            FrameworkInfo framework,
-            HomeRegion home,
-            boolean rerunPreempted,
-            JobDrains drains) {
+            CronState state, Duration retryAfter, FrameworkInfo framework, HomeRegion home, boolean rerunPreempted) {
         this.state = state;
         var runs = new Runs(state);
         var attempts = new Attempts(state, runs, retryAfter, rerunPreempted);
@@ -52,7 +46,7 @@ public final class CronEngine {
         var slots = new Slots(state, runs, backfills);
         var updates = new StatusUpdates<>(state.tracker(), reconciliation, facts, state::unreadable);
         deferred = new DeferredUpdates(updates);
-        steering = new Steering(state, slots, runs, attempts, reconciliation, deferred, framework, home, drains);
+        steering = new Steering(state, slots, runs, attempts, reconciliation, deferred, framework, home);
         dispatcher = new EventDispatcher<>(reconciliation, updates, steering);
         commands = new Commands(state, runs, slots, backfills);
     }

@@ -33,7 +33,6 @@ final class Steering implements EventDispatcher.Planner {
     private final Notifications notifications;
     private final OfferDemand demand;
     private final RunDemand reports;
-    private final JobDrains drains;
     private final BatchRuns batchRuns;
     private final WakeTimer timer = new WakeTimer();
 
@@ -45,9 +44,7 @@ final class Steering implements EventDispatcher.Planner {
             Reconciliation<Instance> reconciliation,
             DeferredUpdates deferred,
             FrameworkInfo framework,
-            HomeRegion home,
-            JobDrains drains) {
-        this.drains = drains;
+            HomeRegion home) {
         this.deferred = deferred;
         this.state = state;
         this.slots = slots;
@@ -76,15 +73,12 @@ final class Steering implements EventDispatcher.Planner {
 
     @Override
     public void asked(Turn turn, List<InverseOffer> offers) {
-        var others = drains.postpone(
+        var others = JobDrains.postpone(
                 turn,
                 offers,
                 agent -> state.tracker().on(agent).stream()
                         .anyMatch(run -> run.stopping().isEmpty()
-                                && state.job(run.run().job())
-                                        .filter(job ->
-                                                drains.covers(job.definition().spec()))
-                                        .isPresent()
+                                && state.job(run.run().job()).isPresent()
                                 && JobDrains.waitsFor(run.location(), run.revocable())));
         if (!others.isEmpty()) {
             EventDispatcher.Planner.super.asked(turn, others);

@@ -5,7 +5,6 @@ import static io.moorage.framework.http.Routes.requireMethod;
 import static io.moorage.framework.http.Routes.unknownEndpoint;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.cron.engine.CronEngine;
@@ -34,13 +33,11 @@ public final class Api extends HttpApi {
     private final JobRoutes jobs;
     private final TaskRoutes tasks;
     private final GraphRoutes graph;
-    final ClusterDefaults defaults;
 
     /** @param config the plugin's own settings, of which {@code leader} is shown */
     public Api(CronEngine engine, Map<String, String> config) {
         this.engine = engine;
         this.config = config;
-        defaults = ClusterDefaults.of(config);
         jobs = new JobRoutes(engine);
         tasks = new TaskRoutes(engine);
         graph = new GraphRoutes(engine.state());
@@ -56,8 +53,8 @@ public final class Api extends HttpApi {
         var call = belowPrefix(whole);
         return switch (call.resource()) {
             case "iso8601", "dependency" -> create(turn, call);
-            case "dry-run" -> new DefinitionRoutes(engine, defaults).dryRun(turn, call);
-            case "definition" -> new DefinitionRoutes(engine, defaults).handle(turn, call);
+            case "dry-run" -> new DefinitionRoutes(engine).dryRun(turn, call);
+            case "definition" -> new DefinitionRoutes(engine).handle(turn, call);
             case "status" -> get(call, turn, new StatusRoute(engine)::handle);
             case "jobs" -> get(call, turn, jobs::list);
             case "job" -> jobs.handle(turn, call);

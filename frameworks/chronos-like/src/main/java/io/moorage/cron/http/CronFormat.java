@@ -2,7 +2,6 @@ package io.moorage.cron.http;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.cron.engine.CronEngine;
 import io.moorage.cron.engine.Job;
 import io.moorage.cron.model.BatchWork;
@@ -35,8 +34,7 @@ import java.util.Optional;
  *
  * @param retryAfter the time before a job in Chronos' syntax is retried
  */
-record CronFormat(CronEngine engine, BatchChecks checks, ClusterDefaults defaults, Duration retryAfter)
-        implements KindFormat {
+record CronFormat(CronEngine engine, BatchChecks checks, Duration retryAfter) implements KindFormat {
     @Override
     public List<FieldTable> tables() {
         return List.of(BundledFields.job(), BundledFields.workflow());
@@ -152,7 +150,7 @@ record CronFormat(CronEngine engine, BatchChecks checks, ClusterDefaults default
 
     @Override
     public Described convert(Turn turn, ObjectNode older) {
-        var json = Routes.inKind(() -> new DefinitionRoutes(engine, defaults).inChronosSyntax(older));
+        var json = Routes.inKind(() -> DefinitionRoutes.inChronosSyntax(older));
         var schedule = json.path("schedule").asText().strip();
         var job = DefinitionRoutes.read(turn, json).orReject();
         var converted = describe(job);

@@ -2,7 +2,6 @@ package io.moorage.cron.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.TaskState;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.cron.engine.CronEngine;
 import io.moorage.cron.engine.HistoryEntry;
 import io.moorage.cron.engine.Instance;
@@ -18,7 +17,6 @@ import io.moorage.workload.kind.ListEntry;
 import io.moorage.workload.kind.Workload;
 import io.moorage.workload.notify.Notifier;
 import io.moorage.workload.spec.SharedFields;
-import io.moorage.workload.spec.SharedFieldsOptIn;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -31,14 +29,12 @@ public final class CronKind extends ForwardingKind {
     private static final String RUNS = "runs";
 
     private final CronEngine engine;
-    private final ClusterDefaults defaults;
     private final CronFormat format;
 
     public CronKind(CronEngine engine, Api api, BatchChecks checks, Duration retryAfter) {
         super(api::handle);
         this.engine = engine;
-        defaults = api.defaults;
-        format = new CronFormat(engine, checks, defaults, retryAfter);
+        format = new CronFormat(engine, checks, retryAfter);
     }
 
     @Override
@@ -112,7 +108,6 @@ public final class CronKind extends ForwardingKind {
 
     @Override
     public Runnable prepare(Change change, Cursor definition) {
-        SharedFieldsOptIn.removeIgnored("cron", definition.node(), defaults);
         var job = SharedFields.toChronos(fields(definition));
         SharedFields.validate(definition);
         volumeProblem(job).ifPresent(problem -> definition.invalidAt("container", "%s", problem));

@@ -7,7 +7,6 @@ import static io.moorage.framework.http.Routes.unknownEndpoint;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.scheduler.Response;
 import io.moorage.cron.engine.CronEngine;
 import io.moorage.cron.engine.Job;
@@ -24,13 +23,12 @@ import io.moorage.workload.http.Call;
 import io.moorage.workload.http.Revision;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.spec.SharedFields;
-import io.moorage.workload.spec.SharedFieldsOptIn;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /** The extensions {@code definition} and {@code dry-run}, with which clients edit and validate jobs. */
-record DefinitionRoutes(CronEngine engine, ClusterDefaults defaults) {
+record DefinitionRoutes(CronEngine engine) {
     /** Reads or replaces a job without losing its counters or a concurrent change. */
     Response handle(Turn turn, Call call) {
         requireMethod(call, call.rest().isEmpty() ? "POST" : "GET");
@@ -40,11 +38,10 @@ record DefinitionRoutes(CronEngine engine, ClusterDefaults defaults) {
     }
 
     /** Only a definition that names its kind has the {@link SharedFields}, because imported ones must keep their meaning. */
-    ObjectNode inChronosSyntax(ObjectNode job) {
+    static ObjectNode inChronosSyntax(ObjectNode job) {
         if (!job.path("kind").asText().equals("cron")) {
             return job;
         }
-        SharedFieldsOptIn.removeIgnored("cron", job, defaults);
         SharedFields.problem(job).or(() -> CronKind.volumeProblem(job)).ifPresent(problem -> {
             throw reject(Kind.INVALID, problem);
         });

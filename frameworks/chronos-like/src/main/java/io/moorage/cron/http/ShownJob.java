@@ -13,7 +13,6 @@ final class ShownJob {
             "schedule",
             "uris",
             "kind",
-            "sharedFields",
             JobJson.EXPLAIN,
             "successCount",
             "errorCount",

@@ -12,7 +12,6 @@ import io.moorage.cron.model.Counters;
 import io.moorage.cron.model.JobDefinition;
 import io.moorage.cron.model.JobName;
 import io.moorage.cron.model.JobReader;
-import io.moorage.framework.JobDrains;
 import io.moorage.framework.model.Result;
 import io.moorage.workload.Turn;
 import io.moorage.workload.json.JsonText;
@@ -97,8 +96,7 @@ class AlikeJobsTest {
                         Duration.ZERO,
                         new CronSchedulerFactory().describe().framework(),
                         HomeRegion.NONE,
-                        true,
-                        new JobDrains(true))
+                        true)
                 .commands();
 
         // when, then

@@ -68,23 +68,41 @@ final class ChangeLog {
         }
     }
 
-    /** One replaced record, under its app ID or {@link GroupPath#prefix}. */
-    record Entry(String path, Instant version, Optional<Role> role, Blob stored, Content content) {
-        static Entry of(String path, Instant version, Optional<Role> role, Optional<ObjectNode> before) {
-            return create(path, version, role, json -> before.ifPresent(replaced -> json.set("before", replaced)));
+    /**
+     * One replaced record, under its app ID or {@link GroupPath#prefix}.
+     *
+     * @param freesUploads whether the change removed the app, and its uploads expire. A removal by release 0.5 or earlier
+     *     may have been made with the promise that the group can return, so it frees nothing.
+     */
+    record Entry(
+            String path, Instant version, Optional<Role> role, Blob stored, Content content, boolean freesUploads) {
+        private static final String FREES_UPLOADS = "freesUploads";
+
+        static Entry of(
+                String path, Instant version, Optional<Role> role, Optional<ObjectNode> before, boolean freesUploads) {
+            return create(
+                    path,
+                    version,
+                    role,
+                    freesUploads,
+                    json -> before.ifPresent(replaced -> json.set("before", replaced)));
         }
 
         private Entry expired() {
-            return create(path, version, role, json -> json.put("expired", true));
+            return create(path, version, role, freesUploads, json -> json.put("expired", true));
         }
 
-        private static Entry create(String path, Instant version, Optional<Role> role, Consumer<ObjectNode> body) {
+        private static Entry create(
+                String path, Instant version, Optional<Role> role, boolean freesUploads, Consumer<ObjectNode> body) {
             var json = StoredJson.begin(StateCodec.VERSION).put("path", path);
             StoredJson.time(json, "version", version);
             role.ifPresent(owner -> json.put("role", owner.value()));
+            if (freesUploads) {
+                json.put(FREES_UPLOADS, true);
+            }
             body.accept(json);
             var stored = Blob.utf8(JsonText.print(json));
-            return new Entry(path, version, role, stored, Content.of(json, stored));
+            return new Entry(path, version, role, stored, Content.of(json, stored), freesUploads);
         }
 
         boolean ofGroup() {
@@ -183,7 +201,7 @@ final class ChangeLog {
                     return entry;
                 }
                 if (!existedAfter.computeIfAbsent(entry.path, exists::test)) {
-                    removedAt.put(entry.path, entry.version);
+                    removedAt.compute(entry.path, (path, later) -> entry.freesUploads ? entry.version : null);
                 }
                 existedAfter.put(entry.path, entry.content != Content.NONE);
                 var removal = removedAt.get(entry.path);
@@ -218,7 +236,8 @@ final class ChangeLog {
                 StoredJson.time(json, "version"),
                 json.optional("role").map(role -> new Role(role.asText())),
                 stored,
-                Content.of(json, stored)));
+                Content.of(json, stored),
+                json.path(Entry.FREES_UPLOADS).asBoolean()));
         expiresAt = Instant.MIN;
     }
 

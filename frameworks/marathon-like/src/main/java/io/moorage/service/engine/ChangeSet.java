@@ -197,12 +197,12 @@ final class ChangeSet {
         var role = state.app(id)
                 .or(() -> app(id))
                 .map(app -> app.definition().roles().role());
-        return ChangeLog.Entry.of(id.value(), version, role, state.app(id).map(StateCodec::write));
+        return ChangeLog.Entry.of(id.value(), version, role, state.app(id).map(StateCodec::write), app(id).isEmpty());
     }
 
     private ChangeLog.Entry undo(GroupPath path) {
         var role = state.group(path).or(() -> group(path)).flatMap(Group::owner);
         return ChangeLog.Entry.of(
-                path.prefix(), version, role, state.group(path).map(StateCodec::write));
+                path.prefix(), version, role, state.group(path).map(StateCodec::write), false);
     }
 }

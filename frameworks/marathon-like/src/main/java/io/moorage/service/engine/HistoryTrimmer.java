@@ -30,9 +30,7 @@ public record HistoryTrimmer(ServiceState state) {
     }
 
     void expireUploads(Instant now) {
-        if (!state.defaults().freesUploads()) {
-            return;
-        }
+
         state.changes()
                 .expireUploads(
                         now,

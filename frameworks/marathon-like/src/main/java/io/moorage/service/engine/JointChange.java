@@ -197,9 +197,7 @@ final class JointChange {
         WriterRules.checkScaling(given, before, turn.volumes()).ifPresent(this::refuse);
         SingleInstanceRules.check(given, before).ifPresent(this::refuse);
         addresses.check(given, before).ifPresent(this::refuse);
-        if (state.defaults().sharesOwnIds()) {
-            SharedNames.check(turn.caller(), given, before).ifPresent(this::refuse);
-        }
+        SharedNames.check(turn.caller(), given, before).ifPresent(this::refuse);
         // An automatic rollback has no caller, and so no policy to check against.
         if (!rollback && !turn.fromForeignClient()) {
             Admission.notifyViolation(turn.caller(), given.spec(), before.map(AppDefinition::spec))
@@ -213,11 +211,7 @@ final class JointChange {
             refuse(ServicePorts.exhausted());
         } else if (current.isEmpty()) {
             apps++;
-            add(
-                    assigned.get(),
-                    Action.StartApplication,
-                    false,
-                    at -> App.created(assigned.get(), at, state.defaults().pathsNeedOptIn()));
+            add(assigned.get(), Action.StartApplication, false, at -> App.created(assigned.get(), at, false));
         } else if (assigned.equals(before) && !undoesRestart(current.get())) {
             unchanged.add(current.get().version());
         } else {

@@ -58,15 +58,14 @@ public final class RouteOwners {
     }
 
     /** Returns the app with its positions: those that it had, or the last for a route in use that it adds. */
-    App queue(App app, Optional<App> before, ServiceDefaults defaults) {
-        boolean queues = defaults.routesQueue() || HostRoutes.pathProblem(app).isPresent();
+    App queue(App app, Optional<App> before) {
         var had = before.map(HostRoutes::of).orElse(List.of());
         var kept = before.map(App::routePositions).orElse(Map.of());
         var positions = new HashMap<String, Integer>();
         claims(app).forEach(own -> {
             var address = own.route().address();
             int position = rivals(own)
-                    .filter(other -> queues && !other.app().equals(app.id()))
+                    .filter(other -> !other.app().equals(app.id()))
                     .filter(other -> had.stream().noneMatch(other.route()::collidesWith))
                     .mapToInt(other -> other.position() + 1)
                     .reduce(kept.getOrDefault(address, 0), Math::max);

@@ -557,8 +557,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
                         demand.nextRevival(),
                         state.volumes().adoptions().wakeAt().filter(any -> reconciliation.subscribed()),
                         Optional.of(state.volumes().detached().wakeAt()),
-                        Optional.of(state.changes().expiresAt())
-                                .filter(any -> state.defaults().freesUploads()),
+                        Optional.of(state.changes().expiresAt()),
                         agents.nextChange(turn.now()),
                         Optional.of(reconciliation.wakeAt(turn.now()))));
     }

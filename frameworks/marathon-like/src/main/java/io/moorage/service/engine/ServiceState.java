@@ -77,7 +77,7 @@ public final class ServiceState {
     private final PersistentVolumes volumes;
     private final VolumeLosses losses;
 
-    private ServiceDefaults defaults = ServiceDefaults.LATEST;
+    private ServiceDefaults defaults = ServiceDefaults.INITIAL;
 
     private record Lock(Deployment deployment, Deployment.Step step) {}
 
@@ -284,7 +284,7 @@ public final class ServiceState {
 
     void put(App changed) {
         var before = app(changed.id());
-        var app = routes.queue(changed, before, defaults);
+        var app = routes.queue(changed, before);
         keep(app);
         var stored = Blob.utf8(JsonText.print(StateCodec.write(app)));
         writer.put(StateKey.APP.of(app.id()), stored);

@@ -2,7 +2,6 @@ package io.moorage.service.http;
 
 import static io.moorage.framework.http.Routes.unknownEndpoint;
 
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.scheduler.Response;
 import io.moorage.framework.http.HttpApi;
 import io.moorage.framework.model.Refusal;
@@ -29,11 +28,9 @@ public final class Api extends HttpApi {
     private final DefinitionRoutes definitions;
     private final StatusRoutes status;
     private final RebalanceRoutes rebalance;
-    final ClusterDefaults defaults;
 
     /** @param config the plugin's own settings, of which {@code /v2/info} shows some */
     public Api(ServiceEngine engine, Map<String, String> config) {
-        defaults = ClusterDefaults.of(config);
         apps = new AppRoutes(engine);
         pods = new PodRoutes(engine);
         tasks = new TaskRoutes(engine);
@@ -42,7 +39,7 @@ public final class Api extends HttpApi {
         history = new HistoryRoutes(engine);
         deployments = new DeploymentRoutes(engine);
         info = new InfoRoutes(engine, config);
-        definitions = new DefinitionRoutes(engine, defaults);
+        definitions = new DefinitionRoutes(engine);
         status = new StatusRoutes(engine);
         rebalance = new RebalanceRoutes(engine);
     }

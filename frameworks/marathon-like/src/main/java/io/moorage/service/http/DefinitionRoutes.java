@@ -10,7 +10,6 @@ import static io.moorage.service.http.MarathonCall.force;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.scheduler.Response;
 import io.moorage.framework.model.Refusal.Kind;
 import io.moorage.service.engine.ServiceEngine;
@@ -26,7 +25,6 @@ import io.moorage.workload.http.Call;
 import io.moorage.workload.http.Revision;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.spec.SharedFields;
-import io.moorage.workload.spec.SharedFieldsOptIn;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,7 +34,7 @@ import java.util.Optional;
  * <p>{@code POST /v2/definition} returns 412 if the stored definition has another {@code revision} than the request, or
  * exists although the request names none.
  */
-record DefinitionRoutes(ServiceEngine engine, ClusterDefaults defaults) {
+record DefinitionRoutes(ServiceEngine engine) {
     /** Reads or replaces an app or pod without losing concurrent changes. */
     Response handle(Turn turn, Call call, List<String> path) {
         requireMethod(call, path.isEmpty() ? "POST" : "GET");
@@ -58,18 +56,17 @@ record DefinitionRoutes(ServiceEngine engine, ClusterDefaults defaults) {
     }
 
     private Response store(Turn turn, Call call) {
-        var body = inMarathonSyntax(body(call), defaults);
+        var body = inMarathonSyntax(body(call));
         var given = engine.view(turn).omittedCount().fill(require(AppReader.readAppOrPod(body)), body);
         var stored = engine.view(turn).app(given.id()).map(app -> AppWriter.write(app.definition()));
         return Revision.conflict(call, given.id().value(), stored).orElseGet(() -> apply(turn, call, given));
     }
 
     /** Only a definition that names its kind has the {@link SharedFields}, because imported ones must keep their meaning. */
-    static JsonNode inMarathonSyntax(JsonNode body, ClusterDefaults defaults) {
+    static JsonNode inMarathonSyntax(JsonNode body) {
         if (!(body instanceof ObjectNode given) || !given.path("kind").asText().matches("service|pod")) {
             return body;
         }
-        SharedFieldsOptIn.removeIgnored(given.has("containers") ? PodKind.NAME : "service", given, defaults);
         SharedFields.problem(given).ifPresent(problem -> {
             throw reject(Kind.INVALID, problem);
         });

@@ -55,7 +55,7 @@ final class MarathonCall {
      */
     static boolean wipe(Call call, ServiceDefaults defaults) {
         boolean cli = ACCEPT_OF_CLI.equals(call.request().headers().get("accept"));
-        return call.flag("wipe", defaults.deleteWipes() && !cli);
+        return call.flag("wipe", !defaults.deleteKeepsVolumes() && !cli);
     }
 
     static boolean force(Call call) {

@@ -14,7 +14,6 @@ import io.moorage.workload.json.JsonText;
 import io.moorage.workload.kind.Change;
 import io.moorage.workload.kind.RejectedException;
 import io.moorage.workload.spec.SharedFields;
-import io.moorage.workload.spec.SharedFieldsOptIn;
 import java.util.Map;
 import java.util.Optional;
 
@@ -28,7 +27,6 @@ public final class PodKind extends ServiceKind {
 
     @Override
     public Runnable prepare(Change change, Cursor definition) {
-        SharedFieldsOptIn.removeIgnored(NAME, definition.node(), defaults);
         var pod = SharedFields.toMarathonPod(fields(definition));
         SharedFields.validate(definition);
         if (definition.problems().all().isEmpty()) {

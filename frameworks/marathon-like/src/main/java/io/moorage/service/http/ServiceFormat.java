@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.DockerVariables;
 import io.moorage.api.Role;
 import io.moorage.api.discovery.ServiceHostName;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.tenancy.ImageUser;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.framework.model.Refusal;
@@ -36,7 +35,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Serves services, with or without containers, in the format {@code moorage: 1}. */
-record ServiceFormat(ServiceEngine engine, ClusterDefaults defaults) implements KindFormat {
+record ServiceFormat(ServiceEngine engine) implements KindFormat {
     private static final Pattern CONTAINER = Pattern.compile("^/containers\\((\\d+)\\)");
     private static final List<String> LOOPBACK = List.of("127.0.0.0/8", "::1/128");
 
@@ -106,13 +105,12 @@ record ServiceFormat(ServiceEngine engine, ClusterDefaults defaults) implements 
         SharedFields.problem(older).filter(any -> older.has("kind")).ifPresent(problem -> {
             throw new RejectedException(422, problem);
         });
-        var given = AppReader.readAppOrPod(DefinitionRoutes.inMarathonSyntax(older, defaults))
+        var given = AppReader.readAppOrPod(DefinitionRoutes.inMarathonSyntax(older))
                 .orElseThrow(refusal -> new RejectedException(MarathonAnswer.refused(refusal)));
         var app = engine.view(turn)
                 .app(given.id())
                 .map(stored -> App.created(given, stored.createdAt(), stored.pathsNeedOptIn()))
-                .orElseGet(() ->
-                        App.created(given, turn.now(), engine.state().defaults().pathsNeedOptIn()));
+                .orElseGet(() -> App.created(given, turn.now(), false));
         return ServiceWriter.describe(given, HostRoutes.routesByPath(app));
     }
 

@@ -3,7 +3,6 @@ package io.moorage.service.http;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.DataLoss;
 import io.moorage.api.Role;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.AppHistory;
@@ -24,7 +23,6 @@ import io.moorage.workload.kind.ListEntry;
 import io.moorage.workload.kind.Workload;
 import io.moorage.workload.notify.Notifier;
 import io.moorage.workload.spec.SharedFields;
-import io.moorage.workload.spec.SharedFieldsOptIn;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -40,12 +38,10 @@ public sealed class ServiceKind extends ForwardingKind permits PodKind {
     private static final Duration EXIT_WINDOW = Duration.ofMinutes(5);
 
     final ServiceEngine engine;
-    final ClusterDefaults defaults;
 
     public ServiceKind(ServiceEngine engine, Api api) {
         super(api::handle);
         this.engine = engine;
-        defaults = api.defaults;
     }
 
     @Override
@@ -55,7 +51,7 @@ public sealed class ServiceKind extends ForwardingKind permits PodKind {
 
     @Override
     public Optional<KindFormat> format() {
-        return Optional.of(new ServiceFormat(engine, defaults));
+        return Optional.of(new ServiceFormat(engine));
     }
 
     @Override
@@ -146,7 +142,6 @@ public sealed class ServiceKind extends ForwardingKind permits PodKind {
     }
 
     private ObjectNode app(Change change, Cursor definition) {
-        SharedFieldsOptIn.removeIgnored("service", definition.node(), defaults);
         SharedFields.validate(definition);
         var stored = app(change.id())
                 .filter(app -> isPartial(change))

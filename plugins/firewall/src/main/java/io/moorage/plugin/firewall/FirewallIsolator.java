@@ -215,7 +215,7 @@ public final class FirewallIsolator implements PortFilter, Configurable {
         int uid = launch.uid().orElse(0);
         try {
             // Any other user may also have programs of the host.
-            boolean fixedPorts = failsClosed() && RoleUser.id(uid + ":" + uid).isPresent();
+            boolean fixedPorts = RoleUser.id(uid + ":" + uid).isPresent();
             var protection = Protection.read(config.environment(), fixedPorts);
             // Until a master responds, a container that may run as root admits only its own user.
             boolean undecided = config.hasImageUser()
@@ -345,20 +345,13 @@ public final class FirewallIsolator implements PortFilter, Configurable {
 
     /** Returns whether a task must not run without the host's rules. */
     private boolean needsHostRules(ContainerId id, Ruleset.Task task) {
-        var config = configs.get(id);
-        return (task.access().isPresent() || task.protection().isPresent())
-                && (failsClosed() || (config != null && config.hasImageUser()))
-                && !networks.isClosed(id);
-    }
-
-    private boolean failsClosed() {
-        return rules.filter(Rules::failsClosed).isPresent();
+        return (task.access().isPresent() || task.protection().isPresent()) && !networks.isClosed(id);
     }
 
     private void updatePrivateNetwork(ContainerId id, Ruleset.Task task) {
         var config = configs.get(id);
         if (config != null) {
-            networks.update(config, task, ruleset, table().protectsServices(), failsClosed());
+            networks.update(config, task, ruleset, table().protectsServices());
         }
     }
 

@@ -56,7 +56,7 @@ final class PrivateNetworks {
         return closed.contains(id);
     }
 
-    void update(ContainerConfig config, Ruleset.Task task, Ruleset host, boolean services, boolean failsClosed) {
+    void update(ContainerConfig config, Ruleset.Task task, Ruleset host, boolean services) {
         var id = config.containerId();
         boolean tagged = task.uid() > 0 || services;
         // A build's connections leave through slirp4netns, which the host's rules tag. Linux allows no tags in its user
@@ -76,8 +76,8 @@ final class PrivateNetworks {
                 // The members of a task group share a namespace, and can have different users.
                 var own = new Ruleset("moorage_" + task.uid(), host.lowestPort(), host.ephemeral());
                 script = own.script(new TreeSet<>(tagged ? Set.of(task.uid()) : Set.of()), List.of(), false)
-                        + (services && failsClosed ? ContainerRules.otherUsers(task.uid(), host.lowestPort()) : "")
-                        + ServiceRules.bridged(closes, failsClosed);
+                        + (services ? ContainerRules.otherUsers(task.uid(), host.lowestPort()) : "")
+                        + ServiceRules.bridged(closes);
             }
             if (isBridged(config)
                     && !config.environment()

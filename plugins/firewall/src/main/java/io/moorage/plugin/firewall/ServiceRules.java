@@ -124,12 +124,12 @@ final class ServiceRules {
     }
 
     /** Returns the script for a container's network namespace that closes its private address, or opens it. */
-    static String bridged(boolean closed, boolean failsClosed) {
+    static String bridged(boolean closed) {
         return "add table inet moorage_service\ndelete table inet moorage_service\n"
                 + (closed ? """
                 add table inet moorage_service
                 add chain inet moorage_service input { type filter hook input priority -10; }
                 add rule inet moorage_service input %s iifname != "lo" tcp ackseq != %d %s
-                """.formatted(SYN, AGENT, failsClosed ? ContainerRules.REJECT : "drop") : "");
+                """.formatted(SYN, AGENT, ContainerRules.REJECT) : "");
     }
 }

@@ -4,7 +4,6 @@ import com.github.dockerjava.api.model.HostConfig;
 import io.moorage.agent.runtime.isolation.DockerCpuWeight;
 import io.moorage.api.isolation.Limits;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -13,14 +12,11 @@ final class ContainerWeights {
     private static final Logger LOG = LoggerFactory.getLogger(ContainerWeights.class);
 
     private final DockerEngine engine;
-    private final BooleanSupplier enabled;
     private final CpuWeights weights = new CpuWeights();
     private final DockerCpuWeight cgroups = new DockerCpuWeight();
     private final AtomicBoolean warned = new AtomicBoolean();
 
-    /** While it is not enabled, containers get the shares of their tasks, and the runtime decides their weights. */
-    ContainerWeights(DockerEngine engine, BooleanSupplier enabled) {
-        this.enabled = enabled;
+    ContainerWeights(DockerEngine engine) {
         this.engine = engine;
     }
 
@@ -34,8 +30,7 @@ final class ContainerWeights {
 
     /** Checks a container that has started or grown. */
     void correct(String name, long pid, Limits limits) {
-        if (enabled.getAsBoolean()
-                && engine.local()
+        if (engine.local()
                 && limits.cpuShares().isPresent()
                 && !weights.correct(
                         limits.cpuShares().getAsLong(), () -> cgroups.read(pid), shares -> update(name, shares))

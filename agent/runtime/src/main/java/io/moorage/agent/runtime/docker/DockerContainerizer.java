@@ -29,7 +29,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -137,11 +136,6 @@ public final class DockerContainerizer implements Containerizer, ImageUsers {
 
     public ImageAccess imageAccess() {
         return work.access();
-    }
-
-    /** Sets when containers' CPU weights are corrected, and the users that a root container switches to can write its sandbox. */
-    public void useDefaultsOf05If(BooleanSupplier condition) {
-        work.useDefaultsOf05If(condition);
     }
 
     public LeftData leftData() {

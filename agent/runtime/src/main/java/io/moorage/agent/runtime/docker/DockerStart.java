@@ -17,7 +17,6 @@ import io.moorage.api.isolation.Preparation.Isolation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 
 /** Creates and starts one container. Blocks; used by several threads. */
@@ -56,7 +55,6 @@ final class DockerStart {
     private final DockerNames names;
     private final ContainerWeights weights;
     private final KeptData kept;
-    private volatile BooleanSupplier defaultsOf05 = () -> false;
 
     DockerStart(
             DockerEngine engine,
@@ -70,7 +68,7 @@ final class DockerStart {
             DockerNames names,
             KeptData kept) {
         this.kept = kept;
-        this.weights = new ContainerWeights(engine, () -> defaultsOf05.getAsBoolean());
+        this.weights = new ContainerWeights(engine);
         this.user = user;
         this.names = names;
         this.idle = idle;
@@ -85,10 +83,6 @@ final class DockerStart {
 
     ContainerWeights weights() {
         return weights;
-    }
-
-    void useDefaultsOf05If(BooleanSupplier condition) {
-        defaultsOf05 = condition;
     }
 
     /** May be called again for the same container after the engine did not answer. */
@@ -205,7 +199,7 @@ final class DockerStart {
             ImageUserFiles.of(container).prepare(uid.orElse(0));
         } else if (uid.isPresent() && uid.get() != 0) {
             SandboxAccess.grant(container, uid.get());
-        } else if (uid.isPresent() && defaultsOf05.getAsBoolean()) {
+        } else if (uid.isPresent()) {
             SandboxAccess.openToAllUsers(container);
         }
         RequestedDirectories.createInVolumes(container);

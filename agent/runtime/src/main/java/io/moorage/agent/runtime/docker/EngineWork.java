@@ -34,7 +34,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -476,10 +475,6 @@ final class EngineWork implements AutoCloseable {
             var limits = ContainerCreation.lowered(Limits.of(container.task()), container);
             starting.weights().adopt(name, pid, idle.restrict(container, limits));
         });
-    }
-
-    void useDefaultsOf05If(BooleanSupplier condition) {
-        starting.useDefaultsOf05If(condition);
     }
 
     /** Raises the limits of a running container. */

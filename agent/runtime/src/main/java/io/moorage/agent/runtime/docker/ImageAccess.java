@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,7 +35,6 @@ public final class ImageAccess {
     private final DockerEngine engine;
     private final PrivateImages records;
     private final LoadedImages loaded;
-    private volatile BooleanSupplier enabled = () -> false;
     private volatile Function<ContainerId, Optional<Role>> roles = id -> Optional.empty();
 
     /** Guards the fields below, and keeps an outdated list of images from dropping a new grant. */
@@ -51,10 +49,6 @@ public final class ImageAccess {
         engine.findImagesWith(loaded::reference);
         records = new PrivateImages(stateDirectory.resolve("private-images.json"));
         records.unsettled().forEach(repository -> abandonedAtNanos.put(repository, System.nanoTime()));
-    }
-
-    public void enableIf(BooleanSupplier condition) {
-        enabled = condition;
     }
 
     public void findRolesWith(Function<ContainerId, Optional<Role>> source) {
@@ -105,9 +99,7 @@ public final class ImageAccess {
      */
     Optional<String> pull(ContainerConfig container, RegistryCredentials.Login login, ImageCollector.Addition pull)
             throws EngineUnavailableException, InterruptedException {
-        if (!enabled.getAsBoolean()) {
-            return pull.run();
-        }
+
         var name = imageOf(container);
         if (closed(container, name).filter(image -> image.hasIdPrefix(name)).isPresent()) {
             return Optional.of(
@@ -210,7 +202,7 @@ public final class ImageAccess {
     }
 
     private boolean restricts() {
-        return enabled.getAsBoolean() && !records.isEmpty();
+        return !records.isEmpty();
     }
 
     private Optional<LocalImage> closed(ContainerConfig container, String name) throws EngineUnavailableException {

@@ -12,7 +12,6 @@ import io.moorage.api.containerizer.Containerizer;
 import io.moorage.api.isolation.Isolator;
 import io.moorage.api.isolation.Limits;
 import io.moorage.api.isolation.Preparation;
-import io.moorage.api.scheduler.ClusterDefaults;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +21,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -74,11 +72,11 @@ public final class PluginIsolation {
 
     /** Returns probes that run inside isolated and revocable containers and those with an image, and on the host for all others. */
     public CommandProbes probes() {
-        return probes(new SandboxCommands(users), () -> ClusterDefaults.LATEST);
+        return probes(new SandboxCommands(users));
     }
 
     /** Like {@link #probes()}, with other probes for the sandbox on the host. */
-    public CommandProbes probes(CommandProbes onHost, Supplier<ClusterDefaults> defaults) {
+    public CommandProbes probes(CommandProbes onHost) {
         return (config, command, timeout) -> {
             var container = containers.get(config.containerId());
             boolean plain = container != null
@@ -93,17 +91,11 @@ public final class PluginIsolation {
                     .findFirst()
                     .orElseThrow();
             var inside = new ContainerCommands(runtime, container == null ? 0 : container.pid());
-            if (config.hasImage()) {
-                var result = inside.run(config, command, timeout);
-                // Earlier releases ran such a check on the host, so it may need a program that the image lacks.
-                // There it has the agent's rights, which a task of another user must not get.
-                boolean mayUseHost = plain
-                        && !defaults.get().atLeast(5)
-                        && config.task().command().user().orElse("").matches("|root");
-                return mayUseHost && result.programMissing() ? onHost.run(config, command, timeout) : result;
-            }
+
             // Only the account is missing on the host, so a task that cannot be entered is still checked.
-            return plain ? inside.runOr(onHost, config, command, timeout) : inside.run(config, command, timeout);
+            return plain && !config.hasImage()
+                    ? inside.runOr(onHost, config, command, timeout)
+                    : inside.run(config, command, timeout);
         };
     }
 

@@ -1,6 +1,5 @@
 package io.moorage.agent.runtime.fetch;
 
-import io.moorage.api.scheduler.ReleaseDefaults;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -8,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.Supplier;
 
 /**
  * The fetcher cache. A download runs on its own thread, so it outlives the task that started it while others wait. Tasks
@@ -31,17 +29,11 @@ public final class FetchCache {
     private final LongAdder hits = new LongAdder();
     private final LongAdder misses = new LongAdder();
     private final LongAdder bypasses = new LongAdder();
-    private volatile Supplier<ReleaseDefaults> defaults = () -> ReleaseDefaults.V0_3;
 
     FetchCache(Path path, long bytesMax, int filesMax) {
         this.bytesMax = bytesMax;
         directory = new CacheDirectory(path);
         entries = new CacheEntries(directory, bytesMax, filesMax);
-    }
-
-    /** Sets the source of the cluster's defaults. */
-    public void follow(Supplier<ReleaseDefaults> source) {
-        defaults = source;
     }
 
     void clear() {
@@ -73,13 +65,12 @@ public final class FetchCache {
         }
     }
 
-    /** Release 0.2 had no cache and 0.3 never checked a source, so the cluster's defaults decide where no check is possible. */
-    private boolean isCurrent(CacheEntries.Entry entry, FetchSource source) throws InterruptedException {
-        boolean unchecked = defaults.get() != ReleaseDefaults.V0_2;
+    /** A file whose source cannot be checked counts as current. */
+    private static boolean isCurrent(CacheEntries.Entry entry, FetchSource source) throws InterruptedException {
         try {
-            return entry.version.isEmpty() ? unchecked : source.isCurrent(entry.version);
+            return entry.version.isEmpty() || source.isCurrent(entry.version);
         } catch (IOException unavailable) {
-            return unchecked;
+            return true;
         }
     }
 

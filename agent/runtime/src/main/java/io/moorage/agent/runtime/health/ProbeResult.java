@@ -27,12 +27,6 @@ public record ProbeResult(CheckStatus found, Optional<String> problem) {
                 && http.statusCode().filter(status -> status / 100 == 1).isPresent();
     }
 
-    /** Returns whether a shell or the Docker engine has reported that it cannot find or execute a program. */
-    public boolean programMissing() {
-        return found instanceof CheckStatus.Command command
-                && command.exitCode().filter(code -> code == 126 || code == 127).isPresent();
-    }
-
     boolean works() {
         return problem.isEmpty();
     }

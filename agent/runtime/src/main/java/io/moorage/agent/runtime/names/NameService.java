@@ -15,7 +15,6 @@ import io.moorage.api.containerizer.Containerizer;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.discovery.ServiceConnections;
 import io.moorage.api.discovery.ServiceHostName;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.tenancy.ServiceProtection;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -35,7 +34,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,7 +65,6 @@ public final class NameService implements TaskNames.Source {
     private final Set<ContainerId> recovered = new HashSet<>();
 
     private volatile Consumer<String> warnings = warning -> {};
-    private volatile Supplier<ClusterDefaults> defaults = () -> ClusterDefaults.LATEST;
     private volatile boolean started;
     private Future<?> checks = new CompletableFuture<>();
     private boolean idle;
@@ -82,11 +79,6 @@ public final class NameService implements TaskNames.Source {
         this.connections = new ConnectionReporter(new ForwarderProcess(directory));
         book.enableNames();
         book.listen(changed -> requestUpdate());
-    }
-
-    /** Sets the source of the cluster's defaults. Call it before {@link #connect}. */
-    public void follow(Supplier<ClusterDefaults> source) {
-        defaults = source;
     }
 
     /** Sets the source of containers' roles. Launches wait for it. */
@@ -238,13 +230,8 @@ public final class NameService implements TaskNames.Source {
         public boolean expected() {
             return app.isPresent()
                     || "true".equals(container.environment().get(VARIABLE))
-                    || (defaults.get().atLeast(5) && ServiceProtection.covers(role))
+                    || ServiceProtection.covers(role)
                     || state.hasServices(role);
-        }
-
-        @Override
-        public boolean mayMountForHost() {
-            return HostMounts.arePreferredBy(container, defaults.get());
         }
 
         @Override

@@ -26,9 +26,6 @@ public interface TaskNames {
     /** Returns whether the task's role has services, or the task must see those that appear later. */
     boolean expected();
 
-    /** Returns whether a process task may be meant to mount file systems for the host, which a mount namespace would hide. */
-    boolean mayMountForHost();
-
     /** Returns a hosts file for all tasks of the role, which also follows the host's own. */
     Path sharedHostsFile() throws IOException;
 

@@ -2,10 +2,12 @@ package io.moorage.agent.runtime.process;
 
 import io.moorage.agent.keeper.Descriptor;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +29,20 @@ record PrivateView(Path sandbox, TeamDirectories team, List<Path> needed) {
 
     private static final Logger LOG = LoggerFactory.getLogger(PrivateView.class);
     private static final int STICKY_DIRECTORY = 041777;
+
+    /** A line of {@code mountinfo} whose source is one of a view's directories. */
+    private static final Pattern OWN_MOUNT = Pattern.compile("(?m)^(\\S+ ){3}\\S*/(%s|(%s|%s)/\\d+)(//deleted)? "
+            .formatted(Pattern.quote(DIRECTORY), PrivateViews.VAR_TMP_DIRECTORY, TeamDirectories.SHM_TEAMS));
+
+    /** Returns whether a process runs without a view. One with its own user namespace could hide its mounts, so it never does. */
+    static boolean isAbsentFrom(long pid) throws IOException {
+        var process = Path.of("/proc", Long.toString(pid));
+        var users = Path.of("/proc/self/uid_map");
+        var mounts = Files.readString(process.resolve("mountinfo"), StandardCharsets.ISO_8859_1);
+        return !mounts.isEmpty()
+                && !OWN_MOUNT.matcher(mounts).find()
+                && (!Files.exists(users) || Files.mismatch(users, process.resolve("uid_map")) < 0);
+    }
 
     /** Linux before 5.8 would apply the option to the host too, but rejects this spelling of it. */
     void mountProc(MountTree tree) {

@@ -2,6 +2,7 @@ package io.moorage.agent.runtime.process;
 
 import io.moorage.agent.keeper.Descriptor;
 import io.moorage.agent.runtime.HostVolumes;
+import io.moorage.api.ContainerId;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.Mount;
 import java.io.IOException;
@@ -10,9 +11,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Decides which process tasks get a {@link PrivateView}: those of a role's user, once it is enabled. Thread-safe. */
+/**
+ * Decides which process tasks get a {@link PrivateView}: those of a role's user. A task that already runs without
+ * one keeps the host's directories, and so do its checks and the other members of its group. Thread-safe.
+ */
 public final class PrivateViews {
     /** With the value {@code false}, a task uses the host's {@code /tmp}. That exposes only its own files. */
     static final String VARIABLE = "MOORAGE_PRIVATE_TMP";
@@ -30,17 +37,31 @@ public final class PrivateViews {
         }
     }
 
+    private static final Logger LOG = LoggerFactory.getLogger(PrivateViews.class);
+
     private final ProcessConfig config;
     private final MountNamespace namespace;
-    private volatile BooleanSupplier enabled = () -> false;
+
+    /** The tasks and groups that an earlier release started without a view. Only {@link #adopt} adds to it. */
+    private final Set<ContainerId> withoutView = ConcurrentHashMap.newKeySet();
 
     PrivateViews(ProcessConfig config, MountNamespace namespace) {
         this.config = config;
         this.namespace = namespace;
     }
 
-    public void enableIf(BooleanSupplier condition) {
-        enabled = condition;
+    /** Notes whether a task that an earlier agent started has a view. */
+    void adopt(ContainerConfig container, long pid) {
+        try {
+            if (config.users().switchesToRoleUser(container.task()) && PrivateView.isAbsentFrom(pid)) {
+                withoutView.add(container.networkOwner());
+            }
+        } catch (IOException exited) {
+            LOG.debug(
+                    "Cannot read the mounts of container '{}': {}",
+                    container.containerId().value(),
+                    exited.toString());
+        }
     }
 
     /** Builds a second view with the same {@code /tmp}, for the checks of a task that cannot be entered. Blocks. */
@@ -68,7 +89,7 @@ public final class PrivateViews {
 
     /** Returns the view of a task with these mounts, whose isolators put these words before its command. */
     Optional<PrivateView> of(ContainerConfig container, List<Mount> mounts, List<String> wrappers) throws IOException {
-        if (!enabled.getAsBoolean() || !config.users().switchesToRoleUser(container.task())) {
+        if (!config.users().switchesToRoleUser(container.task()) || withoutView.contains(container.networkOwner())) {
             return Optional.empty();
         }
         var needed = new ArrayList<>(

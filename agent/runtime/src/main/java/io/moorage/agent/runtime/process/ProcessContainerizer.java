@@ -166,6 +166,7 @@ public final class ProcessContainerizer implements Containerizer {
                 if (task == null) {
                     neverStarted(container);
                 } else if (task.running()) {
+                    views.adopt(container.config(), task.identity().pid());
                     started(container, task);
                     mountNamespace.started(container.id(), container.pid(), true);
                 } else {

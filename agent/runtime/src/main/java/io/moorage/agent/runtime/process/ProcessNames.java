@@ -33,12 +33,9 @@ final class ProcessNames {
             List<Mount> mounts,
             Namespace namespace)
             throws IOException {
-        // Only root can mount, and a task with other mounts has a namespace anyway.
-        boolean seesHostMounts = mounts.isEmpty() && user.map(HostUser::uid).orElse(0) == 0;
-        if (names.isEmpty()
-                || !names.get().expected()
-                || (seesHostMounts && names.get().mayMountForHost())
-                || !Files.exists(TaskNames.HOSTS)) {
+
+        if (names.isEmpty() || !names.get().expected() || !Files.exists(TaskNames.HOSTS)) {
+
             return namespace.with(mounts);
         }
         try {

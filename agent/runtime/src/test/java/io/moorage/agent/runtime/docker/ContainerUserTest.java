@@ -96,18 +96,15 @@ class ContainerUserTest {
                 .containsExactly(ids, ids);
     }
 
-    @ParameterizedTest
-    @CsvSource({"true, written, rwxr-x---", "false, denied, rwxr-xr-x"})
-    void shouldOpenTheSandboxOnlyToTheUserThatRootSwitchesTo(boolean newCluster, String result, String parent)
-            throws Exception {
-        runtime.useDefaultsOf05If(() -> newCluster);
+    @Test
+    void shouldOpenTheSandboxOnlyToTheUserThatRootSwitchesTo() throws Exception {
         Files.setAttribute(Files.createDirectories(directory.resolve("sandboxes")), "unix:mode", 0755);
         var script = "su web -c 'touch /mnt/mesos/sandbox/file && echo written || echo denied'";
 
-        assertThat(agent.output(task(withAccounts, script, "user=0"))).containsExactly(result);
+        assertThat(agent.output(task(withAccounts, script, "user=0"))).containsExactly("written");
         assertThat(Files.getPosixFilePermissions(
                         Path.of(agent.launched.getLast().sandbox()).getParent()))
-                .isEqualTo(PosixFilePermissions.fromString(parent));
+                .isEqualTo(PosixFilePermissions.fromString("rwxr-x---"));
     }
 
     @Test

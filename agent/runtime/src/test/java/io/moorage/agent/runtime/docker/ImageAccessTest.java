@@ -73,7 +73,6 @@ class ImageAccessTest {
                 List.of(),
                 id -> Optional.ofNullable(secrets.get(id)),
                 TaskNames.Source.NONE);
-        runtime.imageAccess().enableIf(() -> true);
         runtime.imageAccess().findRolesWith(id -> Optional.ofNullable(roles.get(id)));
         runtime.recover(List.of(), events);
     }
@@ -125,11 +124,8 @@ class ImageAccessTest {
     @Test
     @Tag("full")
     @Tag("scenarios")
-    void shouldRestrictNeitherLocalImagesNorClustersWithEarlierDefaults() throws Exception {
+    void shouldNotRestrictLocalImages() throws Exception {
         assertRuns(launch("blue", TestEngine.IMAGE, ""));
-
-        runtime.imageAccess().enableIf(() -> false);
-        assertRuns(launch("blue", name, ""));
     }
 
     private void assertRuns(ContainerId id) {

@@ -266,7 +266,6 @@ class StoredImagesTest {
             TestEngine.sweep(engine, owner);
             engine.streams().removeImageCmd(name).exec();
             assertExits(launch(RED, image.name()), 7);
-            runtime.imageAccess().enableIf(() -> true);
             var login = Base64.getEncoder()
                     .encodeToString(("user:" + LoopbackRegistry.PASSWORD).getBytes(StandardCharsets.UTF_8));
             pullConfig = Optional.of(Blob.utf8(

@@ -13,7 +13,6 @@ import io.moorage.api.TerminalSize;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ExecProcess;
 import io.moorage.api.containerizer.ExecRequest;
-import io.moorage.api.scheduler.ClusterDefaults;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -29,18 +28,8 @@ class ImageCommandChecksTest {
     private static final int ON_HOST = 99;
 
     @ParameterizedTest
-    @CsvSource({
-        "5, , 0, 0",
-        "5, , 127, 127",
-        "4, , 0, 0",
-        "4, , 1, 1",
-        "4, , 127, 99",
-        "4, root, 126, 99",
-        "4, postgres, 127, 127",
-        "4, 2070075044, 127, 127"
-    })
-    void shouldRunACheckInTheContainerAndNeverGiveAnotherUserTheHost(
-            int release, String user, int inside, int expected, @TempDir Path directory) {
+    @CsvSource({", 0", ", 1", ", 127", "root, 126", "postgres, 127", "2070075044, 127"})
+    void shouldRunACheckOnlyInTheContainer(String user, int inside, @TempDir Path directory) {
         var command = CommandInfo.shell("check", Map.of()).as(Optional.ofNullable(user));
         var image = new ContainerInfo("i", ContainerInfo.Network.NONE, List.of(), List.of(), List.of(), false, false);
         CommandProbes onHost = (container, check, timeout) ->
@@ -50,11 +39,9 @@ class ImageCommandChecksTest {
             agent.events.started(
                     agent.launch(ExtendedRuntime.shell("run").command(command).container(Optional.of(image))));
 
-            var result = agent.plugins
-                    .probes(onHost, () -> new ClusterDefaults(release, false))
-                    .run(agent.launched.getLast(), command, TIMEOUT);
+            var result = agent.plugins.probes(onHost).run(agent.launched.getLast(), command, TIMEOUT);
 
-            assertThat(result.found()).isEqualTo(new CheckStatus.Command(Optional.of(expected)));
+            assertThat(result.found()).isEqualTo(new CheckStatus.Command(Optional.of(inside)));
         }
     }
 

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import com.sun.net.httpserver.HttpServer;
 import io.moorage.agent.runtime.Sandbox;
 import io.moorage.api.FetchUri;
-import io.moorage.api.scheduler.ReleaseDefaults;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -236,15 +235,5 @@ class CachedFetchTest {
         Files.writeString(file, "three");
 
         assertThat(fetch(Fetchers.cached(file.toString())).resolve("local")).hasContent("three");
-    }
-
-    @Test
-    void shouldReuseNothingUncheckedWithTheDefaultsOfRelease02() throws Exception {
-        fetcher.cache().follow(() -> ReleaseDefaults.V0_2);
-
-        fetch(uri("/file"));
-        fetch(uri("/file"));
-
-        assertThat(requests).hasSize(2);
     }
 }

@@ -73,7 +73,6 @@ class PrivateViewTest {
 
     @BeforeEach
     void reset() {
-        views.enableIf(() -> true);
         agent.extensions.remove("test");
     }
 
@@ -104,8 +103,6 @@ class PrivateViewTest {
 
         assertThat(agent.output(shell("").command(optOut))).containsExactly(inode, "own");
         assertThat(agent.output(as("nobody", script))).containsExactly(inode, "all");
-        views.enableIf(() -> false);
-        assertThat(agent.output(as(RED, script))).containsExactly(inode, "all");
     }
 
     @ParameterizedTest
@@ -128,9 +125,7 @@ class PrivateViewTest {
     void shouldKeepTheEngineInstallationsThatEarlierTasksUse() throws Exception {
         var cache = "/var/tmp/moorage-engines-1900000011";
         var slurm = "/var/tmp/moorage-slurm-1900000011";
-        views.enableIf(() -> false);
-        agent.output(as(RED, "mkdir -p -m 700 %1$s; echo old >%1$s/ray".formatted(cache)));
-        reset();
+        agent.output(shell("mkdir -p -m 700 %1$s; echo old >%1$s/ray; chown -R %2$s %1$s".formatted(cache, RED)));
         var script = "cat %s/ray; stat -c %%u:%%a %s".formatted(cache, slurm);
         try {
             assertThat(agent.output(shell("")

@@ -49,10 +49,7 @@ final class RunOptions {
             description = "keep the image's user instead of the team's, in a network of its own")
     private boolean imageUser;
 
-    @Option(
-            names = "--shm-size",
-            paramLabel = "MB",
-            description = "size of the image's /dev/shm (default: --mem, or 64 with defaults before 0.5)")
+    @Option(names = "--shm-size", paramLabel = "MB", description = "size of the image's /dev/shm (default: --mem)")
     private Optional<Integer> shmSize = Optional.empty();
 
     @Option(names = "--role", paramLabel = "ROLE", description = "run in this role")

@@ -7,7 +7,6 @@ import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
-import io.moorage.cli.client.MasterDefaults;
 import io.moorage.cli.command.LossConfirmation;
 import io.moorage.cli.command.Verb;
 import io.moorage.workload.format.FieldTable;
@@ -104,13 +103,7 @@ public record KindClient(MasterClient master, String name, String plugin, String
 
     /** Finds the kind for a definition in the format {@code moorage: 1}. */
     public static KindClient forFormat(MasterClient master, String name) {
-        try {
-            return named(master, name);
-        } catch (FailedException failed) {
-            throw failed.exitCode() == ExitCode.REFUSED && !failed.denied() && !MasterDefaults.hasRelease05(master)
-                    ? tooOld(master)
-                    : failed;
-        }
+        return named(master, name);
     }
 
     /** Sends a request of the format {@code moorage: 1}. It is a PUT, which a master that would misread the format rejects. */

@@ -18,7 +18,8 @@ import io.moorage.engine.command.View;
 import io.moorage.engine.effect.Effect.Note;
 import io.moorage.engine.rule.LegalConstraints;
 import io.moorage.engine.rule.OfferRules;
-import io.moorage.engine.state.LastRelease;
+import io.moorage.engine.state.RecordedDefaults;
+import io.moorage.link.previous.PreviousDefaults;
 import java.util.Optional;
 
 /**
@@ -41,7 +42,7 @@ final class UpdateFrameworkHandler {
                 .map(framework -> call.info()
                         .withDefaultAddress(
                                 framework.info().hostname(), framework.info().webuiUrl()))
-                .map(given -> LastRelease.recorded(plugin.orElseThrow(), given, LastRelease.of(view.decided())))
+                .map(given -> PreviousDefaults.label(plugin.orElseThrow(), given, RecordedDefaults.of(view.decided(), false)))
                 .orElse(call.info());
         draft.change(new FrameworkSubscribed(id, info, plugin));
         var over = view.live().offers().offeredTo(id).stream()

@@ -1,5 +1,6 @@
 package io.moorage.master.plugins.http;
 
+import io.moorage.link.previous.PreviousDefaults;
 import io.moorage.master.changes.RecentChanges;
 import io.moorage.master.plugins.HostLinks;
 import io.moorage.master.plugins.PluginHost;
@@ -74,8 +75,8 @@ public final class PluginFeature implements Feature {
                         .orElseGet(() -> new StatusApi.Allocator(
                                 "drf",
                                 "RUNNING",
-                                earlierDefaults(),
-                                host.defaults().text(),
+                                PreviousDefaults.RELEASE,
+                                PreviousDefaults.CURRENT,
                                 Optional.empty()))));
         new PluginRoutes(host).mount(routes);
         replication.ifPresent(zips -> zips.start(routes));
@@ -95,12 +96,8 @@ public final class PluginFeature implements Feature {
         return new StatusApi.Allocator(
                 chosen.name(),
                 chosen.state().name(),
-                earlierDefaults(),
-                host.defaults().text(),
+                PreviousDefaults.RELEASE,
+                PreviousDefaults.CURRENT,
                 Optional.of(plugin));
-    }
-
-    private String earlierDefaults() {
-        return host.defaults().releaseDefaults().release();
     }
 }

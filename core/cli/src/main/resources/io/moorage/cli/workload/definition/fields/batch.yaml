@@ -18,7 +18,7 @@ python.source: "Set by the client: the bundle with the requirements and local pa
 python.lock: "Set by the client: the bundle with the resolved versions."
 outputsFrom: "The only index that saves outputs, unless partialOutputs is set; by default, all do. Not allowed in workflows."
 partialOutputs: "Whether the indexes other than outputsFrom also save the outputs that they have, without failing if one is missing. The default is false."
-torchVariables: "Whether a gang gets RANK, WORLD_SIZE, MASTER_ADDR and the other variables of PyTorch. The default is true, except in a cluster with older defaults that never ran 0.4."
+torchVariables: "Whether a gang gets RANK, WORLD_SIZE, MASTER_ADDR and the other variables of PyTorch. The default is true."
 reuse: "Whether each task runs many indexes in one shared sandbox; the default is false. Excludes gang, ports, executor, outputs, workflows, and file templates that use the index, attempt or matrix."
 priority: "The launch order within the role, highest first, from -1,000,000 to 1,000,000. The default is 0."
 concurrency: "The most tasks that run at once on reachable agents, from 1 to 5,000. The default is 1,000."

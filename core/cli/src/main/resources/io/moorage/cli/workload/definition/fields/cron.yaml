@@ -1,5 +1,4 @@
 kind: "The kind of workload: cron."
-sharedFields: "Set it to true to enable env, image and workdir on a cluster that keeps the behavior of release 0.3. Other clusters do not need it."
 id: "The job's name, in a definition that has a kind. The field name takes precedence."
 name: "The job's name: 1 to 160 ASCII letters, digits, underscores, dots, dashes, '#' and inner spaces."
 command: "A shell command, or the URL of a program to download and run. Required unless the job has an image or an executor with taskInfoData."

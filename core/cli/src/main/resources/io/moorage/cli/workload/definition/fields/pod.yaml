@@ -1,5 +1,4 @@
 kind: "The value 'pod', which enables workdir. A definition with 'containers' is a pod even without it."
-sharedFields: "Set it to true to enable workdir on a cluster that keeps the behavior of release 0.3. Other clusters do not need it."
 id: "A path such as /shop/web, with up to 180 lowercase letters, digits, dots, dashes and slashes. Required; the last segment cannot be restart, tasks or versions."
 role: "The role whose resources and secrets the instances use. Default: the role of a team's token, or else '*', or 'stateful' with persistent volumes."
 everyAgent: "Whether one instance runs on each agent that meets the constraints, instead of a fixed number. Default: false; it cannot be changed later."

@@ -1,5 +1,4 @@
 kind: "The value 'service', which enables the fields command, image and workdir."
-sharedFields: "Set it to true to enable command, image and workdir on a cluster that keeps the behavior of release 0.3. Other clusters do not need it."
 id: "A path such as /shop/web, with up to 180 lowercase letters, digits, dots, dashes and slashes. Required; the last segment cannot be restart, tasks or versions."
 cmd: "The shell command, which must stay in the foreground. An app needs cmd, args or an image."
 command: "Another name for cmd, in a definition with 'kind'. It is ignored beside cmd or args."
