@@ -408,6 +408,13 @@ public final class BatchState {
         }
     }
 
+    void imageResolved(Job job, String digest) {
+        if (job.imageDigest().isEmpty()) {
+            job.imageDigest(Optional.of(digest));
+            changedCourses.add(job.id());
+        }
+    }
+
     void pause(Job job, Optional<Backoff> pause) {
         if (!pause.equals(job.pause())) {
             job.pause(pause);

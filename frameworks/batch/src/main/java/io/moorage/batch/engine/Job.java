@@ -70,6 +70,7 @@ public final class Job {
     private Workflow.Readiness readiness = Workflow.Readiness.READY;
     private boolean removing;
     private boolean stopped;
+    private Optional<String> imageDigest = Optional.empty();
     private boolean preempted;
     private boolean hasResultFiles;
     private Optional<Instant> startedAt = Optional.empty();
@@ -140,6 +141,11 @@ public final class Job {
     /** Whether it is to be forgotten as soon as nothing of it runs. */
     public boolean removing() {
         return removing;
+    }
+
+    /** The image of its first task that started, which all later tasks run. */
+    Optional<String> imageDigest() {
+        return imageDigest;
     }
 
     /** Whether its client or the end of its lease has stopped it. Its unfinished tasks count as killed. */
@@ -510,6 +516,10 @@ public final class Job {
 
     void remove() {
         removing = true;
+    }
+
+    void imageDigest(Optional<String> digest) {
+        imageDigest = digest;
     }
 
     void stopped(boolean now) {

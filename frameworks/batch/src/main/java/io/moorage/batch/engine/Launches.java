@@ -1,5 +1,7 @@
 package io.moorage.batch.engine;
 
+import io.moorage.api.containerizer.ImageResolution;
+import io.moorage.framework.model.ImageTag;
 import io.moorage.api.AgentId;
 import io.moorage.api.DockerOptions;
 import io.moorage.api.TaskFiles;
@@ -94,6 +96,9 @@ final class Launches {
                                 .filter(limit ->
                                         limit < job.definition().work().range().count()))
                 .build(taskId, job.id(), agentId);
+        if (job.definition().inFormat()) {
+            task = ImageTag.pin(task, job.imageDigest(), ImageResolution.NEWEST);
+        }
         var built = task.toBuilder().labels(labels(job.definition(), ordinal));
         if (slot.isPresent()) {
             // An archive keeps the logs and results of the indexes as the slot's outputs.

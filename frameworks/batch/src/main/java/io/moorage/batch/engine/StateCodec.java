@@ -95,6 +95,7 @@ final class StateCodec {
             json.put("resultFiles", true);
         }
 
+        job.imageDigest().ifPresent(digest -> json.put("imageDigest", digest));
         job.preemptions().write(json, "preemptions");
         job.laterEvictions().write(json, "laterEvictions");
         var agents = json.putArray("agents");
@@ -112,6 +113,7 @@ final class StateCodec {
         into.slotsLaunched(json.path("slots").asInt());
         into.stopped(json.path("stopped").asBoolean());
         into.hasResultFiles(json.path("resultFiles").asBoolean());
+        into.imageDigest(Optional.ofNullable(json.path("imageDigest").textValue()));
         into.preemptions().read(json.path("preemptions"));
         into.laterEvictions().read(json.path("laterEvictions"));
         into.start(optionalTime(json, "startedAt"));

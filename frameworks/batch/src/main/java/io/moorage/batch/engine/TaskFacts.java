@@ -1,5 +1,6 @@
 package io.moorage.batch.engine;
 
+import io.moorage.framework.model.ImageTag;
 import io.moorage.api.TaskFiles;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
@@ -34,6 +35,7 @@ final class TaskFacts implements InstanceListener<LiveTask> {
         if (status.state() == TaskState.TASK_RUNNING) {
             state.reached(task, LiveTask.Condition.RUNNING, turn.now());
             state.pause(state.jobOf(task), Optional.empty());
+            ImageTag.reportedDigest(status).ifPresent(digest -> state.imageResolved(state.jobOf(task), digest));
         } else if (task.unreachableSince().isPresent()) {
             state.reached(task, LiveTask.Condition.STAGING, turn.now());
         }

@@ -1,0 +1,53 @@
+package io.moorage.batch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.api.ContainerId;
+import io.moorage.api.ContainerStatus;
+import io.moorage.api.StartReport;
+import io.moorage.api.StatusSource;
+import io.moorage.api.TaskInfo;
+import io.moorage.api.TaskState;
+import io.moorage.api.TaskStatus;
+import io.moorage.api.containerizer.ImageResolution;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** All tasks of a job run one image, even if its tag moves meanwhile. */
+class ImageDigestTest {
+    private static final String DIGEST = "sha256:" + "a".repeat(64);
+
+    private final BatchHost host = new BatchHost(1);
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            'app:1'                          | true
+            {'name':'app:1','pull':'always'} | false
+            """)
+    void shouldRunLaterTasksOnTheDigestOfTheFirst(String image, boolean pinned) {
+        // given
+        host.addAgent("a", 4);
+        var definition = "{'moorage':1,'kind':'job','id':'j','array':2,'concurrency':1,'image':%s}".formatted(image);
+        assertThat(host.world().request("PUT", "/moorage/v1/workloads/batch", definition).status()).isEqualTo(201);
+        var first = launch();
+
+        // when
+        var container = new ContainerStatus(new ContainerId("c"), "", 1)
+                .withStart(new StartReport(Optional.of(DIGEST), new TreeMap<>()));
+        host.world().send(new TaskStatus(first.taskId(), TaskState.TASK_RUNNING, StatusSource.EXECUTOR, Optional.empty(), "", Optional.empty(), host.world().now(),
+          Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(container), Optional.empty()));
+        host.world().restart();
+        host.world().update(first.taskId(), TaskState.TASK_FINISHED);
+
+        // then
+        assertThat(ImageResolution.of(first.command().environment()).isPresent()).isEqualTo(pinned);
+        assertThat(launch().container().orElseThrow().image()).isEqualTo(pinned ? "app:1@" + DIGEST : "app:1");
+    }
+
+    private TaskInfo launch() {
+        host.offer();
+        return host.live().getFirst().info();
+    }
+}
