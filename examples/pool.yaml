@@ -2,14 +2,13 @@
 #   moor run examples/pool.yaml
 #   moor describe burst
 #   moor rm burst
+moorage: 1
 kind: pool
 id: burst
 provider: local
 types:
-  - name: small
-    resources: {cpus: 1, mem: 1024, disk: 1024}
-    pricePerHour: 0.05
+  small: {cpus: 1, mem: 1GiB, disk: 1GiB, pricePerHour: 0.05}
 attributes: {rack: cloud}
 min: 0
 max: 3
-idleSeconds: 30
+idle: 30s

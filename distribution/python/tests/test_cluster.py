@@ -12,7 +12,7 @@ from pathlib import Path
 from unittest import mock
 
 import moorage
-from moorage import _transport
+from moorage import _keywords, _transport
 
 SMALL = {"cpus": 0.1, "mem": 64}
 TREE = """
@@ -23,6 +23,43 @@ echo '*.log' > .gitignore; echo secret > .moorignore
 touch lib/kept.log lib/.env; git init -q; git add -f lib/kept.log
 echo .env > .git/excludes; git config core.excludesFile .git/excludes
 """
+SECRETS = {"a": {"source": "db/password"}, "b": {"source": "tls", "onChange": "SIGHUP"}, "c": {"source": "login"}}
+DOCKER = {"image": "busybox", "forcePullImage": True, "privileged": True, "pullConfig": {"secret": "c"}}
+VOLUMES = [{"hostPath": "/srv", "containerPath": "/data", "mode": "RO"}, {"secret": "b", "containerPath": "/tls"}]
+KEYWORDS = [
+    {"command": "true"},
+    {"command": "true", "cpus": 0.5, "mem": 64.5, "disk": 1000, "gpus": 1, "resources": {"licenses": 2}, "user": None},
+    {"command": "true", "leaseSeconds": 600, "timeoutSeconds": 90, "forgetAfterSeconds": 10, "priority": -3},
+    {"command": "true", "retry": {"attempts": 3, "exitCodes": [7]}, "retryDisrupted": False, "role": "lab"},
+    {"command": "true", "retry": {"attempts": 1, "exitCodes": [7]}, "unreachableTimeoutSeconds": 0},
+    {"command": "true", "retryUnreachable": True, "notify": {"url": "http://hooks.test", "waitingSeconds": 30}},
+    {"command": "true", "constraints": [["rack", "IS", "1"], ["zone", "UNLIKE", "a.*"], ["hostname", "UNIQUE"]]},
+    {"command": "true", "fetch": [{"uri": "/a", "destPath": "b", "extract": False}], "uris": ["/a", "/c"]},
+    {"command": "true", "matrix": {"RATE": [0.1, 2, "x"]}, "reuse": True, "concurrency": 2, "revocable": True},
+    {"command": "true", "array": 2, "gang": True, "ports": 1, "outputs": ["out"], "outputsFrom": 0},
+    {"command": "true", "executor": "/opt/run", "networks": [{"name": "a", "labels": {"k": "v"}}, {"name": "b"}]},
+    {"tasks": ["true", "false"], "image": "busybox", "networks": [{"mode": "container/bridge"}], "after": ["other"]},
+    {"args": [], "image": "busybox", "container": {"docker": {"parameters": [{"key": "shm-size", "value": "1g"}]}}},
+    {
+        "args": ["-v"],
+        "container": {"type": "DOCKER", "docker": DOCKER, "volumes": VOLUMES},
+        "secrets": SECRETS,
+        "env": {"A": {"secret": "a"}, "B": "b"},
+        "files": {"one": "{{ secret a }}", "two": {"text": "{{secret a}}", "template": False}},
+    },
+    {
+        "command": "true",
+        "mem": 64,
+        "env": {"A": "a", "B": "b"},
+        "image": "busybox",
+        "files": {"one": "1"},
+        "forgetAfterSeconds": 60,
+        "steps": [
+            {"name": "build", "outputs": ["out"], "env": {"B": "c"}, "files": {"two": "2"}},
+            {"name": "test", "after": ["build"], "array": 3, "container": {"docker": {"image": "alpine"}}},
+        ],
+    },
+]
 
 
 class ClusterTest(unittest.TestCase):
@@ -55,6 +92,29 @@ class ClusterTest(unittest.TestCase):
         self.assertEqual([file.read_text() for file in job.fetch_outputs(self.root)], ["42"])
         with self.assertRaisesRegex(moorage.ApiError, "/mem: Must be a size with a unit"):
             self.client.submit("true", moorage=1, mem=64)
+
+    def test_keywords_mean_what_the_master_reads_in_the_older_syntax(self):
+        def complete(definition):
+            found = self.client._transport.json("PUT", _transport.url("workloads", "batch", convert="true"), definition)
+            self.assertEqual(found["lost"], [])
+            return found["complete"]
+
+        for keywords in KEYWORDS:
+            with self.subTest(keywords):
+                older = {"id": "same", **keywords}
+                self.assertEqual(complete(_keywords.definition(older)), complete(older))
+        for wrong in ({"container": {"colour": 1}}, {"retry": {}}, {"env": {"A": {"secret": "a"}}}, {"steps": [{}]}):
+            self.assertRaisesRegex(moorage.MoorageError, "Cannot submit", self.client.submit, "true", **wrong)
+        self.assertRaisesRegex(moorage.ApiError, "colour", self.client.submit, "true", colour=1)
+
+    def test_same_id_joins_an_equal_job_and_never_replaces_another(self):
+        job = self.submit("true", id="once")
+        created = job.wait(60).created_at
+        self.assertEqual(self.submit("true", id="once").status().created_at, created)
+        self.assertRaisesRegex(moorage.ApiError, "exists already", self.submit, "false", id="once")
+        self.assertEqual((job.status().state, job.status().created_at), ("succeeded", created))
+        stored = self.client._transport.json("GET", _transport.url("workloads", "batch", "once", view="definition"))
+        self.assertFalse(stored["converted"])
 
     def test_directory_runs_and_has_the_bundle_of_the_cli(self):
         subprocess.run(TREE, shell=True, cwd=self.root, check=True)
@@ -108,7 +168,7 @@ class ClusterTest(unittest.TestCase):
 
         def lose_first_response(link, method, *rest):
             response = exchange(link, method, *rest)
-            if method == "POST" and not lost:
+            if method == "PUT" and not lost:
                 lost.append(response.status)
                 raise ConnectionResetError
             return response

@@ -18,7 +18,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import IO, TYPE_CHECKING, Any, Literal, overload
 
-from . import _bundle, _environment, _format, _outputs
+from . import _bundle, _environment, _format, _keywords, _outputs
 from ._errors import ApiError, JobFailedError, MoorageError, UnavailableError
 from ._models import Applied, JobFields, Result, Status, parse
 from ._transport import Response, Transport, url
@@ -66,9 +66,10 @@ class Client:
                 work["outputs"] = [Path(output).as_posix() for output in work["outputs"]]
             if work.get("workdir") is not None:
                 work["workdir"] = self.upload(work["workdir"], role=fields.get("role"), omit=work.get("outputs", ()))
-        _environment.resolve_all(self, definition)
-        self._transport.request("POST", url("batch", idempotent="true"), definition)
-        return self.job(definition["id"])
+        job = _format.single_run(_keywords.definition(definition), None)
+        _environment.resolve_all(self, job)
+        _format.create(self._transport, job)
+        return self.job(job["id"])
 
     def apply(self, definition: Mapping[str, Any], *, dry_run: bool = False) -> Applied:
         """Creates or updates a workload of any kind from a definition with `moorage: 1`. Does not wait for it.
@@ -142,7 +143,7 @@ class Job:
                 raise
 
     def renew(self) -> None:
-        """Restarts the lease of a job that has `leaseSeconds`."""
+        """Restarts the lease of a job that has one."""
         self._transport.request("POST", url("batch", self.id, "lease"))
 
     def logs(

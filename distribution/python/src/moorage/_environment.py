@@ -23,11 +23,9 @@ if TYPE_CHECKING:
 LOCK = "pylock.toml"
 INSTALLED = "installed"
 PLACEHOLDER = "sha256:" + "0" * 64
-RESOLVE_MIB = 512
-PARTS_MIB = 1024
-FORGET_AFTER_SECONDS = 3600
+RESOLVE_MEM = "512MiB"
+PARTS_MEM = "1GiB"
 PLACEMENT = ("role", "user", "constraints", "interruptible", "remoteRegions", "spanRegions")
-OLDER_FIELDS = ("secrets", "container", "networks")
 
 
 def resolve_all(client: Client, definition: dict[str, Any], dry_run: bool = False) -> None:
@@ -62,7 +60,7 @@ def _inputs(python: Mapping[str, Any]) -> tuple[Any, ...]:
 
 def _stored(client: Client, definition: Mapping[str, Any]) -> list[dict[str, Any]]:
     """Returns the resolved environments of the workload as it is stored, if it is in the same role."""
-    kind = _format.route(definition) if "moorage" in definition else "batch"
+    kind = _format.route(definition)
     if not (name := str(definition.get("id", "")).strip("/")):
         return []
     try:
@@ -93,14 +91,13 @@ def _upload_paths(client: Client, source: _requirements.Source, role: str | None
 
 
 class _Jobs:
-    """The two jobs for one task, with its user, placement, variables and files, in its definition's syntax."""
+    """The two jobs for one task, with its user, placement, variables and files."""
 
     def __init__(self, client: Client, definition: dict[str, Any], task: dict[str, Any]) -> None:
         self._client = client
         self._definition = definition
         self._task = task
         self._fields = {**definition, **task}
-        self._native = "moorage" in definition
 
     def add_lock(self, source: _requirements.Source, earlier_lock: str | None) -> None:
         python = self._task["python"]
@@ -108,18 +105,17 @@ class _Jobs:
         _versions.warn_of_ignored_lock(source)
         variables = f"MOORAGE_PYTHON_VERSION={version} MOORAGE_PYTHON_DIRECTORY={shlex.quote(source.directory)}"
         words = shlex.join([source.entry, *python.get("extras", ())])
-        uri, path = ("url", "path") if self._native else ("uri", "destPath")
         bundles = {"source": python["source"], "lock": earlier_lock}
         text = self._run(
             "resolve",
             f'{variables} exec "$MOORAGE_PYTHON_TOOL" resolve {words}',
             python={key: value for key, value in python.items() if key == "version"},
-            fetch=[{uri: f"bundle:{id}", path: directory} for directory, id in bundles.items() if id],
-            mem=self._size(RESOLVE_MIB),
+            fetch=[{"url": f"bundle:{id}", "path": directory} for directory, id in bundles.items() if id],
+            mem=RESOLVE_MEM,
         )
         python["lock"] = _upload(self._client, {LOCK: text}, self._definition.get("role"))
         has_parts = len(list(_format.tasks(self._task))) > 1 or self._task.get("kind") == "engine"
-        mem = self._fields.get("mem", self._size(PARTS_MIB) if has_parts else None)
+        mem = self._fields.get("mem", PARTS_MEM if has_parts else None)
         installed = self._run(
             "install", f"python --version >{INSTALLED}", python=python, **({"mem": mem} if mem else {})
         )
@@ -134,14 +130,10 @@ class _Jobs:
             fields["env"]["MOORAGE_PYTHON_TRIAL"] = "true"
         if files := {path: file for path, file in self._entries("files") if _is_portable(file)}:
             fields["files"] = files
-        if self._native:
-            hosts = {path: one for path, one in self._entries("volumes") if _is_host_directory(one)}
-            fields.update(moorage=1, forgetAfter=f"{FORGET_AFTER_SECONDS}s", volumes=hosts)
-            if isinstance(self._fields.get("network"), list):
-                fields["network"] = self._fields["network"]
-        else:
-            fields.update({name: self._fields[name] for name in OLDER_FIELDS if name in self._fields})
-            fields["forgetAfterSeconds"] = FORGET_AFTER_SECONDS
+        hosts = {path: one for path, one in self._entries("volumes") if _is_host_directory(one)}
+        fields.update(moorage=1, forgetAfter="1h", volumes=hosts)
+        if isinstance(self._fields.get("network"), list):
+            fields["network"] = self._fields["network"]
         job = self._client.submit(command, id=f"python-{step}-{uuid.uuid4().hex[:8]}", cpus=0.1, **fields, **own)
         try:
             job.wait()
@@ -160,9 +152,6 @@ class _Jobs:
         for holder in (self._definition, self._task):
             if isinstance(holder.get(name), Mapping):
                 yield from holder[name].items()
-
-    def _size(self, mib: int) -> str | int:
-        return f"{mib}MiB" if self._native else mib
 
 
 def _is_portable(file: Any) -> bool:

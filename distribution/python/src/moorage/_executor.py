@@ -18,7 +18,7 @@ from concurrent.futures import Future
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, TypeVar, cast
 
-from . import _bundle, _environment, _payload, _worker
+from . import _bundle, _environment, _keywords, _payload, _worker
 from ._client import POLL_SECONDS, Client, Job
 from ._errors import JobFailedError, MoorageError
 from ._models import ExecutorFields, JobFields, Result
@@ -91,7 +91,8 @@ class Executor(concurrent.futures.Executor):
         self._fields = cast("JobFields", {"leaseSeconds": LEASE_SECONDS, **fields})
         if isinstance(python, Mapping) or os.fspath(python).endswith(_REQUIREMENTS):
             given = python if isinstance(python, Mapping) else {"requirements": python}
-            job = {**fields, "python": {"version": f"{sys.version_info.major}.{sys.version_info.minor}", **given}}
+            version = f"{sys.version_info.major}.{sys.version_info.minor}"
+            job = _keywords.definition({**fields, "python": {"version": version, **given}})
             _environment.resolve_all(self._client, job)
             self._fields["python"] = cast("dict[str, Any]", job["python"])
             python = "python"

@@ -27,17 +27,17 @@ def route(definition: Mapping[str, Any]) -> str:
 def single_run(fields: Mapping[str, Any], command: str | Sequence[str] | None) -> dict[str, Any]:
     """Returns the definition of a job or workflow that starts now, so that a `Job` can follow it."""
     definition = {"kind": "workflow" if "steps" in fields else "job", **fields}
-    if route(definition) != "batch" or definition.get("parameters"):
+    if route(definition) != "batch" or definition.get("parameters") is not None:
         raise MoorageError(f"Cannot follow '{definition['id']}': it is not a job that runs once. Call apply().")
     return definition if command is None else {**definition, "command": command}
 
 
 def tasks(definition: dict[str, Any]) -> Iterator[dict[str, Any]]:
-    """Returns a definition in either syntax, and its steps, containers or components."""
+    """Returns a definition and its steps, containers or components."""
     yield definition
     for name in PARTS:
         parts = definition.get(name)
-        for part in parts.values() if isinstance(parts, dict) else parts if isinstance(parts, list) else ():
+        for part in parts.values() if isinstance(parts, dict) else ():
             if isinstance(part, dict):
                 yield part
 
@@ -59,20 +59,23 @@ def apply(
             omit = [outputs] if isinstance(outputs, str) else outputs
             work["workdir"] = upload(work["workdir"], role=definition.get("role"), omit=omit)
     resolve(definition)
-    try:
-        # Releases that would misread the format reject PUT.
-        result = transport.json("PUT", url("workloads", kind, dryRun="true" if dry_run else None), definition)
-    except ApiError as error:
-        if error.status != 405:
-            raise
-        raise ApiError(
-            f"Cannot apply '{definition.get('id')}': the master is too old for the format 'moorage: 1'. "
-            "Upgrade it to 0.5 or later, or use the older syntax.",
-            error.status,
-        ) from None
+    result = transport.json("PUT", url("workloads", kind, dryRun="true" if dry_run else None), definition)
     for warning in result.get("warnings", ()):
         warnings.warn(warning, stacklevel=3)
     return parse(Applied, result)
+
+
+def create(transport: Transport, job: Mapping[str, Any]) -> None:
+    """Creates a job, and never replaces one. An existing job with the same definition is no error."""
+    try:
+        transport.request("PUT", url("workloads", "batch", revision="none"), job)
+    except ApiError as error:
+        if error.status != 412:
+            raise
+        plan = transport.json("PUT", url("workloads", "batch", dryRun="true"), job)
+        if plan.get("before") != plan["after"]:
+            message = f"Cannot submit '{job['id']}': a job with this ID and another definition exists already."
+            raise ApiError(f"{message} Cancel it, or choose another ID.", 409) from None
 
 
 def plain(value: Any) -> Any:

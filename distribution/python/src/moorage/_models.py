@@ -53,14 +53,14 @@ class ExecutorFields(TypedDict, total=False):
     constraints: list[list[str]]
     uris: list[str]
     fetch: list[dict[str, Any]]
-    files: list[dict[str, Any]]
+    files: Mapping[str, str | dict[str, Any]]
     networks: list[dict[str, Any]]
     container: dict[str, Any]
     notify: dict[str, Any]
 
 
 class JobFields(ExecutorFields, total=False):
-    """The fields of a job definition, spelled as in a file. `workdir` is a local directory or a bundle's ID."""
+    """The keywords of a job without `moorage=1`. `workdir` is a local directory or a bundle's ID."""
 
     python: Mapping[str, Any] | str | os.PathLike[str]
 

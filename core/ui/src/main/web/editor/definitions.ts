@@ -171,6 +171,7 @@ const engine: DefinitionKind = {
 const pool: DefinitionKind = {
   title: 'Node pool',
   format: 'pool',
+  route: 'pool',
   page: ['pools'],
   list: ['Node pools', '#/pools'],
   idField: 'id',
@@ -182,14 +183,7 @@ const pool: DefinitionKind = {
     if (!dryRun) await post({});
     return { definition };
   },
-  template: {
-    id: 'burst',
-    provider: 'local',
-    types: [{ name: 'small', resources: { cpus: 1, mem: 1024 }, pricePerHour: 0.05 }],
-    min: 0,
-    max: 3,
-    idleSeconds: 300,
-  },
+  template: sample('pool', 'burst', { provider: 'local', types: { small: { cpus: 1, mem: '1GiB', pricePerHour: 0.05 } }, min: 0, max: 3, idle: '5m' }),
 };
 
 export const KINDS = { service, pod, cron, batch, workflow, stored, engine, pool };

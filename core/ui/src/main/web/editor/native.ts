@@ -52,6 +52,7 @@ export function pageOf(definition: Definition): string[] {
   const route = routeOf(definition);
   if (route === 'service') return [definition.containers ? 'pods' : 'services'];
   if (route === 'batch') return [definition.parameters ? 'stored' : 'batches'];
+  if (route === 'pool') return ['pools'];
   return route === 'cron' ? ['jobs'] : ['workloads', route];
 }
 
@@ -64,7 +65,7 @@ const loaded = new Map<string, FieldsResponse>();
 /** Loads the fields of a definition's kind. They are kept until the page is reloaded. */
 export async function loadFields(definition: Definition): Promise<KindFields> {
   const { kind } = definition;
-  const unknown = "Use 'service', 'job', 'workflow', 'engine' or a plugin's kind that supports this format.";
+  const unknown = "Use 'service', 'job', 'workflow', 'engine', 'pool' or a plugin's kind that supports this format.";
   if (typeof kind !== 'string' || !/^\w[\w-]*$/.test(kind)) throw invalidKind(unknown);
   const route = routeOf(definition);
   const response =

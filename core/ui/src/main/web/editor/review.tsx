@@ -3,6 +3,7 @@ import { ApiError } from '../data/http';
 import { useOverride } from '../services/override';
 import { CodeView } from './code';
 import { type DefinitionKind, type Stored, pageFor, writeDefinition } from './definitions';
+import { isNative } from './native';
 import type { Accepted } from './validation';
 
 interface Props {
@@ -36,7 +37,7 @@ export function ReviewDialog({ kind, base, accepted: { definition, preview }, on
       onClose={onClose}
     >
       <p class="muted">
-        {base ? 'These are the differences from the current definition.' : `This is the complete definition${kind.format === 'pool' ? '' : ', including defaults'}.`}
+        {base ? 'These are the differences from the current definition.' : `This is the complete definition${kind.format === 'pool' && !isNative(preview.definition) ? '' : ', including defaults'}.`}
       </p>
       <CodeView label="Changes" value={preview.definition} before={preview.before ?? base?.definition} />
       {preview.warnings?.map((warning) => <p key={warning}>{warning}</p>)}

@@ -26,6 +26,7 @@ class FollowingVerbsTest {
     private static final String REPORT = "GET /moorage/v1/workloads/service/web";
     private static final String FIRST = "web.instance-aaaaaaaa-1111-2222-3333-444455556666._app.1";
     private static final String SECOND = "web.instance-aaaabbbb-1111-2222-3333-444455556666._app.1";
+    private static final String SUBMIT = "PUT /moorage/v1/workloads/batch";
     private static final String NOT_READY = "{\"message\":\"Plugin 'batch' is not accepting requests.\"}";
 
     @TempDir
@@ -147,8 +148,9 @@ class FollowingVerbsTest {
     void shouldRepeatASubmissionWithoutCreatingASecondJob() {
         // given
         job("{\"exitCode\":0,\"taskId\":\"run.0\",\"agentId\":\"A1\"}");
-        master.answerNow("POST " + BATCH, 503, NOT_READY)
-                .answer("POST " + BATCH, 200, "{\"id\":\"run\",\"created\":false,\"definition\":{}}");
+        master.answerNow(SUBMIT, 503, NOT_READY)
+                .answer(SUBMIT, 412, "{}")
+                .answer(SUBMIT, 200, "{\"id\":\"run\",\"created\":false,\"before\":{},\"after\":{}}");
         master.answer(file("run.0"), 200, "");
 
         // when
@@ -157,8 +159,19 @@ class FollowingVerbsTest {
         // then
         assertThat(result.exitCode()).as(result.errors()).isZero();
         assertThat(result.errors()).doesNotContain("exists already");
-        assertThat(master.requests()).containsSubsequence("POST " + BATCH, "POST " + BATCH + "?idempotent=true");
-        assertThat(master.bodies()).hasSize(2).containsOnly(master.bodies().getFirst());
+        assertThat(master.requests()).filteredOn(request -> request.startsWith(SUBMIT))
+                .containsExactly(SUBMIT + "?revision=none", SUBMIT + "?revision=none", SUBMIT + "?dryRun=true");
+        assertThat(master.bodies()).hasSize(3).containsOnly(master.bodies().getFirst());
+    }
+
+    @Test
+    void shouldNotTakeAnotherJobWithTheSameId() {
+        master.answer(SUBMIT, 412, "{}").answer(SUBMIT, 200, "{\"before\":{\"cpus\":2},\"after\":{\"cpus\":1}}");
+
+        var result = terminal.run("batch", "run", "--id", "run", "--", "true");
+
+        assertThat(result.exitCode()).isOne();
+        assertThat(result.errors()).contains("use another --id");
     }
 
     @Test
@@ -292,7 +305,8 @@ class FollowingVerbsTest {
 
     /** Serves a job whose tasks go through these states. */
     private void job(String... results) {
-        master.answer("POST " + BATCH, 201, "{\"id\":\"run\",\"definition\":{}}")
+        master.answer(SUBMIT, 201, "{\"id\":\"run\"}")
+                .answer("GET " + BATCH + "/run", 200, "{\"id\":\"run\",\"definition\":{}}")
                 .answer("GET " + BATCH, 200, "{\"frameworkId\":\"fw-1\"}")
                 .answer("DELETE " + BATCH + "/run", 200, "{}");
         List.of(results)

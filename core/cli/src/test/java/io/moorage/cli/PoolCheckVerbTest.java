@@ -2,6 +2,9 @@ package io.moorage.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.cli.client.Json;
+import io.moorage.cli.workload.definition.DefinitionFile;
+import io.moorage.workload.format.bundled.BundledFields;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +31,7 @@ class PoolCheckVerbTest {
     @BeforeEach
     void prepare() throws IOException {
         file = Files.writeString(home.resolve("pool.yaml"), """
+                moorage: 1
                 kind: pool
                 id: burst
                 provider: gce
@@ -35,13 +39,17 @@ class PoolCheckVerbTest {
                 max: 9
                 budgetPerHour: 4
                 types:
-                  - {name: large, resources: {cpus: 8, mem: 4096}, pricePerHour: 2}
-                  - {name: small, resources: {cpus: 1, mem: 1024}, pricePerHour: 1}
+                  large: {cpus: 8, mem: 4GiB, pricePerHour: 2}
+                  small: {cpus: 1, mem: 1GiB, pricePerHour: 1}
                 """);
+        var given = DefinitionFile.parse("pool.yaml", Files.readString(file), warning -> {})
+                .getFirst();
+        var converted = Json.object()
+                .set("complete", BundledFields.pool().read(given.json()).json());
         master = new FakeMaster()
                 .answer("GET " + KINDS, 200, """
                         {"kinds":[{"name":"pool"},{"name":"batch","frameworkId":"f"}]}""")
-                .answer("POST " + KINDS + "/pool", 201, "{}")
+                .answer("PUT " + KINDS + "/pool", 200, converted.toString())
                 .answer("PUT " + KINDS + "/batch", 201, "{}")
                 .answer(MACHINES, 200, """
                         {"machines":[{"id":"m","state":"BUSY","providerId":"i","agentId":"A2"}]}""")
@@ -71,7 +79,7 @@ class PoolCheckVerbTest {
                 .containsExactly("account", "rent", "join", "run", "connect", "return");
         assertThat(result.output()).contains("10.213.0.2:31005 through the mesh");
         assertThat(master.bodies())
-                .filteredOn(body -> body.contains("removeAfterSeconds"))
+                .filteredOn(body -> body.contains("removeAfter"))
                 .singleElement()
                 .asString()
                 .contains(ID, "\"min\":1", "\"max\":1", "large")
@@ -112,7 +120,7 @@ class PoolCheckVerbTest {
     @Test
     void shouldRentNothingForAWrongFileOrType() throws IOException {
         assertThat(check("--type", "huge").errors()).contains("It has no type 'huge'.");
-        master.answerNow("POST " + KINDS + "/pool", 422, "{\"message\":\"Wrong budget.\"}");
+        master.answerNow("PUT " + KINDS + "/pool", 422, "{\"message\":\"Wrong budget.\"}");
         assertThat(check().errors()).contains("Wrong budget.");
         Files.writeString(file, "{id: web, cmd: serve}");
         assertThat(check().errors()).contains("'kind: pool'");

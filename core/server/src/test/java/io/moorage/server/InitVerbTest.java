@@ -36,12 +36,6 @@ class InitVerbTest {
                 submit(terminal, init(kind, "my-" + kind), "--detach");
                 submit(terminal, init(kind, "007").replaceAll("(?m)^#(?=[a-z]|  )", ""), "--dry-run");
             }
-            for (String kind : List.of("service", "cron", "batch")) {
-                submit(
-                        terminal,
-                        terminal.run("init", kind, "008", "--older").output().replaceAll("(?m)^#(?=[a-z]|  )", ""),
-                        "--dry-run");
-            }
             // In the first minute after a slot, the new job is already running that slot.
             var started = terminal.run("jobs", "my-cron", "--now");
             assertThat(started.output() + started.errors()).containsAnyOf("was triggered", "still active");

@@ -1,5 +1,6 @@
 package io.moorage.benchmarks;
 
+import io.moorage.benchmarks.cluster.Jobs;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.benchmarks.cluster.StoreCluster;
 import io.moorage.benchmarks.report.Figures;
@@ -70,11 +71,11 @@ final class PythonCommand extends BenchCommand.WithData {
     /** Returns the nanoseconds from the submission until the job has succeeded. */
     private static long run(MasterClient master, String id, Optional<JsonNode> python)
             throws IOException, InterruptedException {
-        var job = Json.object().put("id", id).put("array", 1).put("command", "true");
+        var job = Jobs.of(id, "true");
         job.putArray("constraints").addArray().add("hostname").add("IS").add(StoreCluster.AGENTS.getFirst());
         python.ifPresent(field -> job.set("python", field));
         long start = System.nanoTime();
-        master.post(JOBS, Optional.of(job)).orFail("Cannot submit job '%s'.".formatted(id), "Check the master's log.");
+        master.put(Jobs.SUBMIT, job).orFail("Cannot submit job '%s'.".formatted(id), "Check the master's log.");
         while (!master.get(JOBS + "/" + id + "/status")
                 .json()
                 .at("/job/state")

@@ -1,5 +1,6 @@
 package io.moorage.benchmarks;
 
+import io.moorage.benchmarks.cluster.Jobs;
 import io.moorage.benchmarks.cluster.BenchCluster;
 import io.moorage.benchmarks.report.CpuBreakdown;
 import io.moorage.benchmarks.report.Figures;
@@ -118,15 +119,7 @@ final class TasksBenchmark implements Callable<Integer> {
     private static long run(MasterClient master, String id, int count, boolean reuse)
             throws IOException, InterruptedException {
         long start = System.nanoTime();
-        var response = master.post(
-                JOBS,
-                Optional.of(Json.object()
-                        .put("id", id)
-                        .put("command", "true")
-                        .put("array", count)
-                        .put("reuse", reuse)
-                        .put("cpus", 1)
-                        .put("mem", 128)));
+        var response = master.put(Jobs.SUBMIT, Jobs.of(id, "true").put("array", count).put("reuse", reuse));
         while (true) {
             var job = response.orFail("Cannot run the benchmark's job.", "Check the options.")
                     .json();

@@ -168,7 +168,7 @@ class NewPluginTest {
     private static void runCopy(AuthorShell shell, String id, boolean docker, String expected) throws IOException {
         var service = new JsonObject(shell.output("cat service.json")).put("id", id);
         if (docker) {
-            service.put("container", JsonObject.of("type", "DOCKER", "docker", JsonObject.of("image", IMAGE)));
+            service.put("image", IMAGE).put("network", "host");
         }
         Files.writeString(shell.home().resolve("copy.json"), service.encode());
         shell.output(MOOR + "run ~/copy.json");

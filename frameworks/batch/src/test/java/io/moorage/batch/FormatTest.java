@@ -272,6 +272,7 @@ class FormatTest {
                         "'timeoutSeconds':90",
                         "'retry':{'attempts':3,'exitCodes':[4,2]}",
                         "'priority':-3",
+                        "'networks':[{'name':'a','labels':{'k':'v'}},{'name':'b'}]",
                         "'concurrency':2",
                         "'outputs':['out']",
                         "'unreachableTimeoutSeconds':0",
@@ -286,6 +287,38 @@ class FormatTest {
                 ? "{'id':'j','forgetAfterSeconds':600,%s}".formatted(fields)
                 : "{'id':'j','steps':[{'name':'last','command':'z','afterAlways':['first'],'inputs':[]},{'name':'first',%s}]}"
                         .formatted(fields);
+    }
+
+    @Test
+    void shouldCancelAJobWhoseLeaseIsNotRenewedAlsoAfterARestart() {
+        apply("job", "'command':'x','lease':'30s'");
+        host.start();
+        host.world().restart();
+
+        host.world().advance(Duration.ofSeconds(20));
+        assertThat(host.world().request("POST", "/moorage/v1/batch/j/lease", "").status()).isEqualTo(200);
+        host.world().advance(Duration.ofSeconds(20));
+        assertThat(state()).isEqualTo("running");
+        host.world().advance(Duration.ofSeconds(11));
+
+        assertThat(state()).isNotEqualTo("running");
+    }
+
+    @Test
+    void shouldLaunchACustomExecutor() {
+        apply("job", "'command':'x','executor':'/opt/run'");
+
+        host.start();
+        assertThat(host.live().getFirst().info().executor().orElseThrow().custom()).isTrue();
+        assertThat(put("job", "'id':'k','command':'x','executor':'/opt/run','outputs':'out'").status()).isEqualTo(422);
+    }
+
+    @Test
+    void shouldRejectAListOfFilesInTheOlderSyntax() {
+        var response = host.world().request("POST", "/moorage/v1/batch", "{'id':'j','command':'x','files':['a']}");
+
+        assertThat(response.status()).isEqualTo(422);
+        assertThat(response.body().toUtf8()).contains("/files");
     }
 
     private String state() {

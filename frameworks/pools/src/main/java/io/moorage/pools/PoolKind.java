@@ -8,12 +8,15 @@ import io.moorage.pools.fleet.Pool;
 import io.moorage.pools.model.PoolReader;
 import io.moorage.pools.model.PoolSpec;
 import io.moorage.workload.Turn;
+import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.kind.Change;
+import io.moorage.workload.kind.KindFormat;
 import io.moorage.workload.kind.ListEntry;
 import io.moorage.workload.kind.RejectedException;
 import io.moorage.workload.kind.Workload;
 import io.moorage.workload.kind.WorkloadKind;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -42,17 +45,26 @@ record PoolKind(Fleet fleet, Controller controller, boolean mastersHaveDomain) i
         return report(id).map(PoolReport::listEntry);
     }
 
-    private Optional<PoolReport> report(String id) {
+    @Override
+    public Optional<KindFormat> format() {
+        return Optional.of(new PoolFormat(this));
+    }
+
+    Optional<PoolReport> report(String id) {
         return fleet.pool(id).filter(fleet::visible).map(pool -> new PoolReport(fleet, pool, controller.paused()));
     }
 
     @Override
     public Runnable prepare(Change change, Cursor definition) {
+        var spec = PoolReader.read(change.id(), change.role(), definition);
+        return define(change, spec, PoolReader.lifetime(definition), definition);
+    }
+
+    /** Checks a pool against the cluster, and returns the action that stores it. */
+    Runnable define(Change change, PoolSpec spec, Optional<Duration> lifetime, Cursor definition) {
         if (definition.node().toString().length() > DEFINITION_CHARS_MAX) {
             throw new RejectedException(422, "The definition exceeds %d characters.".formatted(DEFINITION_CHARS_MAX));
         }
-        var spec = PoolReader.read(change.id(), change.role(), definition);
-        var lifetime = PoolReader.lifetime(definition);
         boolean terminateUnknown = PoolReader.terminatesUnknown(definition);
         if (spec.domain().isPresent() && !mastersHaveDomain) {
             definition.invalidAt(
@@ -65,7 +77,10 @@ record PoolKind(Fleet fleet, Controller controller, boolean mastersHaveDomain) i
             });
         }
         ObjectNode stored = definition.node().deepCopy();
-        stored.remove(List.of("kind", PoolReader.TERMINATE_UNKNOWN));
+        stored.remove(PoolReader.TERMINATE_UNKNOWN);
+        if (!FieldTable.selects(stored)) {
+            stored.remove("kind");
+        }
         return () -> {
             if (terminateUnknown) {
                 fleet.pool(spec.id())

@@ -56,6 +56,14 @@ final class PoolReport {
                 .column("costPerHour", cost());
     }
 
+    /** Returns whether storing the same definition again would have an effect. */
+    boolean needsDefinition() {
+        return pool.removeAt().isPresent()
+                || !pool.active()
+                || problem().isPresent()
+                || machines.stream().anyMatch(fleet::hasUnserved);
+    }
+
     private Workload.State state() {
         if (!pool.active()) {
             return Workload.State.STOPPING;

@@ -2,8 +2,11 @@ package io.moorage.pools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.machine.ProviderException;
 import io.moorage.pools.model.PoolReader;
+import io.moorage.workload.json.JsonText;
+import io.moorage.workload.json.Parsed;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -127,5 +130,48 @@ final class DefinitionTest {
             assertThat(fresh.machines()).as(body).isEqualTo(before);
         }
         assertThat(statuses).hasSize(2);
+    }
+
+    @Test
+    void shouldConvertAPoolToTheFormatAndKeepIt() {
+        pools.submit(
+                "p", PoolHost.SMALL + "," + PoolHost.LARGE, "'max': 3, 'idleSeconds': 60, 'attributes': {'rack': 7}");
+        var described = send("GET", "/p?view=definition", "");
+        var definition = described.path("definition").toString();
+        assertThat(described.path("converted").asBoolean()).isTrue();
+        assertThat(definition).contains("\"idle\":\"1m\"", "\"large\":{\"cpus\":4,\"mem\":\"4GiB\"");
+
+        var plan = send("PUT", "?dryRun=true", definition);
+        assertThat(plan.path("after")).isEqualTo(plan.path("before"));
+        assertThat(send("PUT", "", definition).path("changed").asBoolean()).isTrue();
+
+        assertThat(send("PUT", "", definition).path("changed").asBoolean()).isFalse();
+        assertThat(send("GET", "/p?view=definition", "").path("complete")).isEqualTo(described.path("complete"));
+        assertThat(pools.submit("p", PoolHost.SMALL, "'max': 1").status()).isEqualTo(409);
+        var once = definition.replaceFirst("\\}$", ", 'terminateUnknown': true}");
+        assertThat(send("PUT", "", once).path("changed").asBoolean()).isTrue();
+        assertThat(send("GET", "/p", "").toString()).doesNotContain("terminateUnknown");
+    }
+
+    @Test
+    void shouldExplainInvalidTypesInTheFormat() {
+        var pool = "{'moorage': 1, 'kind': 'pool', 'id': 'p', 'provider': 'fake', 'max': 1, 'types': {%s}}";
+        Map.of(
+                        "", "type",
+                        "'Big': {'cpus': 1, 'mem': '1GiB', 'pricePerHour': 0}", "lower-case",
+                        "'a': {'cpus': 1, 'mem': 1024, 'pricePerHour': 0}", "with a unit",
+                        "'a': {'cpus': 1, 'mem': '1GiB', 'gpus': 0.5, 'pricePerHour': 0}", "whole number",
+                        "'a': {'cpus': 1, 'mem': '1GiB', 'resources': {'mem': 1}, 'pricePerHour': 0}", "custom")
+                .forEach((types, message) -> {
+                    var response = pools.host.request("PUT", PoolHost.PATH, pool.formatted(types));
+                    assertThat(response.status()).as(types).isEqualTo(422);
+                    assertThat(response.body().toUtf8()).contains(message);
+                });
+    }
+
+    private JsonNode send(String method, String suffix, String body) {
+        var response = pools.host.request(method, PoolHost.PATH + suffix, body);
+        assertThat(response.status()).as(response.body().toUtf8()).isEqualTo(200);
+        return ((Parsed.Document) JsonText.parse(response.body().toUtf8())).node();
     }
 }

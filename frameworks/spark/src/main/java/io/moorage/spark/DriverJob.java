@@ -2,7 +2,6 @@ package io.moorage.spark;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,9 +15,9 @@ final class DriverJob {
     /** The most that a batch job allows. */
     static final int ATTEMPTS = 100;
 
-    private static final Duration RETENTION = Duration.ofDays(1);
+    private static final String RETENTION = "1d";
     /** An unsupervised driver cannot be replaced, so its agent gets time to return. */
-    private static final Duration UNREACHABLE_TIMEOUT = Duration.ofMinutes(5);
+    private static final String UNREACHABLE_TIMEOUT = "5m";
 
     private static final String TOKEN_SECRET = "spark.moorage.driver.tokenSecret";
     private static final String PROPERTIES_SECRET = "spark.moorage.driver.propertiesSecret";
@@ -67,23 +66,29 @@ final class DriverJob {
                 submission.host().jar(),
                 config.get(CLASS_PATH).orElse("")));
         arguments.addAll(submission.arguments());
-        var lock = DriverLease.of(submission.conf()).isPresent() ? DriverLease.LOCK : "";
+        var lease = DriverLease.of(submission.conf());
+        var lock = lease.isPresent() ? DriverLease.LOCK : "";
         var job = JsonNodeFactory.instance
                 .objectNode()
+                .put("moorage", 1)
+                .put("kind", "job")
                 .put("id", id)
                 .put("command", ShellScript.withArguments(lock + SCRIPT, arguments))
-                .put("array", 1)
                 .put("cpus", config.driverCores())
-                .put("mem", config.driverMib())
-                .put("forgetAfterSeconds", RETENTION.toSeconds());
+                .put("mem", config.driverMib() + "MiB")
+                .put("stopTimeout", "3s")
+                .put("forgetAfter", RETENTION);
         config.get("spark.moorage.role").ifPresent(role -> job.put("role", role));
         config.get("spark.moorage.user").ifPresent(user -> job.put("user", user));
         if (submission.conf().getBoolean("spark.driver.supervise", false)) {
-            job.put("unreachableTimeoutSeconds", 1).put("retryUnreachable", true);
-            job.putObject("retry").put("attempts", ATTEMPTS);
+            job.put("lostAfter", "1s")
+                    .putObject("retries")
+                    .put("count", ATTEMPTS - 1)
+                    .put("lost", true);
         } else {
-            job.put("unreachableTimeoutSeconds", UNREACHABLE_TIMEOUT.toSeconds());
+            job.put("lostAfter", UNREACHABLE_TIMEOUT);
         }
+        lease.ifPresent(own -> own.addTo(job));
         addEnvironment(job, submission, config);
         addFiles(job, submission, config);
         return job;
@@ -114,7 +119,7 @@ final class DriverJob {
                 .append(ApplicationConfig.DRIVER_ATTEMPT + "=" + DriverAttempt.TEMPLATE + "\n");
         var token = config.get(TOKEN_SECRET);
         if (token.isPresent()) {
-            files.put("token", secret(job, "token", token.get()));
+            files.put("token", secret(token.get()));
             properties.append(SECRET_FILE + "=token\n");
         } else if (config.get(SECRET_FILE).isPresent()) {
             // The submitter's token may have more rights than everyone who can read the role's secrets.
@@ -122,13 +127,12 @@ final class DriverJob {
                     "the driver needs a token too. Store one with 'moor secret set NAME', and set '%s=NAME'."
                             .formatted(TOKEN_SECRET));
         }
-        config.get(PROPERTIES_SECRET).ifPresent(name -> properties.append(secret(job, "properties", name)));
+        config.get(PROPERTIES_SECRET).ifPresent(name -> properties.append(secret(name)));
         files.put("spark.properties", properties.toString());
     }
 
-    private static String secret(ObjectNode job, String alias, String name) {
-        job.withObjectProperty("secrets").putObject(alias).put("source", name);
-        return "{{secret " + alias + "}}";
+    private static String secret(String name) {
+        return "{{secret " + name + "}}";
     }
 
     private static String copiedProperties(Submission submission) {

@@ -58,7 +58,7 @@ record DriverLease(String name, long seconds) {
     }
 
     /** Adds the volume to a job in the format {@code moorage: 1}. */
-    ObjectNode addTo(ObjectNode job) {
+    void addTo(ObjectNode job) {
         job.withObjectProperty("volumes")
                 .putObject(".lease")
                 .put("name", VOLUME_PREFIX + name)
@@ -67,6 +67,5 @@ record DriverLease(String name, long seconds) {
                 .putObject("recover")
                 .put("after", seconds + "s")
                 .put("empty", true);
-        return job;
     }
 }

@@ -1,7 +1,6 @@
 package io.moorage.spark;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.Locale;
@@ -20,21 +19,12 @@ record Drivers(MasterApi master) {
         var id = id(submission.name(), new SecureRandom().nextInt());
         // The master chooses a tenant's role and user, which the driver needs for its executors.
         var draft = master.send(
-                "POST", JOBS + "?dryRun=true", DriverJob.of(id, submission).toString());
-        var job = DriverJob.of(id, submission.placedAs(draft.path("definition")));
-        var lease = DriverLease.of(submission.conf());
-        try {
-            if (lease.isPresent()) {
-                master.send("PUT", WORKLOADS, lease.get().addTo(convert(job)).toString());
-            } else {
-                master.send("POST", JOBS, job.toString());
-            }
-        } catch (MasterApi.Rejection e) {
-            // The request is repeated if its response was lost.
-            if (e.status != 409 || !exists(id)) {
-                throw e;
-            }
-        }
+                "PUT", WORKLOADS + "?dryRun=true", DriverJob.of(id, submission).toString());
+        // A repeated request, after a lost response, changes nothing.
+        master.send(
+                "PUT",
+                WORKLOADS,
+                DriverJob.of(id, submission.placedAs(draft.path("after"))).toString());
         return "Submitted driver '%1$s'. Follow it with 'moor logs %1$s' or 'spark-submit --status %1$s'."
                 .formatted(id);
     }
@@ -69,33 +59,10 @@ record Drivers(MasterApi master) {
                 .replaceAll("-+", "-");
     }
 
-    /** Only the format {@code moorage: 1} has named volumes. */
-    private ObjectNode convert(ObjectNode job) throws IOException {
-        try {
-            return master.send("PUT", WORKLOADS + "?convert=true", job.toString())
-                    .withObjectProperty("definition");
-        } catch (MasterApi.Rejection e) {
-            if (e.status == 404 || e.status == 405) {
-                throw new IOException(
-                        "'%s' needs masters of release 0.5 or newer. Upgrade them.".formatted(DriverLease.NAME), e);
-            }
-            throw e;
-        }
-    }
-
     private JsonNode find(String id) throws IOException {
         if (!id.matches("driver-[a-z0-9-]+")) {
             throw new IllegalArgumentException("it is not the ID of a driver. Find the ID with 'moor ps'.");
         }
         return master.send("GET", JOBS + "/" + id, "");
-    }
-
-    private boolean exists(String id) throws IOException {
-        try {
-            find(id);
-            return true;
-        } catch (MasterApi.Rejection e) {
-            return false;
-        }
     }
 }

@@ -80,20 +80,13 @@ final class PoolCheck {
             }
         }
         giveBack();
-        verb.answer(Json.object()
-                .put("pool", name())
-                .put("type", trial.type().path("name").asText())
-                .set("steps", passed));
-        verb.say("Pool '%s' works with type '%s'."
-                .formatted(name(), trial.type().path("name").asText()));
+        verb.answer(Json.object().put("pool", name()).put("type", trial.type()).set("steps", passed));
+        verb.say("Pool '%s' works with type '%s'.".formatted(name(), trial.type()));
     }
 
     private void prove() throws InterruptedException {
         verb.say("Renting one machine of type '%s' at %s per hour, in the temporary pool '%s'."
-                .formatted(
-                        trial.type().path("name").asText(),
-                        trial.type().path("pricePerHour").asText(),
-                        trial.id()));
+                .formatted(trial.type(), trial.price(), trial.id()));
         submit(pools, trial.pool(), false);
         // Submitted now, the job is ahead of other work when the machine joins.
         submit(jobs, trial.listener(), false);

@@ -7,7 +7,9 @@ import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.client.UserFile;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.workload.definition.DefinitionFile;
+import io.moorage.cli.workload.definition.Rejections;
 import io.moorage.cli.workload.definition.VariableOptions;
+import io.moorage.cli.workload.kind.KindClient;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -64,6 +66,11 @@ public final class PoolVerb extends AskingVerb {
                     "It must have exactly one definition, with 'kind: pool'.",
                     "See the fields with 'moor fields pool'.");
         }
-        return definitions.getFirst().json();
+        var pool = definitions.getFirst();
+        var converted = KindClient.named(master(), "pool").put("convert=true", pool.json());
+        return Rejections.check(
+                        converted, pool, "Cannot check pool '%s'.".formatted(pool.id()), "Fix the file and retry.")
+                .json()
+                .withObjectProperty("complete");
     }
 }

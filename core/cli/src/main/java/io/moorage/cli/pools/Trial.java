@@ -1,37 +1,40 @@
 package io.moorage.cli.pools;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.machine.MachineAttributes;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
+import io.moorage.workload.format.Units;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * The definitions of a check: a pool with one machine, a job that listens there, and one that connects from elsewhere. The pool and
  * running tasks end by themselves if nobody removes them.
  *
- * @param original the operator's definition
+ * @param original the operator's definition, complete and in the format {@code moorage: 1}
+ * @param type the name of the machine type to rent
  * @param id the ID of the temporary pool, which starts those of the jobs
  */
-record Trial(ObjectNode original, JsonNode type, String id) {
+record Trial(ObjectNode original, String type, String id) {
     /** The time for each step but the machine's boot and its return. */
     static final Duration STEP_MAX = Duration.ofMinutes(3);
 
     /** The file in the listener's sandbox that holds its port. */
     static final String PORT_FILE = "port";
 
-    private static final int JOIN_SECONDS = 600;
     private static final int PRIORITY_MAX = 1_000_000;
 
     static Trial of(ObjectNode original, Optional<String> typeName, String id) {
-        var types = Json.elements(original.path("types"));
-        var type = types.stream()
-                .filter(one -> typeName.map(one.path("name").asText()::equals).orElse(true))
-                .min(Comparator.comparingDouble(one -> one.path("pricePerHour").asDouble()))
+        var type = original.path("types")
+                .propertyStream()
+                .filter(one -> typeName.map(one.getKey()::equals).orElse(true))
+                .min(Comparator.comparingDouble(
+                        one -> one.getValue().path("pricePerHour").asDouble()))
+                .map(Map.Entry::getKey)
                 .orElseThrow(() -> FailedException.usage(
                         "Cannot check pool '%s'.".formatted(original.path("id").asText()),
                         typeName.map("It has no type '%s'."::formatted).orElse("It has no machine types."),
@@ -40,11 +43,15 @@ record Trial(ObjectNode original, JsonNode type, String id) {
     }
 
     Duration joinTimeout() {
-        return Duration.ofSeconds(original.path("joinTimeoutSeconds").asInt(JOIN_SECONDS));
+        return Units.duration(original.path("joinTimeout").asText()).orElseThrow();
     }
 
     List<String> runtimes() {
-        return original.has("runtimes") ? Json.texts(original.path("runtimes")) : List.of("process", "docker");
+        return Json.texts(original.path("runtimes"));
+    }
+
+    String price() {
+        return original.path("types").path(type).path("pricePerHour").asText();
     }
 
     String listenerId() {
@@ -60,9 +67,9 @@ record Trial(ObjectNode original, JsonNode type, String id) {
                 .put("id", id)
                 .put("min", 1)
                 .put("max", 1)
-                .put("removeAfterSeconds", lifetime().toSeconds());
-        pool.remove(List.of("budgetPerHour", "rebalance"));
-        pool.putArray("types").add(type);
+                .put("removeAfter", Units.text(lifetime()));
+        pool.remove(List.of("budgetPerHour", "rebalance", "source"));
+        pool.withObjectProperty("types").retain(type);
         return pool;
     }
 

@@ -111,20 +111,13 @@ class FormatVerbsTest {
     }
 
     @Test
-    void shouldKeepALocalImage() throws IOException {
-        var file = master.write("a.yaml", "kind: service\nid: web\nimage: {local: web}");
-        master.answer("PUT service", 200, "{'definition': {}}").moor("convert", file);
-        var placeholder = master.lastBody().findValue("image").asText();
-        master.answer(
-                "PUT service",
-                200,
-                "{'definition': {'image': {'name': '%s', 'pull': 'always'}}}".formatted(placeholder));
+    void shouldRejectALocalImageAndABuildInTheOlderSyntax() throws IOException {
+        for (var field : List.of("image: {local: web}", "build: .")) {
+            var result = master.moor("run", master.write("a.yaml", "kind: service\nid: web\ncmd: serve\n" + field));
 
-        var result = master.moor("convert", file);
-
-        assertThat(placeholder).startsWith("stored:sha256:");
-        assertThat(result.exitCode()).as(result.errors()).isZero();
-        assertThat(result.output()).isEqualTo("image:\n  pull: always\n  local: web\n");
+            assertThat(result.exitCode()).isNotZero();
+            assertThat(result.errors()).contains("Line 4", "only the format 'moorage: 1'");
+        }
     }
 
     @Test
@@ -195,7 +188,7 @@ class FormatVerbsTest {
         assertThat(master.moor("fields", "service", "healthChecks").output()).startsWith("healthChecks\n");
         assertThat(master.moor("fields", "service", "--older").output()).contains("\ncmd\n");
         assertThat(master.moor("fields", "--schema").json().at("/properties/kind/enum"))
-                .hasSize(4);
+                .hasSize(5);
         assertThat(master.fake().requests()).isEmpty();
         assertThat(master.moor("fields", "crew").output()).isEqualTo("size (integer; default: 1)\n    How many.\n");
         assertThat(master.moor("fields", "crew", "--schema").json()).hasToString("{\"a\":1}");

@@ -192,7 +192,7 @@ paths:
       - {name: batchId, in: path, required: true, schema: {type: string}}
     post:
       operationId: renewBatchLease
-      summary: Renew the lease of a job that has `leaseSeconds`
+      summary: Renew the lease of a job that has one
       responses:
         '200':
           description: The lease starts again.
@@ -411,7 +411,7 @@ components:
         workdir: {type: string, description: 'The ID of a bundle. Stored in `fetch` as `bundle:ID`.'}
         python: {type: object, additionalProperties: true, description: 'A resolved Python environment, as in the format `moorage: 1`.'}
         outputs: {type: array, items: {type: string}}
-        files: {type: array, items: {type: object, additionalProperties: true}}
+        files: {type: object, additionalProperties: true}
         notify: {type: object, additionalProperties: true}
         env:
           type: object

@@ -10,6 +10,7 @@ import io.moorage.protocol.json.RecordReader;
 import io.moorage.replay.cluster.ReplayException;
 import io.moorage.replay.history.History;
 import io.moorage.replay.rehearsal.Scenario;
+import io.moorage.workload.format.bundled.BundledFields;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -146,7 +147,9 @@ final class ChangeOptions {
                 .filter(JsonNode::isObject)
                 .forEach(type -> ((ObjectNode) type).remove("settings"));
         try {
-            return RecordReader.REQUEST.read(json, History.Pool.class);
+            return definition.isNative()
+                    ? History.Pool.of(BundledFields.pool().read(definition.json()))
+                    : RecordReader.REQUEST.read(json, History.Pool.class);
         } catch (IllegalArgumentException e) {
             throw new ReplayException(
                     "The pool in '%s' is invalid: %s".formatted(definition.file(), e.getMessage()), e);

@@ -16,6 +16,8 @@ import io.moorage.replay.history.History;
 import io.moorage.replay.history.HistoryFile;
 import io.moorage.replay.history.Recording;
 import io.moorage.replay.history.Traits;
+import io.moorage.workload.format.FieldTable;
+import io.moorage.workload.format.bundled.BundledFields;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -122,7 +124,10 @@ record ClusterHistory(MasterClient master) {
                 .stream()
                 .filter(kind -> kind.name().equals("pool"))
                 .flatMap(kind -> kind.list().stream().flatMap(pool -> kind.find(pool.id()).stream()))
-                .map(pool -> RecordReader.RESPONSE.read(pool.json().path("definition"), History.Pool.class))
+                .map(pool -> pool.json().path("definition"))
+                .map(pool -> FieldTable.selects(pool)
+                        ? History.Pool.of(BundledFields.pool().read(pool))
+                        : RecordReader.RESPONSE.read(pool, History.Pool.class))
                 .toList();
     }
 

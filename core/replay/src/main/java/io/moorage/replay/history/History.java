@@ -2,7 +2,10 @@ package io.moorage.replay.history;
 
 import io.moorage.api.Role;
 import io.moorage.api.machine.MachineAttributes;
+import io.moorage.pools.model.PoolReader;
 import io.moorage.protocol.api.RoleApi;
+import io.moorage.workload.format.Values;
+import io.moorage.workload.spec.SpecReader;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -86,6 +89,27 @@ public record History(Header header, List<Change> changes, List<PastTask> tasks,
             Optional<Double> budgetPerHour) {
         public record Type(
                 String name, Map<String, Double> resources, double pricePerHour, Optional<Boolean> interruptible) {}
+
+        /** Reads the definition of a pool in the format {@code moorage: 1}. */
+        public static Pool of(Values definition) {
+            var spec = PoolReader.read(
+                    definition.text("id"), SpecReader.role(definition.cursor()).orElse(Role.DEFAULT), definition);
+            definition.requireValid();
+            return new Pool(
+                    spec.id(),
+                    spec.types().stream()
+                            .map(type -> new Type(
+                                    type.name(),
+                                    type.resources(),
+                                    type.pricePerHour(),
+                                    Optional.of(type.interruptible())))
+                            .toList(),
+                    Optional.of(spec.attributes()),
+                    Optional.of(spec.min()),
+                    spec.max(),
+                    Optional.of((int) spec.idle().toSeconds()),
+                    spec.budgetPerHour());
+        }
 
         /** Returns the price of a machine with these attributes, if one of the pools has its type. */
         public static Optional<Double> price(List<Pool> pools, Map<String, String> attributes) {

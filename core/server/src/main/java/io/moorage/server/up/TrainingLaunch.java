@@ -1,9 +1,9 @@
 package io.moorage.server.up;
 
 import io.moorage.agent.keeper.KeeperProcess;
-import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.server.process.HostProcess;
+import io.moorage.workload.format.bundled.BundledFields;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -39,14 +39,12 @@ final class TrainingLaunch {
     }
 
     private static void launch(MasterClient master) throws InterruptedException {
-        var app = Json.object()
-                .put("id", "/training")
-                .put("cmd", "sleep 300")
+        var service = BundledFields.service()
+                .begin("training")
+                .put("command", "sleep 300")
                 .put("cpus", 0.01)
-                .put("mem", 32);
-        // With a port, the agent would also start the forwarder for service names.
-        app.putArray("portDefinitions");
-        if (master.post("/v2/apps", Optional.of(app)).ok()) {
+                .put("mem", "32MiB");
+        if (master.put("/moorage/v1/workloads/service", service).ok()) {
             await(() -> master.get(APP).json().at("/app/tasksRunning").asInt() > 0);
             master.get("/v2/tasks");
             master.delete(APP + "?force=true");

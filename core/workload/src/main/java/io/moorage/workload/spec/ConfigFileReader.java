@@ -1,5 +1,6 @@
 package io.moorage.workload.spec;
 
+import io.moorage.workload.json.Dialect;
 import io.moorage.api.ConfigFile;
 import io.moorage.api.ConfigFileRules;
 import io.moorage.api.SecretReference;
@@ -16,9 +17,8 @@ import java.util.function.Predicate;
 record ConfigFileReader(Cursor workload, TaskSpec spec, Predicate<String> launchVariables, boolean restarts) {
 
     SortedMap<String, ConfigFile> read() {
-
-        // Before release 0.3, this was an unknown field, which a definition could have for another purpose.
-        if (!workload.get("files").isObject()) {
+        // Marathon and Chronos ignore this key, so their definitions can have it for another purpose.
+        if (workload.dialect() != Dialect.NATIVE && !workload.get("files").isObject()) {
             return new TreeMap<>();
         }
         // Each framework reads its own kinds of volumes, but all of them have this field.

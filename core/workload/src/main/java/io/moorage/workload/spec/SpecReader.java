@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
 
 /**
  * The reader of task specifications. It reads Marathon's syntax; an API overrides the parts that it spells differently.
- * Stored definitions are read with it too, so it must keep accepting what an earlier version accepted.
+ * Stored definitions are read with it too, so it must keep accepting what they can contain.
  *
  * @deprecated Only Moorage and its bundled frameworks need this type. Use {@link TaskFields#read}, which reads and
  *     validates the fields of a task.
@@ -245,7 +245,7 @@ public abstract class SpecReader {
                         entry.bool("executable", false),
                         entry.bool("extract", true),
                         entry.text(destinationField, VALUE_LENGTH_MAX).filter(path -> !path.isEmpty()),
-                        entry.get("cache").asBoolean())); // Earlier releases accepted any value.
+                        entry.get("cache").asBoolean())); // A stored engine can have any value, and restarts if it changes.
                 entry.rejectUnknown();
             }
         }

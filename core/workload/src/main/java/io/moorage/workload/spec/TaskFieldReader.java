@@ -10,7 +10,6 @@ import io.moorage.workload.json.Cursor;
 import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.offer.Sizes;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -136,9 +135,16 @@ record TaskFieldReader(Values task, Predicate<String> launchVariables) {
             return NetworkSpec.BRIDGE;
         }
         var named = new ArrayList<NamedNetwork>();
-        for (var name : new LinkedHashSet<>(placement.texts("network"))) {
+        for (var entry :
+                placement.json().path("network").valueStream().distinct().toList()) {
+            var name = entry.isObject() ? entry.path("name").asText() : entry.asText();
+            var labels = new TreeMap<String, String>();
+            entry.path("labels").forEachEntry((key, value) -> labels.put(key, value.asText()));
+            if (named.stream().anyMatch(earlier -> earlier.name().equals(name))) {
+                placement.invalid("network", "Must not name a network twice.");
+            }
             try {
-                named.add(NamedNetwork.of(name));
+                named.add(new NamedNetwork(name, labels));
             } catch (IllegalArgumentException invalid) {
                 placement.invalid("network", "%s", String.valueOf(invalid.getMessage()));
             }

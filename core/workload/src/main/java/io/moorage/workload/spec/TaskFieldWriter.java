@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.moorage.api.ConfigFile;
 import io.moorage.api.FetchUri;
+import io.moorage.api.NamedNetwork;
 import io.moorage.workload.format.Units;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.JsonText;
@@ -46,14 +47,7 @@ record TaskFieldWriter(ObjectNode json, TaskSpec spec, Consumer<String> lost) {
         switch (spec.network().mode()) {
             case HOST -> json.put("network", "host");
             case BRIDGE -> json.put("network", "own");
-            case NAMED ->
-                spec.network()
-                        .named()
-                        .forEach(network -> json.withArrayProperty("network").add(network.name()));
-        }
-        if (spec.network().named().stream()
-                .anyMatch(network -> !network.labels().isEmpty())) {
-            lost.accept("'networks.labels': networks have no labels.");
+            case NAMED -> spec.network().named().forEach(this::network);
         }
         spec.constraints().forEach(this::constraint);
         SpecWriter.revocable(json, spec);
@@ -63,6 +57,16 @@ record TaskFieldWriter(ObjectNode json, TaskSpec spec, Consumer<String> lost) {
         }
         if (spec.claim().reserved() != RoleClaim.Reserved.TOO) {
             lost.accept("'acceptedResourceRoles': tasks use both unreserved resources and those of their role.");
+        }
+    }
+
+    private void network(NamedNetwork network) {
+        var list = json.withArrayProperty("network");
+        if (network.labels().isEmpty()) {
+            list.add(network.name());
+        } else {
+            network.labels()
+                    .forEach(list.addObject().put("name", network.name()).putObject("labels")::put);
         }
     }
 

@@ -144,7 +144,18 @@ public final class TaskFields {
                             "network",
                             List.of("own", "host"),
                             "'own' gives a container its own network, and 'host' is the agent's. A list names Docker or CNI networks.")
-                    .or(Field.text("network", Cursor.NAME_LENGTH_MAX, "").list(SpecLimits.NETWORKS_MAX))
+                    .or(Field.text("network", Cursor.NAME_LENGTH_MAX, "")
+                            .or(Field.object(
+                                    "network",
+                                    "",
+                                    Field.text(
+                                                    "name",
+                                                    Cursor.NAME_LENGTH_MAX,
+                                                    "The name of a network that needs labels.")
+                                            .required(),
+                                    Field.text("labels", "The labels that a CNI network's plugin receives.")
+                                            .map("NAME", SpecLimits.NETWORK_LABELS_MAX)))
+                            .list(SpecLimits.NETWORKS_MAX))
                     .byDefault(
                             "own with an image, else host", task -> Optional.of(hasOnlyImages(task) ? "own" : "host"))
                     .formerly("networks"),

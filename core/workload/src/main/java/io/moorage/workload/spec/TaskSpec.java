@@ -217,6 +217,30 @@ public record TaskSpec(
                 options);
     }
 
+    /**
+     * Returns a copy with another custom executor, or none.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    public TaskSpec withExecutor(Optional<ExecutorSpec> other) {
+        return new TaskSpec(
+                command,
+                env,
+                fetch,
+                user,
+                other,
+                container,
+                network,
+                sizes,
+                claim,
+                constraints,
+                secrets,
+                files,
+                machines,
+                options);
+    }
+
     /** Returns the named volumes. */
     @Experimental
     public List<NamedMount> mounts() {

@@ -1,5 +1,6 @@
 package io.moorage.benchmarks.colocation;
 
+import io.moorage.benchmarks.cluster.Jobs;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.benchmarks.cluster.Apps;
 import io.moorage.benchmarks.cluster.BenchCluster;
@@ -111,15 +112,13 @@ public final class ColocationBenchmark {
     private Pair measurePair(int number) throws IOException, InterruptedException {
         var alone = load(config.seconds(), number);
         var id = "colocation-" + number;
-        var job = Json.object()
-                .put("id", id)
-                .put("command", config.batchCommand())
+        var job = Jobs.of(id, config.batchCommand())
                 .put("array", 2 * cpus)
                 .put("cpus", config.batchCpus())
-                .put("mem", 32)
+                .put("mem", "32MiB")
                 .put("revocable", true);
         cluster.master()
-                .post(JOBS, Optional.of(job))
+                .put(Jobs.SUBMIT, job)
                 .orFail("Cannot submit the benchmark's job.", "Check the options.");
         await(
                 "No revocable task started. Reclaim needs cgroups, and so usually root.",

@@ -1,5 +1,6 @@
 package io.moorage.benchmarks.frameworks;
 
+import io.moorage.benchmarks.cluster.Jobs;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskId;
@@ -59,16 +60,13 @@ public final class ConsoleLoad implements AutoCloseable, LinkedAgent.Watcher {
     /** Runs the batch on the only agent that has a disk. */
     public void startBatch() throws InterruptedException {
         var agent = addAgent(TASKS_PER_AGENT);
-        var job = Json.object()
-                .put("id", BATCH)
-                .put("command", "work")
+        var job = Jobs.of(BATCH, "work")
                 .put("array", 200_000)
                 .put("concurrency", TASKS_PER_AGENT)
-                .put("cpus", 1)
-                .put("mem", 64)
-                .put("disk", 1);
+                .put("mem", "64MiB")
+                .put("disk", "1MiB");
         master.client()
-                .post("/moorage/v1/batch", Optional.of(job))
+                .put(Jobs.SUBMIT, job)
                 .orFail("Cannot submit the batch.", "Check the master's log.");
         awaitLaunches(1);
         var framework = new FrameworkId(master.client()

@@ -1,5 +1,6 @@
 package io.moorage.benchmarks.offers;
 
+import io.moorage.benchmarks.cluster.Jobs;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.benchmarks.cluster.BenchCluster;
 import io.moorage.cli.client.FailedException;
@@ -101,12 +102,9 @@ record SharingTrial(BenchCluster cluster, SharingEngine engine, SharingLayout la
 
     private void submitToBatch(String name, Path log, int job, int tasks) throws IOException {
         submit(
-                Json.object()
-                        .put("id", id + "-" + name)
+                Jobs.of(id + "-" + name, pin(layout.batchCores()) + " " + command(log, job))
                         .put("role", "batch")
-                        .put("command", pin(layout.batchCores()) + " " + command(log, job))
                         .put("array", tasks)
-                        .put("cpus", 1)
                         .toString(),
                 "--detach");
     }

@@ -171,7 +171,7 @@ record JobRoutes(BatchEngine engine) {
         var seconds = job.definition()
                 .options()
                 .leaseSeconds()
-                .orElseThrow(() -> reject(Kind.CONFLICT, "Job '%s' has no 'leaseSeconds'.".formatted(id)));
+                .orElseThrow(() -> reject(Kind.CONFLICT, "Job '%s' has no lease.".formatted(id)));
         engine.leases().renew(turn, job);
         return Answer.json(200, JsonText.object().put("id", id).put("leaseSeconds", seconds));
     }

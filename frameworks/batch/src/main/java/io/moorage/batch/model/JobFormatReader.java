@@ -9,6 +9,7 @@ import io.moorage.workload.format.Values;
 import io.moorage.workload.format.bundled.BundledFields;
 import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.Problems;
+import io.moorage.workload.spec.ExecutorSpec;
 import io.moorage.workload.spec.NotifyField;
 import io.moorage.workload.spec.TaskCommand;
 import io.moorage.workload.spec.TaskFields;
@@ -94,7 +95,7 @@ public final class JobFormatReader {
         boolean gang = job.flag("gang") || ports > 0;
         var options = new JobOptions(
                 ports,
-                Optional.empty(),
+                job.optionalDuration("lease").map(JobFormatReader::seconds),
                 job.optionalInteger("outputsFrom"),
                 job.flag("partialOutputs"),
                 job.flag("reuse"),
@@ -130,8 +131,28 @@ public final class JobFormatReader {
         if (job.has("notify") != job.root().has("notify")) {
             spec = spec.withOptions(spec.options().withNotifications(NotifyField.read(job.root())));
         }
+        spec = spec.withExecutor(executor(job, spec));
         // The work has the shell commands.
         return spec.command().shell() || job.has("tasks") ? spec.withCommand(TaskCommand.ofShell("")) : spec;
+    }
+
+    private static Optional<ExecutorSpec> executor(Values job, TaskSpec spec) {
+        var program = job.optionalText("executor");
+        if (program.isPresent()) {
+            if (program.get().isBlank() || !(job.has("tasks") || spec.command().shell())) {
+                job.invalid("executor", "Must be a path, and needs a shell command.");
+            }
+            Stream.of("outputs", "python", "models", "build", "token")
+                    .filter(job::has)
+                    .forEach(field -> job.invalid("executor", "Cannot be combined with '%s'.", field));
+            if (!spec.mounts().isEmpty()
+                    || !spec.secrets().onChange().isEmpty()
+                    || spec.files().values().stream()
+                            .anyMatch(file -> file.onChange().isPresent())) {
+                job.invalid("executor", "Cannot be combined with named volumes or 'onChange'.");
+            }
+        }
+        return program.map(ExecutorSpec.WithArguments::new);
     }
 
     private static Work work(Values job, boolean step) {

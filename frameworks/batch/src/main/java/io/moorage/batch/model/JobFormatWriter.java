@@ -11,6 +11,7 @@ import io.moorage.workload.spec.NotifySpec;
 import io.moorage.workload.spec.TaskFields;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -56,7 +57,8 @@ public record JobFormatWriter(Consumer<String> lost) {
     /** Writes the fields that affect the tasks of a job or step. */
     public ObjectNode tasks(JobDefinition job) {
         var json = JsonText.object();
-        TaskFields.writeProgram(json, job.spec(), lost);
+        TaskFields.writeProgram(json, job.spec().withExecutor(Optional.empty()), lost);
+        job.spec().executor().ifPresent(executor -> json.put("executor", executor.program()));
         TaskFields.writePlacement(json, job.spec(), lost);
         json.remove(NotifySpec.FIELD);
         work(json, job);
@@ -108,7 +110,6 @@ public record JobFormatWriter(Consumer<String> lost) {
                     .put("partialOutputs", options.partialOutputs());
             options.outputsFrom().ifPresent(index -> json.put("outputsFrom", index));
         }
-        options.leaseSeconds()
-                .ifPresent(any -> lost.accept("'leaseSeconds': a job in this format does not depend on its client."));
+        options.leaseSeconds().ifPresent(seconds -> json.put("lease", Units.seconds(seconds)));
     }
 }

@@ -80,6 +80,9 @@ public final class JobFormatReader {
                     "after",
                     "Cannot be combined with 'schedule'. To run after other scheduled work, write schedule: {after: [ID]}.");
         }
+        if (job.has("lease")) {
+            job.invalid("lease", "Cannot be combined with 'schedule', whose runs have no client to renew it.");
+        }
         if (job.has("parameters")) {
             job.invalid(
                     "parameters",
@@ -101,7 +104,8 @@ public final class JobFormatReader {
 
     /** This framework runs a single task itself, unless it needs something that only the batch framework has. */
     private static boolean needsBatch(Values job, AttemptFields attempts) {
-        return Stream.of("steps", "array", "matrix", "tasks", "outputsFrom").anyMatch(job::has)
+        return Stream.of("steps", "array", "matrix", "tasks", "outputsFrom", "executor")
+                        .anyMatch(job::has)
                 || Stream.of("gang", "reuse", "partialOutputs").anyMatch(job::flag)
                 || job.integer("ports") > 0
                 || !Set.of(0, 1).contains(job.integer("priority"))

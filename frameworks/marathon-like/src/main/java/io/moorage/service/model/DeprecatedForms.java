@@ -138,8 +138,8 @@ final class DeprecatedForms {
                 && (!app.has("container") || app.get("container").isObject())) {
             var mappings = app.withObjectProperty("container").putArray("portMappings");
             for (var port : ports) {
-                mappings.add(((ObjectNode) port.node())
-                        .put("containerPort", port.integer("number", 0, 0, AppLimits.PORT_MAX)));
+                int number = port.integer("number", 0, 0, AppLimits.PORT_MAX);
+                mappings.add(((ObjectNode) port.node()).retain("name", "protocol", "labels").put("containerPort", number));
             }
         }
     }

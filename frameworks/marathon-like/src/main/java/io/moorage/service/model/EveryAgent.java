@@ -13,7 +13,7 @@ public final class EveryAgent {
 
     private EveryAgent() {}
 
-    /** Ignores a value of another type, which a definition from before release 0.3 could have for another purpose. */
+    /** Ignores a value of another type, which a definition for Marathon can have for another purpose. */
     static boolean isSet(Cursor app) {
         return app.get(FIELD).asText().matches("true|1") && app.bool(FIELD, false);
     }

@@ -18,7 +18,7 @@ final class VisibleTo {
         if (app.get(FIELD).asText().equals(Role.DEFAULT.value())) {
             return List.of(Role.DEFAULT);
         }
-        // Before release 0.3, this was an unknown field, which a definition could have for another purpose.
+        // Marathon ignores this key, so its definitions can have it for another purpose.
         if (!app.get(FIELD).isArray()) {
             return List.of();
         }

@@ -197,7 +197,7 @@ class AppReaderTest {
                 "'constraints':[['a','UNIQUE'],['a','unique']]|'constraints':[['a','UNIQUE']]",
                 "'acceptedResourceRoles':[]|'instances':1",
                 "'ipAddress':{'networkName':'n'},$'USER'}}|'networks':[{'name':'n'}],'container':{'docker':{'image':'i'}}",
-                "'ipAddress':{'networkName':'n','discovery':{'ports':[{'number':80}]}}|'networks':[{'name':'n'}],'container':{'portMappings':[{'containerPort':80}]}",
+                "'ipAddress':{'networkName':'n','discovery':{'ports':[{'number':80,'hostPort':8080}]}}|'networks':[{'name':'n'}],'container':{'portMappings':[{'containerPort':80}]}",
                 "'user':'','executor':'//cmd','gpus':0,'resources':{'a':0},'ipAddress':{}|'instances':1",
                 "'fetch':[],'uris':['/a']|'fetch':[{'uri':'/a'}]",
                 "'fetch':[{'uri':'/a'}],'uris':['/a']|'fetch':[{'uri':'/a'}]",

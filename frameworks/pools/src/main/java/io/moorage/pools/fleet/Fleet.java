@@ -131,6 +131,11 @@ public final class Fleet {
         return costs;
     }
 
+    /** Returns whether a machine was rented for work that did not use it, which {@link #define} forgets. */
+    public boolean hasUnserved(Rental rental) {
+        return !watch(rental).unserved.isEmpty();
+    }
+
     /** Creates or replaces a pool. Its settings are checked again, and its delays end. */
     public void define(PoolSpec spec, JsonNode definition, Optional<Duration> lifetime, Instant now) {
         var old = pool(spec.id());

@@ -5,10 +5,10 @@ import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.SecretRules;
 import io.moorage.api.machine.ProviderAccount;
+import io.moorage.workload.format.Values;
 import io.moorage.workload.json.Cursor;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,27 +32,54 @@ public final class PoolReader {
 
     private PoolReader() {}
 
-    /** Reads all fields but {@code kind}, {@code id}, {@code role} and the {@link #lifetime}. */
+    /** Reads a pool in the format {@code moorage: 1}, without its lifetime. */
+    public static PoolSpec read(String id, Role role, Values pool) {
+        var types = new ArrayList<PoolType>();
+        pool.objectByName("types").forEach((name, type) -> {
+            nameProblem(name, types).ifPresent(problem -> type.invalid("", "%s", problem));
+            types.add(type(name, resources(type), type.cursor()));
+        });
+        return read(
+                id,
+                role,
+                pool.cursor(),
+                types,
+                new Times(pool.duration("idle"), pool.duration("joinTimeout"), pool.optionalDuration("notice")));
+    }
+
+    /** Reads the older syntax: all fields but {@code kind}, {@code id}, {@code role} and the {@link #lifetime}. */
     public static PoolSpec read(String id, Role role, Cursor pool) {
+        var times = new Times(
+                Duration.ofSeconds(pool.integer("idleSeconds", 300, 0, SECONDS_MAX)),
+                Duration.ofSeconds(pool.integer("joinTimeoutSeconds", 600, 10, 24 * 3600)),
+                pool.integer("noticeSeconds", 0, 3600).map(Duration::ofSeconds));
+        return read(id, role, pool, types(pool), times);
+    }
+
+    private record Times(Duration idle, Duration joinTimeout, Optional<Duration> notice) {}
+
+    private static PoolSpec read(String id, Role role, Cursor pool, List<PoolType> types, Times times) {
+        if (!pool.has("types")
+                || (pool.get("types").isContainerNode() && pool.get("types").isEmpty())) {
+            pool.invalidAt("types", "Must list at least one machine type.");
+        }
         if (!id.matches("[a-z].*")) {
             pool.invalidAt("id", "Must start with a letter.");
         }
         var spec = new PoolSpec(
                 account(id, role, pool),
-                types(pool),
+                types,
                 attributes(pool),
                 domain(pool),
                 runtimes(pool),
                 pool.integer("min", 0, 0, MACHINES_MAX),
                 pool.integer("max", MACHINES_MAX, 0, MACHINES_MAX),
-                Duration.ofSeconds(pool.integer("idleSeconds", 300, 0, SECONDS_MAX)),
-                Duration.ofSeconds(pool.integer("joinTimeoutSeconds", 600, 10, 24 * 3600)),
+                times.idle(),
+                times.joinTimeout(),
                 pool.has("budgetPerHour")
                         ? Optional.of(pool.number("budgetPerHour", 0, 0, PRICE_MAX))
                         : Optional.empty(),
-                pool.has("noticeSeconds")
-                        ? Optional.of(Duration.ofSeconds(pool.integer("noticeSeconds", 0, 0, 3600)))
-                        : Optional.empty(),
+                times.notice(),
                 pool.bool("rebalance", false));
         if (!pool.has("max")) {
             pool.invalidAt("max", "Is required. Set the largest number of machines that the pool may rent.");
@@ -106,35 +133,68 @@ public final class PoolReader {
     }
 
     private static List<PoolType> types(Cursor pool) {
-        if (!pool.has("types")
-                || (pool.get("types").isArray() && pool.get("types").isEmpty())) {
-            pool.invalidAt("types", "Must list at least one machine type.");
-        }
         var types = new ArrayList<PoolType>();
-        var names = new HashSet<String>();
         for (var type : pool.objects("types", TYPES_MAX)) {
             var name = type.requiredText("name", Cursor.NAME_LENGTH_MAX);
-            if (!name.isBlank() && !TYPE_NAME.matcher(name).matches()) {
-                type.invalidAt(
-                        "name", "Must have up to 24 lower-case letters, digits, '.' and '-', and start with a letter.");
-            } else if (!names.add(name.replace('.', '-'))) {
-                type.invalidAt("name", "Another type has this name. '.' and '-' count as equal.");
-            }
+            nameProblem(name, types)
+                    .filter(any -> !name.isBlank())
+                    .ifPresent(problem -> type.invalidAt("name", "%s", problem));
             if (!type.has("pricePerHour")) {
                 type.invalidAt("pricePerHour", "Is required. Use 0 for a machine that costs nothing.");
             }
-            types.add(new PoolType(
-                    name,
-                    resources(type),
-                    type.number("pricePerHour", 0, 0, PRICE_MAX),
-                    type.bool("interruptible", false),
-                    scalars(type, "settings")));
+            var amounts = amounts(type);
+            if (!amounts.containsKey(Resources.CPUS) || !amounts.containsKey(Resources.MEM)) {
+                type.invalidAt("resources", "Must have positive 'cpus' and 'mem'.");
+            }
+            if (amounts.getOrDefault(Resources.GPUS, 0.0) % 1 != 0) {
+                type.invalidAt("resources", "'gpus' must be a whole number.");
+            }
+            types.add(type(name, amounts, type));
             type.rejectUnknown();
         }
         return types;
     }
 
-    private static Map<String, Double> resources(Cursor type) {
+    private static Optional<String> nameProblem(String name, List<PoolType> earlier) {
+        if (!TYPE_NAME.matcher(name).matches()) {
+            return Optional.of("Must have up to 24 lower-case letters, digits, '.' and '-', and start with a letter.");
+        }
+        return Optional.of("Another type has this name. '.' and '-' count as equal.")
+                .filter(any -> earlier.stream()
+                        .anyMatch(type -> type.name().replace('.', '-').equals(name.replace('.', '-'))));
+    }
+
+    private static PoolType type(String name, Map<String, Double> resources, Cursor type) {
+        return new PoolType(
+                name,
+                resources,
+                type.number("pricePerHour", 0, 0, PRICE_MAX),
+                type.bool("interruptible", false),
+                scalars(type, "settings"));
+    }
+
+    private static Map<String, Double> resources(Values type) {
+        var amounts = amounts(type.cursor());
+        Map.of(
+                        Resources.CPUS, type.number(Resources.CPUS),
+                        Resources.MEM, type.mib(Resources.MEM),
+                        Resources.DISK, type.mib(Resources.DISK),
+                        Resources.GPUS, type.number(Resources.GPUS))
+                .forEach((name, amount) -> {
+                    if (amounts.containsKey(name)) {
+                        type.invalid(
+                                "resources/" + name, "Must not be in 'resources', which is only for custom resources.");
+                    } else if (amount > 0) {
+                        amounts.put(name, amount);
+                    }
+                });
+        if (type.number(Resources.GPUS) % 1 != 0) {
+            type.invalid(Resources.GPUS, "Must be a whole number.");
+        }
+        return amounts;
+    }
+
+    private static Map<String, Double> amounts(Cursor type) {
         var amounts = new TreeMap<String, Double>();
         type.entries("resources", ENTRIES_MAX).forEach((name, value) -> {
             if (!NAME.matcher(name).matches() || name.equals(Resources.PORTS)) {
@@ -142,12 +202,6 @@ public final class PoolReader {
             }
             value.asAmount(AMOUNT_MAX).filter(amount -> amount >= 0.001).ifPresent(amount -> amounts.put(name, amount));
         });
-        if (!amounts.containsKey(Resources.CPUS) || !amounts.containsKey(Resources.MEM)) {
-            type.invalidAt("resources", "Must have positive 'cpus' and 'mem'.");
-        }
-        if (amounts.getOrDefault(Resources.GPUS, 0.0) % 1 != 0) {
-            type.invalidAt("resources", "'gpus' must be a whole number.");
-        }
         return amounts;
     }
 

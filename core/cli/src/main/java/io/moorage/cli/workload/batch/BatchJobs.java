@@ -1,12 +1,10 @@
 package io.moorage.cli.workload.batch;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
-import io.moorage.cli.client.Outage;
 import io.moorage.cli.tasks.client.PlacedTask;
 import io.moorage.cli.tasks.client.Sandbox;
 import io.moorage.cli.text.Table;
@@ -17,18 +15,19 @@ import io.moorage.cli.workload.kind.RunHooks;
 import io.moorage.cli.workload.kind.RunRequest;
 import io.moorage.cli.workload.kind.Submission;
 import io.moorage.cli.workload.kind.Workload;
+import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** The kind {@code batch}: the batch framework's routes, and the table of its jobs. */
 public record BatchJobs(MasterClient master) implements BundledKind {
     static final String ROOT = "/moorage/v1/batch";
+
+    private static final String WORKLOADS = "/moorage/v1/workloads/batch";
 
     /** The format is {@code JOB.MARK.INDEX.LAUNCH}. */
     private static final Pattern TASK_ID = Pattern.compile("(?<job>.+)\\.\\w+\\.(?<index>\\d{1,9})\\.\\d{1,9}");
@@ -139,30 +138,28 @@ public record BatchJobs(MasterClient master) implements BundledKind {
         return master.post(ROOT + (dryRun ? "?dryRun=true" : ""), Optional.of(definition));
     }
 
-    /** Creates the job, or returns the one that the same definition created earlier. */
-    Answer createOnce(JsonNode definition) {
+    /** Repeats {@link #create}, and returns the job that the same definition may have created already. */
+    Answer createAgain(JsonNode definition) {
         return master.post(ROOT + "?idempotent=true", Optional.of(definition));
     }
 
     /**
-     * Creates the job of {@code moor batch run}, and repeats the request through a failover.
-     *
-     * @param request sends the definition with the function that it receives
-     * @param named whether the user chose the ID, so that the job may exist
+     * Creates a job in the format {@code moorage: 1}, and never replaces one. An existing job with the same definition is no error,
+     * so the request can be repeated.
      */
-    JsonNode submit(Function<Function<ObjectNode, Answer>, Answer> request, boolean named, Consumer<String> notices) {
-        master.get("/health"); // Without any master, the command fails at once.
-        var mayExist = new AtomicBoolean(named);
-        return new Outage(master, Outage.SUBMIT_MAX, notices).bridge(() -> {
-            boolean once = mayExist.getAndSet(true);
-            var answer = request.apply(job -> once ? createOnce(job) : create(job, false));
-            return answer.orFail(
-                            "Cannot submit the command.",
-                            answer.conflict() && named
-                                    ? "A retry needs the same command and flags. For a new run, use another --id."
-                                    : "Fix the error above and retry.")
-                    .json();
-        });
+    Answer createOnce(JsonNode definition) {
+        var answer = master.put(WORKLOADS + "?revision=none", definition);
+        if (answer.status() != HttpURLConnection.HTTP_PRECON_FAILED) {
+            return answer;
+        }
+        var plan = master.put(WORKLOADS + "?dryRun=true", definition);
+        boolean same = plan.ok() && plan.json().path("after").equals(plan.json().path("before"));
+        return same || plan.unavailable() ? plan : answer;
+    }
+
+    /** Returns whether {@link #createOnce} found another job with the ID. */
+    static boolean isTaken(Answer answer) {
+        return answer.conflict() || answer.status() == HttpURLConnection.HTTP_PRECON_FAILED;
     }
 
     /** Kills the job's tasks, and keeps the job. */

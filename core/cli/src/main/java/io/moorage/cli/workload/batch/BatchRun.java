@@ -95,7 +95,7 @@ final class BatchRun implements Submission {
     }
 
     private void send(JsonNode json, boolean dryRun, boolean mayBeCreated) {
-        Answer answer = mayBeCreated ? jobs.createOnce(json) : jobs.create(json, dryRun);
+        Answer answer = mayBeCreated ? jobs.createAgain(json) : jobs.create(json, dryRun);
         if (answer.notFound()) {
             throw FailedException.refused(
                     "The master at %s cannot run batch jobs."

@@ -9,6 +9,7 @@ import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.client.Outage;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.tasks.client.ExecSession;
@@ -18,6 +19,7 @@ import io.moorage.cli.workdir.LocalImage;
 import io.moorage.cli.workdir.OutputCopy;
 import io.moorage.cli.workload.prepare.Builds;
 import io.moorage.cli.workload.prepare.StoredImages;
+import io.moorage.workload.format.Units;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -246,19 +248,17 @@ public final class BatchRunVerb extends AskingVerb {
     }
 
     private BatchJob submit(BatchJobs jobs, Optional<BatchJob> earlier) throws InterruptedException {
-        var json = options.job()
-                .put(
-                        "id",
+        var json = options.job(
                         id.orElseGet(() -> "run-" + UUID.randomUUID().toString().substring(0, 8)))
                 .put("command", hasSession() ? InteractiveRun.HOLDER : shellLine())
-                .put("forgetAfterSeconds", (id.isEmpty() && outputs.isEmpty() ? FORGET_AFTER : KEPT_FOR).toSeconds());
+                .put("forgetAfter", Units.text(id.isEmpty() && outputs.isEmpty() ? FORGET_AFTER : KEPT_FOR));
         outputs.forEach(output -> json.withArrayProperty("outputs").add(output));
         if (!outputs.isEmpty() && options.nodes() > 1) {
-            json.put("outputsFrom", 0);
+            json.put("outputsFrom", 0).put("partialOutputs", true);
         }
         port.ifPresent(local -> json.put("ports", 1));
         if (hasLease()) {
-            json.put("leaseSeconds", Lease.DURATION.toSeconds());
+            json.put("lease", Units.text(Lease.DURATION));
         }
         // A retry takes the first run's bundle, because results and caches have changed the directory since.
         var sent = earlier.flatMap(job -> Optional.ofNullable(
@@ -267,19 +267,28 @@ public final class BatchRunVerb extends AskingVerb {
         workdir.map(directory -> sent.orElseGet(() -> upload(jobs.master(), directory)))
                 .ifPresent(bundle -> json.put("workdir", bundle));
         if (options.localImage().isPresent()) {
-            json.withObject("/container/docker")
-                    .put("image", uploadImage(jobs.master(), earlier).name());
+            json.withObjectProperty("image")
+                    .put("name", uploadImage(jobs.master(), earlier).name());
         }
         python.addTo(
                 json,
                 earlier.map(BatchJob::json).orElseGet(Json::object).at("/definition/python"),
                 this,
                 jobs.master());
-        var job = jobs.submit(post -> options.submit(json, post), id.isPresent(), line -> warn(line.strip()));
-        if (id.isPresent() && !job.path("created").asBoolean(true)) {
+        jobs.master().get("/health"); // Without any master, the command fails at once.
+        var outage = new Outage(jobs.master(), Outage.SUBMIT_MAX, line -> warn(line.strip()));
+        var submitted = outage.bridge(() -> {
+            var answer = jobs.createOnce(json);
+            var remedy = BatchJobs.isTaken(answer) && id.isPresent()
+                    ? "A retry needs the same command and flags. For a new run, use another --id."
+                    : "Fix the error above and retry.";
+            return answer.orFail("Cannot submit the command.", remedy)
+                    .json();
+        });
+        if (id.isPresent() && !submitted.path("created").asBoolean()) {
             note("Job %s exists already; following it, with the files of its first run.".formatted(id.orElseThrow()));
         }
-        return new BatchJob(jobs, job);
+        return outage.bridge(() -> jobs.get(submitted.path("id").asText()));
     }
 
     private String upload(MasterClient master, Path directory) {

@@ -6,9 +6,7 @@ import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Outage;
 import io.moorage.cli.command.Verb;
 import io.moorage.cli.tasks.client.Sandbox;
-import io.moorage.cli.workload.kind.KindClient;
 import io.moorage.cli.workload.prepare.JobRunner;
-import io.moorage.workload.format.FieldTable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -64,14 +62,7 @@ public final class PreparationJobs implements JobRunner {
     private JsonNode submit(Job job) {
         var definition = job.definition();
         return new Outage(jobs.master(), Outage.SUBMIT_MAX, line -> verb.warn(line.strip())).bridge(() -> {
-            if (!FieldTable.selects(definition)) {
-                return jobs.createOnce(definition)
-                        .orFail(job.failure(), job.remedy())
-                        .json();
-            }
-            KindClient.forFormat(jobs.master(), "batch")
-                    .submit(definition, false, false, false)
-                    .orFail(job.failure(), job.remedy());
+            jobs.createOnce(definition).orFail(job.failure(), job.remedy());
             return jobs.get(definition.path("id").asText()).json();
         });
     }

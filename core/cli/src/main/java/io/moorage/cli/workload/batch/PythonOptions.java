@@ -40,8 +40,7 @@ final class PythonOptions {
         if (requirements.isEmpty() && extras.isEmpty() && version.isEmpty()) {
             return;
         }
-        if (requirements.filter(String::isBlank).isPresent()
-                || job.at("/container/docker").has("image")) {
+        if (requirements.filter(String::isBlank).isPresent() || job.has("image")) {
             throw FailedException.usage(
                     "Invalid arguments for 'moor batch run'.",
                     "--python needs a file, and cannot be combined with --image.",
@@ -55,7 +54,7 @@ final class PythonOptions {
             python.setAll(earlier.<ObjectNode>deepCopy().retain("source", "lock"));
         }
         // A file name without a directory makes paths relative to the current one.
-        var definition = new Definition(Definition.Kind.BATCH, job, "moor batch run", new SourceMap(), List.of());
+        var definition = new Definition(Definition.Kind.OTHER, job, "moor batch run", new SourceMap(), List.of());
         new Preparations(verb, master, new PreparationJobs(verb, master), false, false).resolve(List.of(definition));
     }
 }

@@ -2,23 +2,20 @@ package io.moorage.cli.workload.batch;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.tenancy.ImageUser;
-import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Json;
+import io.moorage.workload.format.bundled.BundledFields;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** The flags of {@code moor batch run} that become fields of its job. */
 final class RunOptions {
-    private static final String TORCH_VARIABLES = "torchVariables";
+    private static final String STOP_TIMEOUT = "3s";
 
     @Option(names = "--cpus", paramLabel = "N", description = "CPUs (default: ${DEFAULT-VALUE})")
     private double cpus = 1;
@@ -165,18 +162,21 @@ final class RunOptions {
         String imageOf(Path directory) throws InterruptedException;
     }
 
-    /** Returns a job without its ID and command. */
-    ObjectNode job() {
-        var json = Json.object()
+    /** Returns a job without its command, and without the name of a local image. */
+    ObjectNode job(String id) {
+        var json = BundledFields.job()
+                .begin(id)
                 .put("array", nodes())
                 .put("cpus", cpus)
-                .put("mem", mem)
+                .put("mem", mem + "MiB")
                 .put("gpus", gpus)
-                .put("unreachableTimeoutSeconds", unreachableTimeoutSeconds);
-        image.ifPresent(name -> json.putObject("container").putObject("docker").put("image", name));
+                .put("network", imageUser ? "own" : "host")
+                .put("stopTimeout", STOP_TIMEOUT)
+                .put("lostAfter", unreachableTimeoutSeconds + "s");
+        image.ifPresent(name -> json.putObject("image").put("name", name));
         shmSize.ifPresent(size -> addShmSize(json, size));
         if (imageUser) {
-            json.put("user", ImageUser.REQUEST).putArray("networks").addObject().put("mode", "container/bridge");
+            json.put("user", ImageUser.REQUEST);
         }
         role.ifPresent(name -> json.put("role", name));
         priority.ifPresent(value -> json.put("priority", value));
@@ -190,36 +190,44 @@ final class RunOptions {
             json.put("revocable", true);
         }
         if (noRestart) {
-            json.put("retryDisrupted", false);
+            json.withObjectProperty("retries").put("disrupted", false);
         }
-        timeLimit.ifPresent(seconds -> json.put("timeoutSeconds", seconds));
+        timeLimit.ifPresent(seconds -> json.put("timeout", seconds + "s"));
         notifyUrl.ifPresent(url -> json.putObject("notify")
                 .put(url.startsWith("secret:") ? "secret" : "url", url.replaceFirst("^secret:", "")));
         notifyFormat.ifPresent(format -> json.withObjectProperty("notify").put("format", format));
         environment.forEach(json.putObject("env")::put);
         nodes.ifPresent(count -> json.put("gang", true));
-        attempts.ifPresent(count -> json.putObject("retry").put("attempts", count));
-        for (var constraint : constraints) {
-            Stream.of(constraint.split(":", 3))
-                    .forEach(json.withArrayProperty("constraints").addArray()::add);
-        }
+        attempts.ifPresent(count -> addAttempts(json, count));
+        constraints.forEach(constraint -> addConstraint(json, constraint));
         volumes.forEach(volume -> addVolume(json, volume));
         return json;
     }
 
-    /**
-     * Submits a job, a gang with the fields that 0.5 added. These are left out for an older master, and for a job with the
-     * same ID that an older client created.
-     */
-    Answer submit(ObjectNode job, Function<ObjectNode, Answer> post) {
-        if (nodes.isPresent()) {
-            var gang = job.deepCopy().put(TORCH_VARIABLES, true);
-            var answer = post.apply(job.has("outputsFrom") ? gang.put("partialOutputs", true) : gang);
-            if (answer.ok() || !(answer.conflict() || answer.text().contains(TORCH_VARIABLES))) {
-                return answer;
-            }
+    private static void addAttempts(ObjectNode job, int count) {
+        if (count < 1) {
+            throw FailedException.usage(
+                    "Invalid value for --attempts: '%d'.".formatted(count),
+                    "It must be at least 1.",
+                    "Example: --attempts 3");
         }
-        return post.apply(job);
+        job.withObjectProperty("retries").put("count", count - 1);
+    }
+
+    /** With this flag, IS compares text, and UNLIKE needs the attribute. */
+    private static void addConstraint(ObjectNode job, String constraint) {
+        var parts = constraint.split(":", 3);
+        var rule = job.withArrayProperty("constraints").addArray();
+        Stream.of(parts).forEach(rule::add);
+        if (constraint.matches("(?i)[^:]*:IS:[-+.\\d].*")) {
+            rule.set(1, "EQUALS");
+        } else if (constraint.matches("(?i)[^:]*:UNLIKE:.*")) {
+            job.withArrayProperty("constraints")
+                    .addArray()
+                    .add(parts[0])
+                    .add("LIKE")
+                    .add(".*");
+        }
     }
 
     private void addShmSize(ObjectNode job, int size) {
@@ -229,10 +237,7 @@ final class RunOptions {
                     "It must be at least 1, and needs --image.",
                     "Example: --image pytorch/pytorch --mem 4096 --shm-size 1024");
         }
-        job.withArray("/container/docker/parameters")
-                .addObject()
-                .put("key", "shm-size")
-                .put("value", size + "m");
+        job.withArray("/image/options").add("shm-size=" + size + "m");
     }
 
     private static void addVolume(ObjectNode job, String volume) {
@@ -243,10 +248,15 @@ final class RunOptions {
                     "Example: --volume /srv/checkpoints:checkpoints");
         }
         var parts = volume.split(":", -1);
-        job.withArray("/container/volumes")
-                .addObject()
-                .put("hostPath", parts[0])
-                .put("containerPath", parts[1])
-                .put("mode", parts.length > 2 ? parts[2].toUpperCase(Locale.ROOT) : "RW");
+        var mounts = job.withObjectProperty("volumes");
+        if (mounts.has(parts[1])) {
+            throw FailedException.usage(
+                    "Invalid value for --volume: '%s'.".formatted(volume),
+                    "Another volume has the path '%s'.".formatted(parts[1]),
+                    "Give each volume its own path.");
+        }
+        mounts.putObject(parts[1])
+                .put("host", parts[0])
+                .put("readOnly", parts.length > 2 && parts[2].equalsIgnoreCase("ro"));
     }
 }

@@ -140,10 +140,6 @@ final class FileConversion {
             directories.put(standIn, path);
             holder.put(SharedFields.WORKDIR, standIn);
         }
-        var images = new LocalImageNames();
-        if (definition.readsSharedFields() && !definition.isNative()) {
-            images.replace(json);
-        }
         var kind = kinds.computeIfAbsent(
                 definition.kindName(), name -> KindClient.forFormat(master, name.equals("pod") ? "service" : name));
         var label = "%s, '%s'".formatted(definition.file(), definition.id());
@@ -159,7 +155,6 @@ final class FileConversion {
                 .json();
         var converted = Converted.of(
                 FileTemplate.replaceValues(response, value -> directories.getOrDefault(value, value)), label);
-        images.restore(converted.definition());
         if (python != null) {
             converted.definition().set(PythonSpec.NAME, python);
         }

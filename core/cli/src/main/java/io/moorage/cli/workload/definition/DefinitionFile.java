@@ -228,6 +228,7 @@ public final class DefinitionFile {
                     "'revocable' is ignored: services always run on regular resources. It applies to batch jobs, cron jobs and the workers of engines.");
             json.remove("revocable");
         }
+        NativeSyntax.rejectImageSources(definition);
         NativeSyntax.misplacedKey(definition)
                 .ifPresent(key -> warn(
                         source.line(json, key),

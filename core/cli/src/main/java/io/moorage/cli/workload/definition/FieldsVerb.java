@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
                 "Describe the fields of a kind in the format 'moorage: 1'. Those of a plugin's kind come from the master. In a field's name, a part in capitals stands for a key that you choose.",
         footer = {
             "",
-            "The kinds pod, group, cron, batch, pool and task, and fields that only the older syntax has, are described without --older too.",
+            "The kinds pod, group, cron, batch and task, and fields that only the older syntax has, are described without --older too.",
             "Example: moor fields service health",
             "For an editor: moor fields --schema > moorage.schema.json"
         })
@@ -111,7 +111,7 @@ public final class FieldsVerb extends AskingVerb {
                             "Run 'moor fields %s' for that list, or 'moor fields task' for shared fields."
                                     .formatted(name));
         }
-        if (!isNative && !older && !name.equals("pool")) {
+        if (!isNative && !older) {
             note("These are fields of the older syntax, for definitions without 'moorage: 1'.");
         }
         print(name, rows);
@@ -146,6 +146,11 @@ public final class FieldsVerb extends AskingVerb {
     }
 
     private List<FieldTable.Row> rows(String name) {
+        if (name.equals("pool")) {
+            // The table does not know the settings of the bundled providers.
+            var settings = olderRows(name).stream().filter(row -> row.path().matches("(settings|secrets)\\..*"));
+            return Stream.concat(BundledFields.pool().rows().stream(), settings).toList();
+        }
         return BundledFields.find(name)
                 .map(FieldTable::rows)
                 .orElseGet(() -> olderKind(name).isPresent()

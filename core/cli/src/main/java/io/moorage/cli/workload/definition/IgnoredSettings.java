@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 final class IgnoredSettings {
     private static final String UNNAMED_VARIABLE = "A variable with an empty name is ignored.";
 
-    /** Definitions from before release 0.3 can have these fields for another purpose, so another type is no error. */
+    /** Definitions for Marathon and Chronos can have these fields for another purpose, so another type is no error. */
     private static final Map<String, Shape> SHAPES = new TreeMap<>(Map.of(
             "files", new Shape("an object with the content of each path", JsonNode::isObject),
             "onVolumeLoss", new Shape("hold or replace", value -> value.asText().matches("(?i)hold|replace")),

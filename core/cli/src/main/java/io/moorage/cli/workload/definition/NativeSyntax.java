@@ -41,6 +41,21 @@ final class NativeSyntax {
         }
     }
 
+    /** Rejects {@code build} and a local image in the older syntax. Without its image, a command would run on the host. */
+    static void rejectImageSources(Definition definition) {
+        if (!definition.readsSharedFields()
+                || (definition.kind() == Definition.Kind.OTHER && !definition.kindName().equals("engine"))) {
+            return;
+        }
+        for (var task : Definition.tasks(definition.json())) {
+            if (task.hasNonNull("build") || task.path("image").has("local")) {
+                throw new InvalidTextException(
+                        definition.source().line(task, task.hasNonNull("build") ? "build" : "image"),
+                        "only the format 'moorage: 1' has 'build' and local images; remove the field, run 'moor convert', and add it to the result");
+            }
+        }
+    }
+
     /** Returns the key by which a definition in the older syntax seems to be meant for the format. */
     static Optional<String> misplacedKey(Definition definition) {
         var json = definition.json();

@@ -69,9 +69,6 @@ public final class InitVerb extends Verb {
     @Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "name of the service or job")
     private Optional<String> name = Optional.empty();
 
-    @Option(names = "--older", description = "print the older syntax, for a master before release 0.5")
-    private boolean older;
-
     @Option(names = "--project", paramLabel = "DIR", description = "the project's directory (default: the current one)")
     private Optional<Path> project = Optional.empty();
 
@@ -81,10 +78,10 @@ public final class InitVerb extends Verb {
 
     @Override
     protected ExitCode run() {
-        if (sampleKind.isPresent() ? project.isPresent() : older) {
+        if (sampleKind.isPresent() && project.isPresent()) {
             throw FailedException.usage(
                     "Invalid arguments for 'moor init'.",
-                    "--older needs a KIND, and --project cannot have one.",
+                    "--project cannot be combined with a KIND.",
                     "Run 'moor init --help' for usage.");
         }
         sampleKind.ifPresentOrElse(this::printSample, () -> writeDefinition(project.orElse(Path.of(""))));
@@ -123,15 +120,8 @@ public final class InitVerb extends Verb {
                     "The name must have %s.".formatted(kind.nameRule),
                     "Use a name such as '%s'.".formatted(kind.defaultName));
         }
-        if (older && kind == Kind.workflow) {
-            throw FailedException.usage(
-                    "Cannot create a workflow definition.",
-                    "It has no sample in the older syntax.",
-                    "Leave out --older.");
-        }
-        var sample = kind == Kind.batch || kind == Kind.job ? (older ? "batch" : "job") : kind.name();
-        String yaml = TextResource.read("init/" + (older ? "older/" : "") + sample + ".yaml")
-                .replace("{{name}}", chosen);
+        var sample = kind == Kind.batch ? Kind.job : kind;
+        String yaml = TextResource.read("init/" + sample + ".yaml").replace("{{name}}", chosen);
         print(kind.name(), chosen, yaml);
     }
 

@@ -6,6 +6,9 @@ import io.moorage.api.FetchUri;
 import io.moorage.api.PythonEnvironment;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.workload.definition.Definition;
+import io.moorage.cli.workload.definition.Rejections;
+import io.moorage.cli.workload.kind.KindClient;
+import io.moorage.workload.format.bundled.BundledFields;
 import io.moorage.workload.spec.PythonSpec;
 import java.util.List;
 import java.util.Optional;
@@ -16,22 +19,44 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Describes the two jobs that prepare a task's Python environment. They are in the syntax of its definition, and have its user,
- * placement, variables and files, because those decide which Python and which package indexes they can use.
+ * Describes the two jobs that prepare a task's Python environment. They have its user, placement, variables and files,
+ * because those decide which Python and which package indexes they can use.
+ *
+ * @param definition in the format {@code moorage: 1}
  */
-record PythonJobs(Definition definition, ObjectNode task, String role) {
+record PythonJobs(ObjectNode definition, ObjectNode task, String role) {
     static final String LOCK = "pylock.toml";
     static final String INSTALLED = "installed";
 
-    private static final int RESOLVE_MIB = 512;
-    private static final int PARTS_MIB = 1024;
-    private static final int FORGET_AFTER_SECONDS = 3600;
+    private static final String RESOLVE_MEM = "512MiB";
+    private static final String PARTS_MEM = "1GiB";
     private static final List<String> PLACEMENT =
             List.of("user", "constraints", "interruptible", "remoteRegions", "spanRegions");
-    private static final List<String> OLDER_FIELDS = List.of("secrets", "container", "networks");
 
     /** Other expressions may need the ports or variables of the workload itself. */
     private static final Pattern OTHER_EXPRESSION = Pattern.compile("\\{\\{(?!\\s*secret\\s)");
+
+    /** Has the master convert a batch definition in the older syntax. */
+    static PythonJobs of(ObjectNode task, Destination to) {
+        var given = to.definition();
+        if (given.isNative()) {
+            return new PythonJobs(given.json(), task, to.role());
+        }
+        var probe = given.json().deepCopy();
+        Preparations.stub(probe);
+        var converted = Rejections.check(
+                        KindClient.named(to.master(), "batch").put("convert=true", probe),
+                        given,
+                        "Cannot run '%s'.".formatted(given.file()),
+                        "Fix the file and retry.")
+                .json()
+                .withObjectProperty("complete");
+        var requirements = task.at("/python/requirements");
+        var user = Definition.tasks(converted).stream()
+                .filter(one -> one.at("/python/requirements").equals(requirements))
+                .findFirst();
+        return new PythonJobs(converted, user.orElse(converted), to.role());
+    }
 
     /** The job writes {@link #LOCK}. It keeps the versions of an earlier lock if only the code of local packages has changed. */
     ObjectNode resolve(ObjectNode python, PythonSource source, Optional<String> earlierLock) {
@@ -46,7 +71,7 @@ record PythonJobs(Definition definition, ObjectNode task, String role) {
         job.set(PythonSpec.NAME, python.deepCopy().retain("version"));
         fetch(job, python.get("source").asText(), "source");
         earlierLock.ifPresent(id -> fetch(job, id, "lock"));
-        return mem(job, RESOLVE_MIB);
+        return job.put("mem", RESOLVE_MEM);
     }
 
     /** The job installs the environment as a task would, and writes {@link #INSTALLED}. */
@@ -54,10 +79,11 @@ record PythonJobs(Definition definition, ObjectNode task, String role) {
         var job = job("install", "python --version >" + INSTALLED);
         job.set(PythonSpec.NAME, python);
         job.withObjectProperty("env").put(PythonEnvironment.TRIAL_VARIABLE, "true");
-        boolean hasParts = task.equals(definition.json())
-                && (Definition.tasks(task).size() > 1 || definition.kindName().equals("engine"));
+        boolean hasParts = task.equals(definition)
+                && (Definition.tasks(task).size() > 1
+                        || definition.path("kind").asText().equals("engine"));
         field("mem").ifPresent(mem -> job.set("mem", mem));
-        return hasParts && !job.has("mem") ? mem(job, PARTS_MIB) : job;
+        return hasParts && !job.has("mem") ? job.put("mem", PARTS_MEM) : job;
     }
 
     static List<String> extras(JsonNode python) {
@@ -66,15 +92,10 @@ record PythonJobs(Definition definition, ObjectNode task, String role) {
     }
 
     private ObjectNode job(String step, String command) {
-        var job = Json.object();
-        if (definition.isNative()) {
-            job.put("moorage", 1).put("kind", "job").put("forgetAfter", FORGET_AFTER_SECONDS + "s");
-            copyEntries("volumes", job, volume -> volume.path("host").asText().startsWith("/"));
-            field("network").filter(JsonNode::isArray).ifPresent(names -> job.set("network", names));
-        } else {
-            job.put("array", 1).put("forgetAfterSeconds", FORGET_AFTER_SECONDS);
-            OLDER_FIELDS.forEach(name -> field(name).ifPresent(value -> job.set(name, value)));
-        }
+        var id = "python-%s-%s".formatted(step, UUID.randomUUID().toString().substring(0, 8));
+        var job = BundledFields.job().begin(id).put("forgetAfter", "1h");
+        copyEntries("volumes", job, volume -> volume.path("host").asText().startsWith("/"));
+        field("network").filter(JsonNode::isArray).ifPresent(names -> job.set("network", names));
         PLACEMENT.forEach(name -> field(name).ifPresent(value -> job.set(name, value)));
         copyEntries("env", job, variable -> true);
         copyEntries(
@@ -82,19 +103,18 @@ record PythonJobs(Definition definition, ObjectNode task, String role) {
                 job,
                 file -> !file.has("onChange")
                         && !OTHER_EXPRESSION.matcher(file.toString()).find());
-        var id = "python-%s-%s".formatted(step, UUID.randomUUID().toString().substring(0, 8));
-        return job.put("id", id).put("role", role).put("command", command).put("cpus", 0.1);
+        return job.put("role", role).put("command", command).put("cpus", 0.1);
     }
 
     private Optional<JsonNode> field(String name) {
-        return Stream.of(task, definition.json())
+        return Stream.of(task, definition)
                 .filter(holder -> holder.hasNonNull(name))
                 .map(holder -> holder.get(name))
                 .findFirst();
     }
 
     private void copyEntries(String name, ObjectNode job, Predicate<JsonNode> wanted) {
-        for (var holder : List.of(definition.json(), task)) {
+        for (var holder : List.of(definition, task)) {
             holder.path(name).forEachEntry((key, value) -> {
                 if (wanted.test(value)) {
                     job.withObjectProperty(name).set(key, value);
@@ -103,17 +123,11 @@ record PythonJobs(Definition definition, ObjectNode task, String role) {
         }
     }
 
-    private void fetch(ObjectNode job, String bundle, String directory) {
+    private static void fetch(ObjectNode job, String bundle, String directory) {
         job.withArrayProperty("fetch")
                 .addObject()
-                .put(
-                        definition.isNative() ? "url" : "uri",
-                        FetchUri.ofBundle(bundle).value())
-                .put(definition.isNative() ? "path" : "destPath", directory);
-    }
-
-    private ObjectNode mem(ObjectNode job, int mib) {
-        return definition.isNative() ? job.put("mem", mib + "MiB") : job.put("mem", mib);
+                .put("url", FetchUri.ofBundle(bundle).value())
+                .put("path", directory);
     }
 
     private static String quoted(String word) {

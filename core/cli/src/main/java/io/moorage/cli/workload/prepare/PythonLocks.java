@@ -90,7 +90,7 @@ final class PythonLocks implements Preparation {
             throws IOException, InterruptedException {
         var python = expand(task).deepCopy();
         var file = python.get(REQUIREMENTS).asText();
-        var jobs = new PythonJobs(to.definition(), task, to.role());
+        var jobs = PythonJobs.of(task, to);
         var remedy = "Fix the error above and retry. The workload was not changed.";
         to.verb().note("Resolving the Python requirements in %s.".formatted(file));
         ProjectVersions.ignoredLock(source.root().resolve(source.entry())).ifPresent(to.verb()::warn);

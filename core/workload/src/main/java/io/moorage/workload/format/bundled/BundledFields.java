@@ -33,13 +33,17 @@ public final class BundledFields {
         return EngineFields.TABLE;
     }
 
+    public static FieldTable pool() {
+        return PoolFields.TABLE;
+    }
+
     /** Returns the fields of an engine's component, with the defaults that apply if no layer has a value. */
     public static Layers engineComponent() {
         return EngineFields.COMPONENT;
     }
 
     public static List<FieldTable> all() {
-        return List.of(service(), job(), workflow(), engine());
+        return List.of(service(), job(), workflow(), engine(), pool());
     }
 
     /** Returns the table for a value of {@code kind}, or empty for a plugin's kind. */

@@ -101,6 +101,7 @@ final class JobFields {
                     .or("never")
                     .byDefault("10m")
                     .formerly("unreachableTimeoutSeconds"),
+            Field.text("executor", "The path of a custom Mesos executor, which gets the command as its arguments."),
             Field.flag("torchVariables", "Whether a gang also gets PyTorch's variables, such as MASTER_ADDR and RANK.")
                     .byDefault(true));
 
@@ -143,6 +144,11 @@ final class JobFields {
                             32,
                             "How many ports a single task or each member of a gang gets, in PORT0 onwards.")
                     .byDefault(0),
+            Field.duration(
+                            "lease",
+                            1,
+                            "Cancels the job after this time without a POST to /moorage/v1/batch/ID/lease, so that it ends with its client.")
+                    .formerly("leaseSeconds"),
             Field.flag("reuse", "Whether one process or container runs many indexes in turn, which suits short tasks."),
             Field.integer(
                     "outputsFrom", 0, Integer.MAX_VALUE, "The only index that must have the outputs and saves them."),
