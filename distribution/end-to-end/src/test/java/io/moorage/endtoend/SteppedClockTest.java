@@ -58,10 +58,12 @@ class SteppedClockTest {
                 .strip();
         servers.add(start(
                 "agent join %s --data ~/agent --ip 127.0.0.1 --http 127.0.0.1:0 --runtime process".formatted(token)));
+        var agentId = Await.until(
+                "the agent has joined",
+                () -> Json.read(realTime.outputOnceReady("agents -o json")).findPath("id").asText(),
+                id -> !id.isEmpty());
         realTime.outputOnceReady("run " + service("before"));
         Await.until("the task starts", () -> Files.exists(home.resolve("before.starts")));
-        var agentId =
-                Json.read(realTime.output("agents -o json")).findPath("id").asText();
 
         // when
         clock.setDaysAhead(100);
@@ -74,7 +76,6 @@ class SteppedClockTest {
         await("logs before", "hello from before");
         assertThat(start("run " + service("after")).exitCode()).isZero();
         Await.until("a new task starts", () -> Files.exists(home.resolve("after.starts")));
-        assertThat(agentId).isNotEmpty();
         await("agents -o json", agentId);
         assertThat(Files.readAllLines(home.resolve("before.starts"))).hasSize(1);
     }
