@@ -88,7 +88,10 @@ class SnapshotStoreTest {
                         .path("code")
                         .asText());
         startAgent("west", "~/new.secret");
-        team.output("volume recover orders --to west --yes");
+        assertThat(team.run("volume recover orders --to west --yes").text()).contains("recovers from snapshot");
+        Outages.AWAIT_LONG
+                .reporting(() -> team.output("volume describe orders"))
+                .until("the volume is restored", () -> team.output("volume list").contains("ready"));
 
         // then it has the newest snapshot that is intact
         assertThat(data("west").resolve("table")).hasBinaryContent(content);
