@@ -24,7 +24,7 @@ public final class DockerOptions {
 
     /**
      * With this label set to {@code true}, a container's {@code /dev/shm} is as large as its memory, unless it has the option
-     * {@code shm-size} or {@code ipc}. Unlike an option, it needs no grant. Agents before 0.5 ignore it.
+     * {@code shm-size} or {@code ipc}. Unlike an option, it needs no grant.
      */
     public static final String LARGE_SHM_LABEL = "moorage.shm.large";
 

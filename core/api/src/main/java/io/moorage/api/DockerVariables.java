@@ -1,8 +1,7 @@
 package io.moorage.api;
 
 /**
- * The environment variables with which a task asks the Docker runtime to behave like Docker's own tools. Older agents
- * ignore them.
+ * The environment variables with which a task asks the Docker runtime to behave like Docker's own tools.
  *
  * @deprecated Only Moorage and its bundled frameworks need this type. Describe containers with {@code TaskFields}.
  */

@@ -68,8 +68,8 @@ public record ExecutorInfo(
     }
 
     /**
-     * Returns whether both describe the same executor. {@link FetchUri#cache} may differ, because older masters and
-     * agents drop it.
+     * Returns whether both describe the same executor. {@link FetchUri#cache} may differ, because the journal
+     * of a running executor can lack it.
      */
     public boolean matches(ExecutorInfo other) {
         return withoutCache().equals(other.withoutCache());

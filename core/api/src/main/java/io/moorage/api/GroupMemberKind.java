@@ -24,7 +24,7 @@ public enum GroupMemberKind {
 
     /**
      * The task label that, with the value {@code true}, makes a {@link #SIDECAR} start first. The other members, including init
-     * tasks, wait until its process has started. It needs an agent of 0.5.
+     * tasks, wait until its process has started.
      */
     public static final String FIRST_LABEL = "moorage.group.first";
 

@@ -19,14 +19,9 @@ public record TaskFiles(List<Input> inputs, List<String> outputs) {
 
     public static final long ARCHIVE_BYTES_MAX = 64L << 30;
 
-    /**
-     * A task with this label set to {@code true} does not fail because an output is missing. Agents before 0.5 ignore it; see
-     * {@link #lacksOnlyOutputs}.
-     */
+    /** A task with this label set to {@code true} does not fail because an output is missing. */
     public static final String OPTIONAL_LABEL = "moorage.outputs.optional";
 
-    private static final Pattern MISSING =
-            Pattern.compile("The command succeeded, but its outputs cannot be saved: '.*' does not exist");
     private static final Pattern LOST = Pattern.compile("the outputs of task '([^']+)' are lost");
 
     /**
@@ -65,13 +60,6 @@ public record TaskFiles(List<Input> inputs, List<String> outputs) {
                 .filter(StatusReason.CONTAINER_LAUNCH_FAILED::equals)
                 .flatMap(reason -> LOST.matcher(status.message()).results().findFirst())
                 .map(match -> match.group(1));
-    }
-
-    /** Returns whether a task failed only because an output was missing. Its other outputs are archived. */
-    public static boolean lacksOnlyOutputs(TaskStatus status) {
-        return status.state() == TaskState.TASK_FAILED
-                && status.reason().equals(Optional.of(StatusReason.CONTAINER_LIMITATION))
-                && MISSING.matcher(status.message()).find();
     }
 
     private static void requireValid(String path) {

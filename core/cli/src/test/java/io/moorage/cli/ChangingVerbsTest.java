@@ -203,7 +203,6 @@ class ChangingVerbsTest {
     void shouldPreviewWithoutValidationForAReadOnlyCaller() throws IOException {
         // given
         master.answer("GET /v2/apps/web", 200, FakeMaster.recorded("app-web.json"))
-                .answer("GET /v2/dry-run", 405, "{}")
                 .answer("POST /v2/dry-run", 403, "{}");
 
         // when

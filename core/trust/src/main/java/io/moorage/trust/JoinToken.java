@@ -15,8 +15,7 @@ import java.util.Optional;
  * Lets agents join for a while: {@code moor-join-1.CONTENT.PROOF}. It names the masters and the key of their authority, so that the agent
  * trusts nobody at first sight. The proof follows from the cluster secret; any master can check it, and nobody else can make it.
  *
- * @param id unique; that of its uses. {@code @AGENT} follows in a token that readmits an agent, because older agents parse
- *     no further field
+ * @param id unique; that of its uses. {@code @AGENT} follows in a token that readmits an agent
  * @param uses how many agents may join with it
  * @param fingerprint of the authority, as {@link Certificates#fingerprint} gives it
  * @param masters where they listen, as {@code HOST:PORT}

@@ -18,7 +18,7 @@ public final class RightsQuery {
     private RightsQuery() {}
 
     /**
-     * Returns the JSON response, or nothing if the masters reject the request, as those before 0.3 do.
+     * Returns the JSON response, or nothing if the masters reject the request.
      *
      * @param master the masters' addresses, as for a scheduler driver
      * @throws IOException if no master decides within the timeout

@@ -78,7 +78,7 @@ final class DriverProtection {
             var rights = RightsQuery.fetch(masters, credential, Duration.ofSeconds(timeoutSeconds));
             if (rights.isEmpty()) {
                 LOG.warn(
-                        "This application is not protected from other tenants by default: the master is older than 0.3, or rejects the credential of '{}'.",
+                        "This application is not protected from other tenants by default: the master rejects the credential of '{}'.",
                         credential.getPrincipal());
                 return false;
             }

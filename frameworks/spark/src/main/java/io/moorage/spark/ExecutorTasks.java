@@ -93,7 +93,7 @@ final class ExecutorTasks {
         return task;
     }
 
-    /** The master stores a secret variable encrypted, and no endpoint returns it. Release 0.1 rejects it. */
+    /** The master stores a secret variable encrypted, and no endpoint returns it. */
     private Environment.Variable variable(String name, String value) {
         var variable = Environment.Variable.newBuilder().setName(name);
         boolean secret = name.equals(AUTH_SECRET) || name.startsWith("_SPARK_SSL_");

@@ -54,7 +54,7 @@ final class AgentIdentity {
     private volatile HttpClient client;
     private volatile Identity present;
     private Optional<SSLSocketFactory> sockets = Optional.empty();
-    /** Cleared by any renewal, because an older master would issue another certificate without key identifiers. */
+    /** Whether the certificate lacks key identifiers. Any renewal clears it. */
     private volatile boolean outdated;
 
     /** @throws IOException with a sentence if the file holds none */

@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The connection to whichever master leads: dials the list in turn, with a pause that doubles from 100 ms to 5 s until this agent is
- * registered, and again when the connection is lost or silent. {@link LeaderWatch} reports elections; with masters of the first release, a silent link
+ * registered, and again when the connection is lost or silent. {@link LeaderWatch} reports elections, and a silent link
  * makes the agent ask another master who leads. Pings are answered here, so that a slow disk does not look like a dead agent. All state
  * belongs to one Vert.x context; the methods may be called from any thread.
  */

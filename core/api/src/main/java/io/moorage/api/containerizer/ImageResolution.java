@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * How the agent treats the tag of a task's image. Its name travels in the variable {@link #VARIABLE}, which older agents ignore.
+ * How the agent treats the tag of a task's image. Its name travels in the variable {@link #VARIABLE}.
  * An image that came from no registry has no digest, and runs as it is.
  *
  * @since 0.6

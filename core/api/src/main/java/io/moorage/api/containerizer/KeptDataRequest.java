@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /**
  * A task's request to continue with what its predecessor on the same agent wrote to an image's {@code VOLUME} or an uploaded
- * directory. It travels in the variable {@link #VARIABLE}, which older agents ignore. No text may contain a space or a comma.
+ * directory. It travels in the variable {@link #VARIABLE}. No text may contain a space or a comma.
  *
  * @param workload the ID that users know
  * @param key equal for the tasks of one framework, role and workload that may get each other's data

@@ -245,7 +245,7 @@ public sealed interface IoCall {
     /**
      * Waits until no agent uses the addresses of an instance that a {@link SchedulerCall.PublishAddresses} has withdrawn.
      * The result is one {@link IoEvent.Withdrawn}, after {@link #TIMEOUT} at the latest. Send it only if {@link Start#config}
-     * has the key {@link #CONFIG_KEY}, because an older master cannot read it.
+     * has the key {@link #CONFIG_KEY}, which a master always sets.
      *
      * @param id any text; the result repeats it
      */

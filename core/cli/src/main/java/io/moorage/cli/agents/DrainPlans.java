@@ -1,7 +1,6 @@
 package io.moorage.cli.agents;
 
 import io.moorage.cli.client.ApiRequest;
-import io.moorage.cli.client.FailedException;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.tasks.client.Task;
 import io.moorage.cli.text.Table;
@@ -29,12 +28,6 @@ final class DrainPlans {
     boolean preview(String name, boolean killsAtOnce) {
         var failure = "Cannot plan the drain of agent '%s'.".formatted(name);
         var answer = verb.master().send(request);
-        if (answer.notFound()) {
-            throw FailedException.refused(
-                    failure,
-                    "--dry-run needs masters of release 0.5. Nothing was changed.",
-                    "See its tasks with 'moor describe %s'.".formatted(name));
-        }
         var plan = request.read(answer.orFail(failure, "Check the agent's status with 'moor agents'."));
         verb.answer(answer.json());
         var tasks = new Table("TASK", "ROLE", "PLAN");

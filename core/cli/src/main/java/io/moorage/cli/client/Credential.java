@@ -83,7 +83,7 @@ public final class Credential {
 
     /** Saves the token for the master's cluster or, without TLS, for its address. It replaces earlier ones. */
     public static Path save(MasterClient master, String token, Surroundings surroundings) {
-        // Older versions read only the line of the address.
+        // A client that does not know the cluster yet finds the token by the address.
         var keys = new ArrayList<>(List.of(master.address().toString()));
         var lines = new ArrayList<>(lines(surroundings));
         master.cluster().ifPresent(cluster -> {

@@ -1,7 +1,6 @@
 package io.moorage.cli.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.net.HttpURLConnection;
 import java.util.Optional;
 
 /**
@@ -12,11 +11,8 @@ import java.util.Optional;
 public final class DryRun {
     private DryRun() {}
 
-    /** Returns empty if the caller is read-only or the master lacks the route. Such a master receives only a GET. */
+    /** Returns empty if the caller is read-only or the framework is not running. */
     public static Optional<Answer> request(MasterClient master, String path, JsonNode body) {
-        return master.get(path).notFound()
-                ? Optional.empty()
-                : Optional.of(master.post(path, Optional.of(body)))
-                        .filter(answer -> answer.status() != HttpURLConnection.HTTP_FORBIDDEN);
+        return Optional.of(master.post(path, Optional.of(body))).filter(answer -> !answer.forbidden() && !answer.notFound());
     }
 }

@@ -1,5 +1,6 @@
 package io.moorage.cli.client;
 
+import io.moorage.link.previous.PreviousRelease;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
 import io.moorage.api.scheduler.Request;
@@ -57,6 +58,7 @@ public final class MasterClient {
     /** Keeps each request of a command from waiting for the same dead hosts while the cluster has no leader. */
     private volatile long nextSearchNanos = System.nanoTime();
 
+    private volatile boolean releaseAccepted;
     private Optional<HttpClient> webSockets = Optional.empty();
 
     /** @param from what named the address, for the message when nothing answers there */
@@ -376,7 +378,14 @@ public final class MasterClient {
     }
 
     private Answer ask(String method, String path, Optional<JsonNode> body, int readMillisMax) {
+        // An outdated master could misread a change. Successful reads need no second request.
+        if (!method.equals("GET")) {
+            checkRelease();
+        }
         var answer = askCurrentMaster(method, path, body, readMillisMax);
+        if (answer.notFound() || answer.invalid()) {
+            checkRelease();
+        }
         if (answer.unavailable()
                 && answer.json().path("tryAnotherMaster").asBoolean()
                 && System.nanoTime() - nextSearchNanos >= 0) {
@@ -386,6 +395,20 @@ public final class MasterClient {
             nextSearchNanos = System.nanoTime() + SEARCH_PAUSE.toNanos();
         }
         return answer;
+    }
+
+    private void checkRelease() {
+        if (releaseAccepted) {
+            return;
+        }
+        var version = askCurrentMaster("GET", "/moorage/v1/version", Optional.empty(), READ_MILLIS_MAX).json();
+        if (version.has("version") && PreviousRelease.isOlder(Json.texts(version.path("capabilities")))) {
+            throw FailedException.refused(
+                    "Cannot use the master at %s.".formatted(address()),
+                    PreviousRelease.tooOld("It"),
+                    "Until then, use the 'moor' command of its release.");
+        }
+        releaseAccepted = true;
     }
 
     private boolean moveToReadyMaster() {

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The master's list of recent changes. Unlike the event stream, it has a time for each. Older masters have none. */
+/** The master's list of recent changes. Unlike the event stream, it has a time for each. */
 public final class ChangeHistory {
     private static final String PATH = "/moorage/v1/lists/changes?limit=500";
 

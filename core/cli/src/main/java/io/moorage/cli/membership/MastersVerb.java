@@ -118,7 +118,7 @@ public final class MastersVerb extends AskingVerb implements LossConfirmation.Fl
                 start = System.nanoTime();
             } else if (!response.unavailable() || System.nanoTime() - start > CHANGE_TIMEOUT.toNanos()) {
                 response.orFail(
-                        failure, response.notFound() ? "Upgrade all masters first." : "Fix the error above and retry.");
+                        failure,  "Fix the error above and retry.");
                 say("%s master %s.".formatted(action == Action.add ? "Added" : "Removed", address));
                 return response;
             }
@@ -132,9 +132,8 @@ public final class MastersVerb extends AskingVerb implements LossConfirmation.Fl
         var masters = list.masters();
         var table = new Table("MASTER", "STATE", "TERM", "LAG");
         for (var master : masters) {
-            // A master of 0.1 reports no term.
             var term =
-                    master.state().equals("SILENT") || !response.json().has("term") ? "-" : String.valueOf(list.term());
+                    master.state().equals("SILENT")  ? "-" : String.valueOf(list.term());
             table.row(
                     master.address(),
                     state(master),

@@ -58,7 +58,7 @@ final class PoolCheck {
         this.connects = connects;
         master = verb.master();
         pools = KindClient.named(master, "pool");
-        jobs = KindClient.forFormat(master, "batch");
+        jobs = KindClient.named(master, "batch");
         outage = new Outage(master, Outage.FOLLOW_MAX, verb::note);
     }
 

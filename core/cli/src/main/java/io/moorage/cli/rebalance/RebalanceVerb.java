@@ -172,7 +172,7 @@ public final class RebalanceVerb extends AskingVerb {
         return response.orFail(
                         FAILURE,
                         response.notFound()
-                                ? "Check the IDs with 'moor ps', and that the masters run 0.5 or later."
+                                ? "Check the IDs with 'moor ps'."
                                 : "Fix the error above and retry.")
                 .json();
     }

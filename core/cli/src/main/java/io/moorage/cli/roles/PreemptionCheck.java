@@ -17,7 +17,7 @@ public final class PreemptionCheck {
 
     private PreemptionCheck() {}
 
-    /** Returns empty if the master is older than 0.3 or hides its flags from the caller. */
+    /** Returns empty if the master hides its flags from the caller. */
     static Optional<PreemptionFlags> flags(MasterClient master) {
         return read(master, ApiRequest.of(SharingApi.GET_SHARES).query("limit", 0))
                 .flatMap(SharingApi.Shares::preemption);

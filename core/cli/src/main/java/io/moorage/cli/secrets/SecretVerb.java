@@ -89,14 +89,13 @@ public final class SecretVerb extends AskingVerb {
         if (action == Action.set) {
             var body = new SecretApi.SecretValue(
                     Optional.empty(), Optional.of(Base64.getEncoder().encodeToString(value())));
-            // A master before 0.3 responds with an empty object.
             var followers = master().send(request(SecretApi.SET_SECRET, name).with(body))
                     .orFail("Cannot set secret '%s'.".formatted(name), "Fix the error above and retry.")
                     .json()
                     .path("followers");
             say("Set secret '%s'. Tasks that start from now on receive it.".formatted(name));
             printFollowers(followers);
-            result.set("followers", followers.isArray() ? followers : result.arrayNode());
+            result.set("followers", followers);
         } else {
             master().send(request(SecretApi.REMOVE_SECRET, name))
                     .orFail(

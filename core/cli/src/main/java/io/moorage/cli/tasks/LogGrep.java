@@ -61,7 +61,7 @@ final class LogGrep {
         }
         var page = request.read(response.orFail(
                 "Cannot search the logs.",
-                response.notFound() ? "Upgrade the masters to 0.5 or later." : "Fix the error above and retry."));
+                 "Fix the error above and retry."));
         page.warnings().stream().filter(warned::add).forEach(warnings);
         matches.addAll(page.matches());
         matches.sort(Comparator.comparing(match -> match.time().orElse(Instant.MIN)));

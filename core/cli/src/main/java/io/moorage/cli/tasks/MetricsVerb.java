@@ -37,7 +37,7 @@ public final class MetricsVerb extends AskingVerb {
                 .query("role", role));
         var text = response.orFail(
                         "Cannot read the tasks' metrics.",
-                        response.notFound() ? "Upgrade the masters to 0.5 or later." : "Fix the error above and retry.")
+                         "Fix the error above and retry.")
                 .text();
         text.lines().forEach(this::say);
         answer(Json.object().put("text", text));

@@ -47,7 +47,7 @@ public abstract class UsageQueryVerb extends AskingVerb {
         }
         return response.orFail(
                 "Cannot read usage.",
-                response.notFound() ? "Upgrade the masters." : "Check the cluster with 'moor doctor'.");
+                 "Check the cluster with 'moor doctor'.");
     }
 
     String role() {

@@ -127,18 +127,6 @@ public record VolumeCommands(Verb verb, MasterClient master) {
         request.body().ifPresent(verb::answer);
     }
 
-    /** An older master would delete the volumes together with the app. */
-    public void requireRetention(String id) {
-        var answer = master.get(LIST + "&workload=" + MasterClient.query(id));
-        if (answer.notFound()) {
-            throw FailedException.refused(
-                    "Cannot remove '%s'.".formatted(id),
-                    "This master's version deletes the app's persistent volumes with it.",
-                    "Add --purge to delete the data, or keep it with 'moor scale %s 0'.".formatted(id));
-        }
-        answer.orFail("Cannot remove '%s'.".formatted(id), SEE_LIST);
-    }
-
     /** Prints what became of the volumes of a workload that was just removed. */
     public void reportKept(String id) {
         newestKept(id).ifPresent(volume -> {

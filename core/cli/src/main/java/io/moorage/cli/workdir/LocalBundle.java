@@ -227,10 +227,6 @@ public final class LocalBundle {
     private static BundleApi.BundleLimits readLimits(MasterClient master, String failure) {
         var request = ApiRequest.of(BundleApi.GET_BUNDLE_LIMITS);
         var answer = master.send(request);
-        if (answer.notFound()) {
-            throw FailedException.refused(
-                    failure, "The master is older than release 0.4.", "Upgrade it, or fetch the files with 'uris'.");
-        }
         return request.read(answer.orFail(failure, "Until then, fetch the files with 'uris'."));
     }
 

@@ -82,14 +82,9 @@ public final class LocalImage {
     private String masterArchitecture() {
         var request = ApiRequest.of(BundleApi.GET_BUNDLE_LIMITS);
         var answer = master.send(request);
-        return (answer.notFound()
-                        ? Optional.<String>empty()
-                        : request.read(answer.orFail(failure, "Until then, push it to a registry."))
-                                .architecture())
-                .orElseThrow(() -> FailedException.refused(
-                        failure,
-                        "The master is older than release 0.5.",
-                        "Upgrade it, or push the image to a registry."));
+        return request.read(answer.orFail(failure, "Until then, push it to a registry."))
+                .architecture()
+                .orElseThrow();
     }
 
     /** Agents can differ from the master, so only they reject another architecture. */

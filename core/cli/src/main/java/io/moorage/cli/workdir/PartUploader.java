@@ -4,7 +4,6 @@ import io.moorage.api.bundle.BundleManifest;
 import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.MasterClient;
-import io.moorage.protocol.api.BundleApi;
 import io.moorage.protocol.api.StoreApi;
 import java.io.InputStream;
 import java.time.Duration;
@@ -35,13 +34,6 @@ final class PartUploader {
 
     private Answer sendOnce(BundleManifest.Part part, Supplier<InputStream> content, boolean renew) {
         var grant = grant(renew);
-        if (grant.notFound()) {
-            // Masters before release 0.5 have no gate.
-            var url = ApiRequest.of(BundleApi.PUT_BUNDLE_PART, part.sha256())
-                    .query("role", role)
-                    .url();
-            return master.put(url, Optional.empty(), part.size(), content);
-        }
         var url = StoreApi.WRITE_STORE_OBJECT.url("parts/" + part.sha256());
         return grant.ok()
                 ? master.put(url, Optional.of(grant.json().path("grant").asText()), part.size(), content)
@@ -53,7 +45,7 @@ final class PartUploader {
             var answer = master.send(ApiRequest.of(StoreApi.CREATE_STORE_GRANT)
                     .with(new StoreApi.StoreGrantRequest("bundles", Optional.of(role))));
             grantedNanos = System.nanoTime();
-            granted = Optional.of(answer).filter(any -> answer.ok() || answer.notFound());
+            granted = Optional.of(answer).filter(Answer::ok);
             return answer;
         }
         return granted.get();

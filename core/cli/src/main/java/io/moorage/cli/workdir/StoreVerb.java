@@ -70,7 +70,7 @@ public final class StoreVerb extends AskingVerb implements LossConfirmation.Flag
         var list = call(
                 ApiRequest.of(StoreApi.LIST_STORE_AREAS).takingMinutes(),
                 "Cannot list the store.",
-                "It needs masters of release 0.5 or later. Run 'moor doctor' to diagnose other problems.");
+                "Run 'moor doctor' to diagnose the problem.");
         var table = new Table("AREA", "ROLE", "USED", "QUOTA", "DELETED");
         list.areas()
                 .forEach(area -> table.row(

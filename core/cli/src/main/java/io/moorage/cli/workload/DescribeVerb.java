@@ -81,7 +81,7 @@ public final class DescribeVerb extends AskingVerb {
         return ExitCode.OK;
     }
 
-    /** Prints the definition of a workload that is in the format {@code moorage: 1}. An older master ignores the view. */
+    /** Prints the definition of a workload that is in the format {@code moorage: 1}. */
     private void printDefinition(Workload workload) {
         if (workload instanceof SingleTask || workload instanceof PastWorkload) {
             return;

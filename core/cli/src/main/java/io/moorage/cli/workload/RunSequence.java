@@ -97,7 +97,7 @@ final class RunSequence {
         var bundled = new WorkloadResolver(master).bundled(definition.kindName());
         if (definition.isNative()) {
             return new NativeRun(
-                    KindClient.forFormat(master, definition.kindName()),
+                    KindClient.named(master, definition.kindName()),
                     request,
                     bundled.map(kind -> kind.outcome(request)).orElseGet(() -> NativeRun.byReport(request)));
         }
@@ -145,7 +145,7 @@ final class RunSequence {
     }
 
     private void awaitStart(Definition service) throws InterruptedException {
-        var kind = KindClient.forFormat(verb.master(), service.json().has("containers") ? "pod" : "service");
+        var kind = KindClient.named(verb.master(), service.json().has("containers") ? "pod" : "service");
         ReportFollower.awaitReady(
                 verb,
                 kind,

@@ -114,9 +114,12 @@ class NamedVolumeCommandsTest {
     }
 
     @Test
-    void shouldChangeNothingOnAnOlderMaster() {
-        assertFails(1, "release 0.5", "drain", "one", "--dry-run", "--mark-gone");
-        assertFails(1, "release 0.5", "volume", "snapshot", "db");
+    void shouldReportOneErrorAndChangeNothingOnAMasterBeforeThePreviousRelease() {
+        answer("GET", "version", "{'version':'0.4.0','capabilities':['capabilities','bundles']}");
+        var error = "It runs a release before 0.5. Upgrade it to 0.5 first.";
+
+        assertFails(1, error, "drain", "one", "--dry-run", "--mark-gone");
+        assertFails(1, error, "volume", "snapshot", "db");
         assertThat(master.requests()).allMatch(request -> request.startsWith("GET"));
     }
 

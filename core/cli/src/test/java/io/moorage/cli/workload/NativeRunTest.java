@@ -48,18 +48,6 @@ class NativeRunTest {
     }
 
     @Test
-    void shouldReportAMasterThatIsTooOld() throws IOException {
-        var file = master.write("a.yaml", CREW);
-        master.answer("PUT crew", 405, "{'message': 'Use GET or POST.'}");
-        assertThat(master.moor("run", file).errors())
-                .contains("does not support the format 'moorage: 1'", "release 0.5");
-
-        master.answer("GET " + FormatMaster.ROOT, 404, "{}");
-        assertThat(master.moor("run", file).errors()).contains("does not support the format 'moorage: 1'");
-        assertThat(master.fake().requests()).noneMatch(request -> request.startsWith("POST"));
-    }
-
-    @Test
     void shouldLocateEachError() throws IOException {
         master.answer(
                 "PUT crew",

@@ -43,10 +43,6 @@ public final class Catalog<T> {
      */
     public boolean poll(String report) throws IOException {
         var json = masters.send("GET", PATH + "?cursor=" + cursor + view + report);
-        // An older master ignores the view, and has no such field.
-        if (type != Service.class && !json.has("needsDescription")) {
-            throw new IOException("The leading master is too old for 'moor ingress'. Upgrade all masters.");
-        }
         var page = read(json, Page.class);
         registered = page.registered();
         needsDescription = json.path("needsDescription").asBoolean();

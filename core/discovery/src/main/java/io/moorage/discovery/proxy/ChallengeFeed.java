@@ -57,7 +57,7 @@ public final class ChallengeFeed {
             current = new Snapshot(
                     json.path("automatic").asBoolean(), json.path("version").asText(), challenges.toList());
         } catch (IOException e) {
-            // Masters of release 0.4 lack the route, and the poll of the routes reports an outage.
+            // The poll of the routes reports an outage.
             LOG.debug("Cannot read the ACME challenges.", e);
         }
     }

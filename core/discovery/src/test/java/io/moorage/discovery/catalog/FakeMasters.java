@@ -82,7 +82,7 @@ public final class FakeMasters implements MasterApi {
             throw new IOException("No master responds.");
         }
         if (path.startsWith("/moorage/v1/acme")) {
-            throw new IOException("Release 0.4 has no such route.");
+            throw new IOException("No such route.");
         }
         if (path.contains("?await=")) {
             return awaitChange(path.substring(path.indexOf('=') + 1));

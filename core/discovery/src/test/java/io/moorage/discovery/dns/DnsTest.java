@@ -80,7 +80,7 @@ class DnsTest {
 
     @Test
     void shouldLeaveANameWithTheOlderApp() throws IOException {
-        // A master of release 0.2 sends no creation time.
+        // An app can lack its creation time.
         var old = Catalog.read(
                 new JsonMapper()
                         .<ObjectNode>valueToTree(service("/shop/api", "api.shop", "192.0.2.7"))

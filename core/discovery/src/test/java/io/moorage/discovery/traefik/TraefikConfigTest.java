@@ -1,11 +1,8 @@
 package io.moorage.discovery.traefik;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.moorage.discovery.catalog.Catalog;
 import io.moorage.discovery.catalog.FakeMasters;
 import io.moorage.discovery.catalog.Scale;
 import io.moorage.discovery.catalog.Service.HostRoute;
@@ -181,15 +178,6 @@ class TraefikConfigTest {
                         .isEqualTo(key.equals("key") ? "secret" : "");
             }
         }
-    }
-
-    @Test
-    void shouldRejectTheCatalogOfAnOlderMaster() throws Exception {
-        var page = new JsonMapper()
-                .readTree("{\"cursor\": \"a.1\", \"more\": false, \"registered\": true, \"services\": []}");
-        var catalog = new Catalog<>((method, path) -> page, "&view=ingress", PublishedService.class);
-
-        assertThatIOException().isThrownBy(() -> catalog.poll("")).withMessageContaining("Upgrade all masters");
     }
 
     private static String text(Random random) {

@@ -257,7 +257,7 @@ public sealed interface DurableChange extends Change {
     @TypeName("AgentTakenDown")
     record AgentTakenDown(AgentId agentId, Instant at, List<TaskKey> told) implements DurableChange {
         public AgentTakenDown {
-            told = told == null ? List.of() : List.copyOf(told); // an older master left them out
+            told = told == null ? List.of() : List.copyOf(told); // stored records can lack it
         }
     }
 

@@ -30,7 +30,6 @@ public record LiveTask(
         boolean acceptedByAgent,
         Optional<Instant> runningSince) {
     public LiveTask {
-        // A page of an older master leaves it out, and a codec then gives null.
         runningSince = runningSince == null ? Optional.empty() : runningSince;
     }
 

@@ -87,21 +87,16 @@ class RevocableOffersTest {
     }
 
     @Test
-    void shouldOfferNothingRevocableToOtherFrameworksOrOfOlderAgents() {
+    void shouldOfferNothingRevocableToOtherFrameworks() {
         // given
         service(3, 512);
         estimate(Resources.of(3, 512, 0), Resources.of(2, 256, 0));
-        var old = new FakeAgent(scene, "old").register();
 
         // when
         var plain = new FakeFramework(scene, "plain").subscribe();
-        plain.offers()
-                .forEach(offer -> assertThat(offer.resources().anyRevocable()).isFalse());
-        plain.stop();
-        var batch = batch("batch");
 
         // then
-        assertThat(batch.offerOf(old).resources()).isEqualTo(old.resources());
+        assertThat(plain.offers()).isNotEmpty().noneMatch(offer -> offer.resources().anyRevocable());
     }
 
     @Test

@@ -19,7 +19,6 @@ import javax.crypto.spec.SecretKeySpec;
  */
 public final class Tokens {
     private static final String ISSUED = "moor1";
-    // Older masters reject these two prefixes, so they cannot mistake either for an unrestricted token.
     private static final String CREDENTIAL = "moorcred1";
     private static final String RENEWED = "moorrenewed1";
     private static final String OWNERS = "moorowner1";

@@ -32,7 +32,7 @@ public final class MasterDisks implements Feature {
         this.dataDir = dataDir;
     }
 
-    /** Returns the last report of each master. Masters before 0.5 send none. */
+    /** Returns the last report of each master. */
     public Map<MasterAddress, PeerApi.PeerDisk> latest() {
         return Map.copyOf(latest);
     }

@@ -41,7 +41,6 @@ public record AccessRoute(MasterLoop loop, Authority authority, Gate gate) imple
         var sight = authority.sight(caller);
         boolean all = sight == Sight.ALL;
         if (caller.scope().equals(Optional.of(TokenScope.MONITORING))) {
-            // An older agent does not know this right, and shows no framework.
             var rights = all ? List.of("only-metrics") : List.<String>of();
             var none = Optional.of(List.<String>of());
             Answers.json(context, 200, new AgentLinkApi.Access(rights, caller.principal(), none, none, none));

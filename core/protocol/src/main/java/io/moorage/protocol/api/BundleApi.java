@@ -113,7 +113,7 @@ public final class BundleApi {
             long quotaBytes,
             String defaultRole,
 
-            @Field("The CPU architecture of the leading master. Absent if it is too old to store images.")
+            @Field("The CPU architecture of the leading master. ")
             Optional<String> architecture) {}
 
     public record BundleParts(List<BundlePart> parts) implements Confidential {}

@@ -40,7 +40,7 @@ public final class SecretApi {
     public static final Operation<Empty, NewSecretKey> ROTATE_SECRET_KEY = Operation.post(
                     "/secret-key/rotate", MANAGE_BACKUPS, "Encrypt all secrets with a new random key")
             .needs(LEADER)
-            .or(409, "A master is too old, or no majority could store the key.")
+            .or(409, "No majority of the masters could store the key.")
             .commits(NewSecretKey.class);
 
     public record SecretList(

@@ -69,7 +69,6 @@ record ClusterHistory(MasterClient master) {
         return new History(header, recording.changes(), recording.tasks(), traits);
     }
 
-    /** A master of 0.4 reports none. */
     private Map<String, Duration> bootTimes() {
         var times = new TreeMap<String, Duration>();
         master.get("/moorage/v1/pools/machines")
@@ -135,6 +134,6 @@ record ClusterHistory(MasterClient master) {
         var answer = master.send(request);
         return request.read(answer.orFail(
                 FAILURE,
-                answer.notFound() ? "Upgrade the masters to 0.4 or later." : "Use a token that may see every role."));
+                 "Use a token that may see every role."));
     }
 }

@@ -85,7 +85,7 @@ public final class BackupVerb extends AskingVerb {
         var status = call(
                 ApiRequest.of(BackupApi.LIST_BACKUPS),
                 "Cannot list the backups.",
-                "It needs masters of release 0.5 or later.");
+                "Fix the error above and retry.");
         if (!status.enabled()) {
             say("Automatic backups are off. Start the masters with --backups STORE.");
         } else if (status.backups().isEmpty()) {

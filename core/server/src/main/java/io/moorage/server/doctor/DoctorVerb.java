@@ -193,7 +193,7 @@ public final class DoctorVerb extends AskingVerb {
         }
     }
 
-    /** A master without single sign-on, or of an older version, reports no issuer. */
+    /** A master without single sign-on reports no issuer. */
     private void singleSignOn(MasterClient master) {
         var check = master.get(LoginApi.CHECK_LOGIN_PROVIDER.url()).json();
         if (check.has("problem")) {
@@ -206,7 +206,7 @@ public final class DoctorVerb extends AskingVerb {
         }
     }
 
-    /** Only administrators can read the rules, and older masters have no such route. */
+    /** Only administrators can read the rules. */
     private void rules(RulesApi.Rules rules) {
         if (rules.version() > 0) {
             good("rules", "version %d; see 'moor rules'.".formatted(rules.version()));

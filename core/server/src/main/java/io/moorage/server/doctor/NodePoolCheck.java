@@ -8,7 +8,7 @@ import java.util.List;
 final class NodePoolCheck {
     private NodePoolCheck() {}
 
-    /** Tenants see no pools, and an older master has no such list. */
+    /** Tenants see no pools. */
     static List<String> warnings(MasterClient master) {
         return master.get(ListApi.PAGE_WORKLOADS.url() + "?kind=pool&limit=100")
                 .json()

@@ -35,12 +35,7 @@ final class ProtectionCheck {
 
     /** Reports nothing that the caller may not read. */
     void run(Optional<RulesApi.Rules> rules) {
-        var backups = master.get(BackupApi.LIST_BACKUPS.url());
-        if (backups.notFound()) {
-            warn.accept("upgrade", "the masters have no automatic backups, renewal or alerts. Upgrade them to 0.5.");
-            return;
-        }
-        masters(backups.json());
+        masters(master.get(BackupApi.LIST_BACKUPS.url()).json());
         agents();
         if (master.address().secure()
                 && rules.filter(known -> !FirewallCheck.setting(known).isObject())
@@ -100,12 +95,6 @@ final class ProtectionCheck {
     }
 
     private void agents() {
-        onAgents(
-                "agents",
-                agent -> agent.path("version").asText().matches("0\\.[1-4]\\..*"),
-                "remove no images until you install 0.5",
-                "",
-                "--manage-disk");
         onAgents(
                 "logs",
                 agent -> agent.has("disk") && !agent.path("disk").has("taskLogMaxBytes"),

@@ -151,7 +151,6 @@ public final class PluginChanges {
         return response.json();
     }
 
-    /** A master of 0.1 has no such route, and its response names no kinds. */
     private void printKinds(MasterClient client, String id) {
         var kinds = Json.elements(
                         client.get(WorkloadApi.LIST_WORKLOAD_KINDS.url()).json().path("kinds"))
@@ -272,7 +271,7 @@ public final class PluginChanges {
                 .forEach(reason -> print.accept("Warning: " + reason));
     }
 
-    /** Omits empty settings, which a master of the first release would reject. */
+    /** Returns the changed settings, if there are any. */
     private static Optional<JsonNode> patch(SettingChanges settings) {
         var patch = Json.object();
         settings.unset().forEach(patch::putNull);

@@ -143,7 +143,7 @@ public final class TokenVerb extends OwnerVerb {
         var answer = send(request);
         answer.orFail(
                 "Cannot create the credential.",
-                answer.notFound() ? "Upgrade the masters to 0.5." : "Run 'moor help token' for usage.");
+                 "Run 'moor help token' for usage.");
         answer(answer.json());
         say(request.read(answer).token());
         return ExitCode.OK;

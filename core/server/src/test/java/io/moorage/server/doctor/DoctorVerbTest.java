@@ -124,15 +124,15 @@ class DoctorVerbTest {
                 [{"labels": {"__meta_marathon_app": "/open"}},
                  {"labels": {"__meta_marathon_app": "/closed", "__meta_marathon_protected": "true"}}]""");
         master.answerNow("GET /moorage/v1/state", 200, """
-                {"agents": [{"hostname": "new", "capabilities": ["protect-monitoring"]}, {"hostname": "old"},
-                  {"hostname": "old-zip", "capabilities": ["protect-monitoring"], "plugins": [{"id": "firewall", "version": "0.4.0"}]}]}""");
+                {"agents": [{"hostname": "new"},
+                  {"hostname": "old-zip", "plugins": [{"id": "firewall", "version": "0.4.0"}]}]}""");
 
         master.answerNow("GET /moorage/v1/rules", 200, rules.formatted(""));
         assertThat(terminal.run("doctor").output()).contains("admits no monitoring to the port 'metrics' of /closed.");
 
         master.answerNow("GET /moorage/v1/rules", 200, rules.formatted("\\\"monitoring_roles\\\": [\\\"watch\\\"]"));
         assertThat(terminal.run("doctor").output())
-                .contains("firewall old, old-zip cannot admit monitoring")
+                .contains("firewall old-zip cannot admit monitoring")
                 .doesNotContain("/closed");
     }
 

@@ -135,10 +135,6 @@ final class TaskFacts implements InstanceListener<LiveTask> {
         if (end.cause() == TaskEnd.Cause.TIME_LIMIT) {
             return Outcome.of(Outcome.Kind.TIMED_OUT);
         }
-        // Agents before 0.5 do not know that an output can be optional.
-        if (!state.jobOf(task).definition().needsAllOutputs(task.ordinal()) && TaskFiles.lacksOnlyOutputs(status)) {
-            return Outcome.of(Outcome.Kind.SUCCEEDED);
-        }
         return switch (end.result()) {
             case SUCCEEDED -> Outcome.of(Outcome.Kind.SUCCEEDED);
             case KILLED -> Outcome.of(late(task, now) ? Outcome.Kind.TIMED_OUT : Outcome.Kind.KILLED);

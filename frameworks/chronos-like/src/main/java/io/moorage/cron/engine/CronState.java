@@ -203,7 +203,7 @@ public final class CronState {
         allowedHttp = Optional.of(destinations);
     }
 
-    /** Returns a warning if the master will not call the job's webhook. An older master does not report that. */
+    /** Returns a warning if the master will not call the job's webhook. */
     public Optional<String> blockedWebhook(Requester caller, JobDefinition job) {
         return job.policy()
                 .webhook()

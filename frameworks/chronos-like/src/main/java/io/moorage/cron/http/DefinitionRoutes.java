@@ -61,7 +61,7 @@ record DefinitionRoutes(CronEngine engine) {
         return ChronosAnswer.done(engine.commands().put(turn, given, counters));
     }
 
-    /** Validates a job. This has its own path, because an older master would ignore a parameter and store the job. */
+    /** Validates a job. */
     Response dryRun(Turn turn, Call call) {
         if (!call.rest().isEmpty()) {
             throw unknownEndpoint();

@@ -83,7 +83,7 @@ record DefinitionRoutes(ServiceEngine engine) {
         return MarathonAnswer.changed(engine.commands().put(turn, given, force(call)));
     }
 
-    /** Validates an app. This has its own path, because an older master would ignore a parameter and store the app. */
+    /** Validates an app. */
     Response dryRun(Turn turn, Call call) {
         requireMethod(call, "POST");
         var body = body(call);

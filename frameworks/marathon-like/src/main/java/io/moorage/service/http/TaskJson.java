@@ -51,7 +51,7 @@ public final class TaskJson {
             HealthResultJson.write(json.addObject().put("instanceId", instance.id()), result);
         }
         if (json.isEmpty()) {
-            // Custom executors and older agents report one verdict, but load balancers expect a result per check.
+            // Custom executors report one verdict, but load balancers expect a result per check.
             int checks = Math.max(
                     1, app.map(a -> a.definition().healthChecks().size()).orElse(1));
             instance.healthy()

@@ -32,8 +32,7 @@ record Access(
         return new Access(
                 texts(json, "frameworks"),
                 texts(json, "sandboxes"),
-                // An older master does not list roles, so a caller with a partial view then sees no reservations.
-                texts(json, "roles").or(() -> json.containsKey("frameworks") ? none() : Optional.empty()),
+                texts(json, "roles"),
                 Optional.of(texts(json, "rights").orElse(Set.of())));
     }
 

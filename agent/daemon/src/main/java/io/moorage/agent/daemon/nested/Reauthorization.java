@@ -17,11 +17,11 @@ record Reauthorization(RoutingContext context, Supplier<Future<Integer>> status)
         });
     }
 
-    /** A call outlasts an outage of the masters. A master before 0.3 rejects the question with 400. */
+    /** A call outlasts an outage of the masters. */
     private void apply(int code) {
         if (code == 401 || code == 403) {
             context.request().connection().close();
-        } else if (code != 400) {
+        } else {
             schedule();
         }
     }

@@ -116,7 +116,7 @@ public final class VolumeReconciler {
         }
     }
 
-    /** An older master, or one at its limit, makes no record for a destroyed persistent volume, and so never ends its retention. */
+    /** A master that is at its limit of volumes makes no record for a destroyed persistent volume, and so never ends its retention. */
     private void expireUnrecorded(CopyState copy, Duration uptime) {
         var volume = copy.stored.volume();
         if (copy.stored.state() != State.KEPT || volume.destroyedAt().isEmpty() || orders.containsKey(volume.id())) {

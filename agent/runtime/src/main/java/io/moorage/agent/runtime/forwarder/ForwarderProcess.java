@@ -109,7 +109,7 @@ public final class ForwarderProcess {
         }
     }
 
-    /** Returns the instances with a request in progress. A forwarder of release 0.3 reports none. Any thread may call it. */
+    /** Returns the instances with a request in progress. Any thread may call it. */
     public List<ForwardingTable.Endpoint> busy() {
         try (var socket = SocketChannel.open(UnixDomainSocketAddress.of(directory.busySocket()))) {
             return new String(Channels.newInputStream(socket).readAllBytes(), StandardCharsets.UTF_8)

@@ -115,7 +115,7 @@ public final class TaskModels {
             throws IOException, InterruptedException {
         var role = roles.join()
                 .apply(container.containerId())
-                .orElseThrow(() -> new IOException("the master named no role for the task. Upgrade the masters"));
+                .orElseThrow(() -> new IOException("the master named no role for the task"));
         var id = model.source().cacheId(role);
         while (!cache.use(id)) {
             var credentials = credentials(container, model, status);

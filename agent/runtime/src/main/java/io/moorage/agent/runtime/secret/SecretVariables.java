@@ -37,7 +37,7 @@ record SecretVariables(SecretFiles files) {
         }
     }
 
-    /** Returns no variables for a task that an older agent started. */
+    /** Returns no variables if none were kept. */
     Map<String, String> read(ContainerConfig container) throws IOException {
         if (container.task().secrets().isEmpty()) {
             return Map.of();

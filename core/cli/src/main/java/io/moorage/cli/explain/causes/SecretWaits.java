@@ -27,7 +27,7 @@ public record SecretWaits(MasterClient master) {
         return messages(wait -> wait.path("role").asText().equals(role));
     }
 
-    /** Returns nothing for a master of the first release, which lacks the route. */
+    /** Returns nothing if the caller may not list secrets. */
     private List<String> messages(Predicate<JsonNode> relevant) {
         var response = master.get("/moorage/v1/secrets");
         return response.ok()

@@ -64,7 +64,7 @@ public record WorkloadPlan(Inventory old, Inventory here) {
                 : List.of();
     }
 
-    /** Apps, pods and jobs run such an image by Docker's rules, as they have since the first release. */
+    /** Apps, pods and jobs run such an image by Docker's rules. */
     private static List<String> imageCautions(JsonNode definition) {
         var container = definition.path("container");
         boolean mesosImage = (container.path("type").asText().equalsIgnoreCase("MESOS")

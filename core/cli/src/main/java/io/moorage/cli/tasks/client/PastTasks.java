@@ -90,11 +90,11 @@ public final class PastTasks {
         return request.read(checked(master.send(request)));
     }
 
-    /** Returns empty if the master is older than the history, or the caller may not read it. */
+    /** Returns empty if the caller may not read the history. */
     public Optional<HistoryApi.TaskRunPage> pageIfKept() {
         var request = request(HistoryApi.LIST_TASK_HISTORY);
         return Optional.of(master.send(request))
-                .filter(answer -> !answer.notFound() && !answer.forbidden())
+                .filter(answer -> !answer.forbidden())
                 .map(answer -> request.read(checked(answer)));
     }
 
@@ -125,7 +125,7 @@ public final class PastTasks {
     private static Answer checked(Answer answer) {
         return answer.orFail(
                 "Cannot read the task history.",
-                answer.notFound() ? "Upgrade the masters to 0.4 or later." : "Fix the error above and retry.");
+                 "Fix the error above and retry.");
     }
 
     private <R> ApiRequest<Empty, R> request(Operation<Empty, R> operation) {

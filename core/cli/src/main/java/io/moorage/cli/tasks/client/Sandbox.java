@@ -171,7 +171,7 @@ public record Sandbox(
         return "";
     }
 
-    /** Returns when the logs had which size. Empty for a task without output, and for an agent before 0.4. */
+    /** Returns when the logs had which size. Empty for a task without output. */
     public LogMarks marks() {
         if (!logPrefix.isEmpty()) {
             return new LogMarks(List.of());

@@ -22,7 +22,7 @@ import java.util.function.Function;
 public record NamedVolumeClient(MasterClient master, String name, Optional<String> role) {
     private static final int PAGE_SIZE = 500;
 
-    /** Returns the volumes that match the list's parameters. A master before release 0.5 has none. */
+    /** Returns the volumes that match the list's parameters. */
     public static List<NamedVolumeRow> list(MasterClient master, Map<String, String> filter) {
         var request = ApiRequest.of(NamedVolumeApi.PAGE_NAMED_VOLUMES).query("limit", PAGE_SIZE);
         for (var parameter : filter.entrySet()) {
@@ -31,9 +31,6 @@ public record NamedVolumeClient(MasterClient master, String name, Optional<Strin
         var rows = new ArrayList<NamedVolumeRow>();
         while (true) {
             var answer = master.send(request.query("offset", rows.size()));
-            if (answer.notFound()) {
-                return rows;
-            }
             var page = request.read(answer.orFail("Cannot list the named volumes.", "Run 'moor doctor'."));
             rows.addAll(page.items());
             if (page.items().size() < PAGE_SIZE) {
@@ -110,12 +107,6 @@ public record NamedVolumeClient(MasterClient master, String name, Optional<Strin
 
     private <R> R read(String action, ApiRequest<?, R> request, Answer answer) {
         var failure = failure(action);
-        if (answer.notFound()
-                && master.get(NamedVolumeApi.PAGE_NAMED_VOLUMES.url() + "?limit=0")
-                        .notFound()) {
-            throw FailedException.refused(
-                    failure, "Named volumes need release 0.5.", "Upgrade the masters and agents.");
-        }
         if (answer.conflict()) {
             var cause = answer.reason().replaceFirst("^Cannot [a-z ]+ volume '[^']*': ", "");
             throw FailedException.refused(failure, cause, "Fix the error above and retry.");

@@ -73,7 +73,7 @@ record RunOutputs(OutputCopy copy, String jobId, Verb verb) {
                 .formatted(jobId, tasks == 1 ? "0" : "TASK_NUMBER");
     }
 
-    /** Names the outputs that a task has but did not archive, as under a master before 0.5. */
+    /** Names the outputs that a task has but did not archive. */
     private List<String> leftBehind(int rank, Sandbox sandbox) {
         return copy.outputs().stream()
                 .filter(output -> contains(sandbox, output))

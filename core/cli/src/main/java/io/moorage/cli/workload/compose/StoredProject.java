@@ -37,7 +37,7 @@ record StoredProject(Map<String, JsonNode> apps, Function<String, JsonNode> defi
         apps(master, "?embed=apps.tasks&id=" + MasterClient.query(group + "/")).stream()
                 .filter(app -> app.path("id").asText().startsWith(group + "/"))
                 .forEach(app -> apps.put(app.path("id").asText(), app));
-        var kind = KindClient.forFormat(master, "service");
+        var kind = KindClient.named(master, "service");
         var known = new HashMap<String, JsonNode>();
         Function<String, JsonNode> definitions = id -> known.computeIfAbsent(
                 id,

@@ -100,11 +100,14 @@ public final class ConvertVerb extends AskingVerb {
         return references.stream()
                 .map(reference -> {
                     var parts = reference.split(":", 2);
-                    var answer = KindClient.forFormat(master, parts[0])
+                    var answer = KindClient.named(master, parts[0])
                             .view(parts[1], "definition")
                             .orFail("Cannot convert '%s'.".formatted(reference), "List the workloads with 'moor ps'.");
                     if (!answer.json().has("converted")) {
-                        throw KindClient.tooOld(master);
+                        throw FailedException.refused(
+                                "Cannot convert '%s'.".formatted(reference),
+                                "The kind's plugin does not support the format 'moorage: 1'.",
+                                "See the plugin's documentation.");
                     }
                     var converted = Converted.of(answer.json(), reference);
                     converted.lost().forEach(lost);

@@ -141,7 +141,7 @@ final class FileConversion {
             holder.put(SharedFields.WORKDIR, standIn);
         }
         var kind = kinds.computeIfAbsent(
-                definition.kindName(), name -> KindClient.forFormat(master, name.equals("pod") ? "service" : name));
+                definition.kindName(), name -> KindClient.named(master, name.equals("pod") ? "service" : name));
         var label = "%s, '%s'".formatted(definition.file(), definition.id());
         var remedy = template.withoutValue().isEmpty()
                 ? "Fix the error above and retry."

@@ -125,7 +125,7 @@ public record CronJobs(MasterClient master) implements BundledKind {
     }
 
     /**
-     * Validates a job without storing it. Returns empty if the master is too old to do so.
+     * Validates a job without storing it. Returns empty if that is not possible; see {@link DryRun}.
      *
      * @param pending maps the jobs that would be stored first to their parents
      */

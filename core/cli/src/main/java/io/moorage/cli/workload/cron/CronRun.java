@@ -29,8 +29,8 @@ record CronRun(Verb verb, CronJobs jobs, Definition definition, Map<String, Defi
     public JsonNode preview() {
         var plan = dryRun().orElseThrow(() -> FailedException.usage(
                 "Cannot preview job '%s'.".formatted(definition.id()),
-                "You have no write access, the master is older than this CLI, or its cron framework is not running.",
-                "Check your token and 'moor plugin list', or upgrade the master."));
+                "You have no write access, or the cron framework is not running.",
+                "Check your token and 'moor plugin list'."));
         var diff = FieldDiff.ofDryRun(plan, definition.json());
         var slots = Json.texts(plan.path("nextSlots"));
         var json = Json.object().put("name", definition.id()).put("exists", plan.has("before"));

@@ -10,7 +10,6 @@ import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.command.LossConfirmation;
 import io.moorage.cli.command.Verb;
 import io.moorage.workload.format.FieldTable;
-import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -24,15 +23,12 @@ public record KindClient(MasterClient master, String name, String plugin, String
     private static final String REMEDY = "Check the plugins with 'moor plugin list'.";
 
     /**
-     * Returns the kinds that the caller may use. An older master has none.
+     * Returns the kinds that the caller may use.
      *
      * @param incomplete receives a failure if the master is still loading its plugins
      */
     public static List<KindClient> all(MasterClient master, Consumer<FailedException> incomplete) {
         var answer = master.get(ROOT);
-        if (answer.notFound()) {
-            return List.of();
-        }
         var what = "Cannot list the workload kinds.";
         if (answer.orFail(what, REMEDY).json().path("loading").asBoolean()) {
             incomplete.accept(new FailedException(
@@ -101,18 +97,9 @@ public record KindClient(MasterClient master, String name, String plugin, String
                 "List the workloads with 'moor ps'."));
     }
 
-    /** Finds the kind for a definition in the format {@code moorage: 1}. */
-    public static KindClient forFormat(MasterClient master, String name) {
-        return named(master, name);
-    }
-
-    /** Sends a request of the format {@code moorage: 1}. It is a PUT, which a master that would misread the format rejects. */
+    /** Sends a request of the format {@code moorage: 1}. */
     public Answer put(String query, JsonNode definition) {
-        var answer = master.put(path("") + "?" + query, definition);
-        if (answer.status() == HttpURLConnection.HTTP_BAD_METHOD) {
-            throw tooOld(master);
-        }
-        return answer;
+        return master.put(path("") + "?" + query, definition);
     }
 
     /** Reads a view of the format {@code moorage: 1}, of one workload or, with an empty ID, of the kind. */
@@ -123,13 +110,6 @@ public record KindClient(MasterClient master, String name, String plugin, String
     /** Removes a workload and keeps its volumes. */
     public Answer delete(String id) {
         return master.delete(path(id) + "?purge=false");
-    }
-
-    public static FailedException tooOld(MasterClient master) {
-        return FailedException.refused(
-                "The master at %s does not support the format 'moorage: 1'.".formatted(master.address()),
-                "The format needs release 0.5 or later of the masters and of the kind's plugin.",
-                "Upgrade them, or use the older syntax ('moor fields KIND --older').");
     }
 
     public Answer submit(JsonNode definition, boolean dryRun, boolean force, boolean replace) {

@@ -88,10 +88,6 @@ public final class Builds implements Preparation {
     private static Optional<String> find(String key, Destination to) {
         var request = ApiRequest.of(BundleApi.GET_BUILT_IMAGE).query("key", key).query("role", to.role());
         var answer = to.master().send(request);
-        if (answer.notFound()) {
-            throw FailedException.refused(
-                    failure(to), "The master is older than release 0.5.", "Upgrade it, or use 'image'.");
-        }
         return request.read(answer.orFail(failure(to), "Fix the error above and retry."))
                 .image();
     }

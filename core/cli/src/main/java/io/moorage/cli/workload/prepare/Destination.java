@@ -50,7 +50,7 @@ public record Destination(
         if (definition.id().isEmpty()) {
             return Json.object();
         }
-        var answer = KindClient.forFormat(master, definition.kindName()).view(definition.id(), "definition");
+        var answer = KindClient.named(master, definition.kindName()).view(definition.id(), "definition");
         if (answer.notFound() || answer.invalid() || answer.conflict()) {
             return Json.object();
         }

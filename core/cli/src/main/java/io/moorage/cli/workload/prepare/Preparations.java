@@ -113,9 +113,6 @@ public final class Preparations {
     }
 
     private Answer dryRun(Definition definition, JsonNode json) {
-        var kind = definition.isNative()
-                ? KindClient.forFormat(master, definition.kindName())
-                : KindClient.named(master, definition.kindName());
-        return kind.submit(json, true, true, replace);
+        return KindClient.named(master, definition.kindName()).submit(json, true, true, replace);
     }
 }

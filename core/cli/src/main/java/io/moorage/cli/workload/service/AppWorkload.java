@@ -110,9 +110,6 @@ record AppWorkload(Services services, App found) implements Deployable {
     public void remove(Verb verb, boolean purge, boolean detach) {
         var volumes = new VolumeCommands(verb, services.master());
         boolean keepsData = found.json().has("residency") && !purge;
-        if (keepsData) {
-            volumes.requireRetention(id());
-        }
         // Only Moorage's own route can ask for the names of what is lost.
         boolean losesData = found.json().has("residency") && purge;
         verb.answer(

@@ -119,7 +119,7 @@ public record Explanation(JsonNode json) {
         return Json.texts(json.path("outdatedTasks")).contains(task.id());
     }
 
-    /** Returns how long the youngest instance has been working. An older master does not report it. */
+    /** Returns how long the youngest instance has been working. */
     Optional<Duration> shortestUptime() {
         return json.optional("shortestUptimeMillis").map(millis -> Duration.ofMillis(millis.asLong()));
     }

@@ -36,9 +36,6 @@ public record ServiceGroup(MasterClient master, JsonNode json) {
     public void remove(Verb verb, boolean purge) {
         var volumes = new VolumeCommands(verb, master);
         var members = members(json).toList();
-        if (!purge && members.stream().anyMatch(ServiceGroup::hasVolumes)) {
-            volumes.requireRetention(id());
-        }
         if (purge) {
             new LossConfirmation(verb, "Cannot remove group '%s'.".formatted(id()))
                     .confirm(members.stream()

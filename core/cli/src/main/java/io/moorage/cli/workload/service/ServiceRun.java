@@ -57,7 +57,7 @@ final class ServiceRun implements AppSubmission {
         var plan = dryRun();
         if (plan.isEmpty()) {
             verb.warn(
-                    "'%s' was not validated: you have no write access, or the master is too old or cannot run services."
+                    "'%s' was not validated: you have no write access, or the master cannot run services."
                             .formatted(id));
         }
         var diff = plan.map(known -> FieldDiff.ofDryRun(known, definition.json()))

@@ -150,7 +150,6 @@ public record Services(MasterClient master) implements BundledKind {
         return optional(MasterClient.path("/v2/discovery/apps", id) + "?addressLists=true");
     }
 
-    /** An older master reports no conflicts. */
     AppDnsNames dnsNames(String id) {
         return new AppDnsNames(optional("/v2/discovery/similar", id)
                 .orElseGet(() -> Json.object().put("id", id.startsWith("/") ? id : "/" + id)));
@@ -161,7 +160,7 @@ public record Services(MasterClient master) implements BundledKind {
         dnsNames(id).warnings().forEach(verb::warn);
     }
 
-    /** Returns the exits and the uptime of an app or pod. An older master reports no uptime. */
+    /** Returns the exits and the uptime of an app or pod. */
     Explanation status(String id) {
         var answer = master.get(MasterClient.path("/v2/status", id) + "?embed=moorage.progress");
         return new Explanation(
@@ -187,7 +186,6 @@ public record Services(MasterClient master) implements BundledKind {
         return optional("/v2/autoscale", id);
     }
 
-    /** Returns empty for an older master, which has neither discovery nor autoscaling. */
     private Optional<JsonNode> optional(String route, String id) {
         return optional(MasterClient.path(route, id));
     }
@@ -209,7 +207,7 @@ public record Services(MasterClient master) implements BundledKind {
         return master.put(path(id) + "?partialUpdate=false&force=" + force, app);
     }
 
-    /** Validates an app without storing it. Returns empty if the master is too old to do so. */
+    /** Validates an app without storing it. Returns empty if that is not possible; see {@link DryRun}. */
     Optional<Answer> dryRun(JsonNode app, boolean replace, boolean force) {
         return DryRun.request(master, "/v2/dry-run?partialUpdate=%b&force=%b".formatted(!replace, force), app);
     }

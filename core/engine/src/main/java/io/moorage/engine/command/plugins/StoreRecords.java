@@ -8,7 +8,7 @@ import io.moorage.engine.state.Decided;
 import java.util.List;
 import java.util.Optional;
 
-/** The records of the cluster's stores. They share the reserved ID of {@link StoredAlerts}, which earlier masters know to ignore. */
+/** The records of the cluster's stores. They share the reserved ID of {@link StoredAlerts}. */
 public final class StoreRecords {
     private static final String PREFIX = "store/";
 

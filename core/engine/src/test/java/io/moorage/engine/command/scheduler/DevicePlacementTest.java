@@ -28,8 +28,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class DevicePlacementTest {
     private static final Resources BASE = Resources.of(16, 4096, 0);
@@ -148,10 +146,10 @@ class DevicePlacementTest {
         assertThat(explanation(plain, agent, wanting("slices", 5))).contains("device-too-small");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"gpus", "seats"})
-    void shouldRejectAFractionOfWholeUnitsAndOfAnOlderAgentsGpus(String name) {
-        var agent = new FakeAgent(scene, "old")
+    @Test
+    void shouldRejectAFractionOfWholeUnits() {
+        var name = "seats";
+        var agent = new FakeAgent(scene, "host")
                 .has(BASE.with(name, Scalar.of(2)))
                 .divides("seats", UnitLayout.of(UnitPolicy.WHOLE))
                 .register();

@@ -16,7 +16,7 @@ import io.moorage.protocol.api.AgentApi.DrainedTask;
 import io.moorage.protocol.api.AgentApi.DrainedVolume;
 import java.util.Comparator;
 
-/** Shows what a drain does with an agent's tasks and volumes. It is a GET, so that an older master cannot take it for a drain. */
+/** Shows what a drain does with an agent's tasks and volumes. */
 public record DrainPlanRoute(VolumeViews views) implements Feature {
     @Override
     public void mount(Routes routes) {
