@@ -43,14 +43,6 @@ public sealed interface ToAgent extends LinkMessage {
             String clusterDefaults)
             implements ToAgent {
 
-        public Leading(String masterVersion, SortedSet<String> capabilities, Optional<RegistryPosition> start) {
-            this(masterVersion, capabilities, start, false, "");
-        }
-
-        public Leading(String masterVersion, SortedSet<String> capabilities) {
-            this(masterVersion, capabilities, Optional.empty());
-        }
-
         public Leading {
             capabilities = Capabilities.sorted(capabilities);
             start = start == null ? Optional.empty() : start;

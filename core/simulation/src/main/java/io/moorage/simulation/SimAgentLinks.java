@@ -164,7 +164,7 @@ final class SimAgentLinks implements SimLink.End {
                 send(
                         leading.get().orElseThrow(),
                         link.id(),
-                        new ToAgent.Leading("sim", Capabilities.MASTER, announcedStart()));
+                        new ToAgent.Leading("sim", Capabilities.MASTER, announcedStart(), false, ""));
             case ToMaster.RegistryBehind behind ->
                 loop.accept(new Command.AgentIsAhead(behind.agentId(), link.id(), Optional.empty()));
             case ToMaster.Register register -> {

@@ -1,5 +1,6 @@
 package io.moorage.agent.daemon;
 
+import java.util.Optional;
 import io.moorage.link.Capabilities;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -51,7 +52,7 @@ class AgentLoopTest {
             await(AgentOutput.Send.class);
 
             // when
-            loop.offer(new AgentInput.FromMaster(1, EPOCH, new ToAgent.Leading("0.1", Capabilities.MASTER)));
+            loop.offer(new AgentInput.FromMaster(1, EPOCH, new ToAgent.Leading("test", Capabilities.MASTER, Optional.empty(), false, "")));
             await(AgentOutput.Send.class);
         }
 
@@ -70,7 +71,7 @@ class AgentLoopTest {
 
             // when
             journal.close();
-            loop.offer(new AgentInput.FromMaster(1, EPOCH, new ToAgent.Leading("0.1", Capabilities.MASTER)));
+            loop.offer(new AgentInput.FromMaster(1, EPOCH, new ToAgent.Leading("test", Capabilities.MASTER, Optional.empty(), false, "")));
 
             // then
             assertThat(loop.ended().get(20, TimeUnit.SECONDS)).isEqualTo("The journal is closed.");

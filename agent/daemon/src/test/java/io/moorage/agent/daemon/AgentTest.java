@@ -100,7 +100,7 @@ class AgentTest {
             // when
             for (int attempt = 1; attempt <= 5; attempt++) {
                 master.hear(ToMaster.Hello.class);
-                master.say(new ToAgent.Leading("0.1", Capabilities.MASTER));
+                master.say(new ToAgent.Leading("test", Capabilities.MASTER, Optional.empty(), false, ""));
                 master.hear(ToMaster.Register.class);
                 master.say(new ToAgent.Refused("Its machine is down for maintenance.", false));
             }
@@ -292,7 +292,7 @@ class AgentTest {
             // when
             master.hear(ToMaster.Hello.class);
             master.epoch = new Epoch(master.epoch.clusterId(), 4);
-            master.say(new ToAgent.Leading("0.1", Capabilities.MASTER));
+            master.say(new ToAgent.Leading("test", Capabilities.MASTER, Optional.empty(), false, ""));
 
             // then
             assertThat(master.closes.poll(20, TimeUnit.SECONDS)).contains("already seen a leader for term 5");

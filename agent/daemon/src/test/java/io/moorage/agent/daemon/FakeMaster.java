@@ -49,7 +49,7 @@ final class FakeMaster implements AutoCloseable {
     /** From HELLO to REGISTERED. */
     ToMaster.Register admit() throws Exception {
         hear(ToMaster.Hello.class);
-        say(new ToAgent.Leading("0.1", Capabilities.MASTER));
+        say(new ToAgent.Leading("test", Capabilities.MASTER, Optional.empty(), false, ""));
         var list = hear(ToMaster.Register.class);
         if (list.agentId().isEmpty()) {
             say(new ToAgent.Named(AGENT));

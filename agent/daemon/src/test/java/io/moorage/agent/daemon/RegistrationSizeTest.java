@@ -159,7 +159,7 @@ class RegistrationSizeTest {
     private ToMaster.Register register() {
         handle(new AgentInput.LinkClosed(1));
         handle(new AgentInput.LinkOpened(1));
-        var registration = sent(ToMaster.Register.class, receive(new ToAgent.Leading("0.1", Capabilities.MASTER)))
+        var registration = sent(ToMaster.Register.class, receive(new ToAgent.Leading("test", Capabilities.MASTER, Optional.empty(), false, "")))
                 .findFirst()
                 .orElseThrow();
         var frame = new Frame(LinkProtocol.VERSION, Long.MAX_VALUE, Long.MAX_VALUE, Optional.empty(), registration);

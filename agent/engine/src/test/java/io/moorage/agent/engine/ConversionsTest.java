@@ -1,6 +1,5 @@
 package io.moorage.agent.engine;
 
-import io.moorage.link.Capabilities;
 import static io.moorage.agent.engine.EngineHarness.AGENT;
 import static io.moorage.agent.engine.EngineHarness.sent;
 import static io.moorage.agent.engine.EngineHarness.task;
@@ -102,7 +101,7 @@ class ConversionsTest {
         assertThat(ordered).noneMatch(AgentOutput.KeepVolumes.class::isInstance);
         harness.outputs.clear();
         harness.handle(new AgentInput.LinkOpened(++harness.link));
-        harness.say(new ToAgent.Leading("0.1", Capabilities.MASTER));
+        harness.say(EngineHarness.LEADING);
         harness.say(new ToAgent.Converted(Resources.NONE));
         assertThat(harness.outputs).noneMatch(AgentOutput.KeepVolumes.class::isInstance);
         assertThat(harness.say(new ToAgent.Registered(AGENT)))

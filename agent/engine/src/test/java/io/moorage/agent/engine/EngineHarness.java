@@ -41,6 +41,7 @@ final class EngineHarness {
     static final ClusterId CLUSTER = new ClusterId("c-1");
     static final AgentId AGENT = new AgentId("c-1-A1");
     static final FrameworkId FRAMEWORK = new FrameworkId("f-1");
+    static final ToAgent.Leading LEADING = new ToAgent.Leading("test", Capabilities.MASTER, Optional.empty(), false, "");
 
     final List<JournalRecord> journal = new ArrayList<>();
     final List<AgentOutput> outputs = new ArrayList<>();
@@ -71,7 +72,7 @@ final class EngineHarness {
 
     void register() {
         handle(new AgentInput.LinkOpened(++link));
-        say(new ToAgent.Leading("0.1", Capabilities.MASTER));
+        say(LEADING);
         say(new ToAgent.Named(AGENT));
         say(new ToAgent.Registered(AGENT));
     }

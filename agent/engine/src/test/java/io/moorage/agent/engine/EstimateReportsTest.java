@@ -6,7 +6,6 @@ import io.moorage.api.ContainerId;
 import io.moorage.api.Resources;
 import io.moorage.api.reclaim.ContainerSample;
 import io.moorage.api.reclaim.HostSample;
-import io.moorage.link.Capabilities;
 import io.moorage.link.ReclaimEstimate;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
@@ -80,7 +79,7 @@ class EstimateReportsTest {
 
         for (int i = 0; i < 2; i++) {
             agent.handle(new AgentInput.LinkOpened(++agent.link));
-            agent.say(new ToAgent.Leading("0.3", Capabilities.MASTER));
+            agent.say(EngineHarness.LEADING);
             var outputs = agent.say(new ToAgent.Registered(EngineHarness.AGENT));
 
             assertThat(EngineHarness.sent(outputs, ToMaster.ReclaimReport.class))

@@ -1,6 +1,5 @@
 package io.moorage.agent.engine;
 
-import io.moorage.link.Capabilities;
 import io.moorage.link.LaunchTerms;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -224,7 +223,7 @@ final class RestartWorld {
         toAgent.clear();
         linked = true;
         handle(new AgentInput.LinkOpened(++link));
-        say(new ToAgent.Leading("0.1", Capabilities.MASTER));
+        say(EngineHarness.LEADING);
         say(new ToAgent.Named(EngineHarness.AGENT));
         say(new ToAgent.Registered(EngineHarness.AGENT));
     }

@@ -30,7 +30,7 @@ class SessionTest {
         // when
         var opened = harness.handle(new AgentInput.LinkOpened(1));
         harness.link = 1;
-        var leading = harness.say(new ToAgent.Leading("0.1", Capabilities.MASTER));
+        var leading = harness.say(EngineHarness.LEADING);
         var named = harness.say(new ToAgent.Named(EngineHarness.AGENT));
         var again = harness.say(new ToAgent.Named(EngineHarness.AGENT));
         var registered = harness.say(new ToAgent.Registered(EngineHarness.AGENT));
@@ -50,7 +50,7 @@ class SessionTest {
         var harness = new EngineHarness();
         harness.handle(new AgentInput.Started("boot-1"));
         harness.handle(new AgentInput.LinkOpened(++harness.link));
-        harness.say(new ToAgent.Leading("0.1", Capabilities.MASTER));
+        harness.say(EngineHarness.LEADING);
         var runtimes = List.of(new RuntimeStatus("docker", true, ""));
 
         // when
@@ -69,7 +69,7 @@ class SessionTest {
         var harness = new EngineHarness();
         harness.handle(new AgentInput.Started("boot-1"));
         harness.handle(new AgentInput.LinkOpened(++harness.link));
-        var nonce = sent(harness.say(new ToAgent.Leading("0.1", Capabilities.MASTER)), ToMaster.Register.class)
+        var nonce = sent(harness.say(EngineHarness.LEADING), ToMaster.Register.class)
                 .getFirst()
                 .nonce();
 
@@ -108,7 +108,7 @@ class SessionTest {
         harness.handle(new AgentInput.LinkOpened(++harness.link));
 
         // when
-        var ordered = harness.say(new ToAgent.Leading("0.4", Capabilities.sorted(List.of("capabilities", "bundles"))));
+        var ordered = harness.say(new ToAgent.Leading("0.4", Capabilities.sorted(List.of("capabilities", "bundles")), Optional.empty(), false, ""));
 
         // then
         var error = "The leading master runs a release before 0.5. Upgrade it to 0.5 first.";
@@ -140,7 +140,7 @@ class SessionTest {
         harness.epoch = new Epoch(EngineHarness.CLUSTER, 2);
 
         // when
-        var ordered = harness.say(new ToAgent.Leading("0.1", Capabilities.MASTER));
+        var ordered = harness.say(EngineHarness.LEADING);
 
         // then
         assertThat(told(ordered)).isEqualTo("note close");
@@ -168,7 +168,7 @@ class SessionTest {
         harness.epoch = new Epoch(EngineHarness.CLUSTER, 4);
 
         // when
-        var ordered = harness.say(new ToAgent.Leading("0.1", Capabilities.MASTER));
+        var ordered = harness.say(EngineHarness.LEADING);
 
         // then
         assertThat(told(ordered)).isEqualTo("+EpochSeen >Register");
@@ -183,7 +183,7 @@ class SessionTest {
         harness.epoch = new Epoch(new ClusterId("c-2"), 99);
 
         // when
-        var ordered = harness.say(new ToAgent.Leading("0.1", Capabilities.MASTER));
+        var ordered = harness.say(EngineHarness.LEADING);
 
         // then
         assertThat(told(ordered)).isEqualTo("note close");
@@ -198,7 +198,7 @@ class SessionTest {
         var harness = EngineHarness.registered();
         harness.handle(new AgentInput.LinkOpened(2));
         harness.link = 2;
-        harness.say(new ToAgent.Leading("0.1", Capabilities.MASTER));
+        harness.say(EngineHarness.LEADING);
 
         // when
         var ordered = harness.say(new ToAgent.Registered(new AgentId("c-1-A2")));
@@ -233,7 +233,7 @@ class SessionTest {
 
         // when
         harness.handle(new AgentInput.LinkOpened(++harness.link));
-        var ordered = harness.say(new ToAgent.Leading("0.1", Capabilities.MASTER));
+        var ordered = harness.say(EngineHarness.LEADING);
 
         // then
         var list = sent(ordered, ToMaster.Register.class).get(0);
@@ -265,7 +265,7 @@ class SessionTest {
         // given
         var harness = EngineHarness.registered();
         harness.handle(new AgentInput.LinkOpened(++harness.link));
-        harness.say(new ToAgent.Leading("0.1", Capabilities.MASTER));
+        harness.say(EngineHarness.LEADING);
 
         // when
         var ordered = harness.launch(task("t"));

@@ -1,6 +1,5 @@
 package io.moorage.agent.engine;
 
-import io.moorage.link.Capabilities;
 import static io.moorage.agent.engine.EngineHarness.FRAMEWORK;
 import static io.moorage.agent.engine.EngineHarness.statuses;
 import static io.moorage.agent.engine.EngineHarness.task;
@@ -104,7 +103,7 @@ class StreamsTest {
         harness.exited("b", new ExitStatus.Signalled(9));
         var deadline = harness.engine.nextDeadline();
         harness.handle(new AgentInput.LinkOpened(++harness.link));
-        var leading = harness.say(new ToAgent.Leading("0.1", Capabilities.MASTER));
+        var leading = harness.say(EngineHarness.LEADING);
         var registered = harness.say(new ToAgent.Registered(EngineHarness.AGENT));
 
         // then

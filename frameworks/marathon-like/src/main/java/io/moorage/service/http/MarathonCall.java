@@ -15,9 +15,6 @@ import java.util.List;
 
 /** Reads the parts that Marathon's requests have in common, and rejects a request in which one is invalid. */
 final class MarathonCall {
-    /** Up to release 0.3, only this header distinguishes the CLI from Marathon's clients. */
-    private static final String ACCEPT_OF_CLI = "application/json, */*;q=0.5";
-
     private MarathonCall() {}
 
     static AppId appId(List<String> path) {
@@ -49,13 +46,9 @@ final class MarathonCall {
         };
     }
 
-    /**
-     * Returns whether a DELETE deletes persistent volumes at once. The CLI must ask for that: the {@code moor rm} of 0.3,
-     * which promises to keep them, sends the same request as the {@code moor rm --purge} of 0.2.
-     */
+    /** Returns whether a DELETE deletes persistent volumes at once. */
     static boolean wipe(Call call, ServiceDefaults defaults) {
-        boolean cli = ACCEPT_OF_CLI.equals(call.request().headers().get("accept"));
-        return call.flag("wipe", !defaults.deleteKeepsVolumes() && !cli);
+        return call.flag("wipe", !defaults.deleteKeepsVolumes());
     }
 
     static boolean force(Call call) {
