@@ -19,12 +19,6 @@ print_new_warnings() {
   done
 }
 
-# Drops the warnings about the plugin API's deprecated types, which are deprecated only for plugin authors. StableApiTest keeps
-# the shipped plugins from using them. A deprecated method, or a deprecated type of the JDK or a library, remains a warning.
-drop_own_deprecations() {
-  grep -avE --line-buffered '^\[WARNING\] .* in io\.moorage\.(api|workload)(\.[a-z]+)* has been deprecated$' || true
-}
-
 # Only a file that is compiled reports its warnings, so those with warnings in the last run lose their class.
 forget_classes_with_warnings() {
   local file name
@@ -104,7 +98,7 @@ run_checks() {
   share_analyzers
   say "moor: running Maven with the JDK in $java_home (log: .build/check.log)."
   maven_incrementally -T2 '-Dtest=io.moorage.architecture.*Test' -Dsurefire.failIfNoSpecifiedTests=false \
-    "-Dmoorage.test.excludedGroups=$left_out" test 2>&1 </dev/null | drop_own_deprecations | tee "$root/.build/check.log" || code=$?
+    "-Dmoorage.test.excludedGroups=$left_out" test 2>&1 </dev/null | tee "$root/.build/check.log" || code=$?
   check_python || code=1
   print_section "these checks did not run:" "${reasons%$'\n'}"
   if [ -n "$reasons" ] && is_ci; then code=1; fi

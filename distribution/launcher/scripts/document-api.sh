@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Adds the sources and Javadoc jars of the plugin API to a build's Maven repository. This is separate from the Maven
+# Completes a build's Maven repository: runs split-api.sh, and adds the sources and Javadoc jars. This is separate from the Maven
 # build, so that only "moor publish" and "moor dist" wait for it.
 # Usage: document-api.sh DIRECTORY      DIRECTORY has lib and maven; JAVA_HOME is a JDK
 set -euo pipefail
@@ -9,19 +9,16 @@ root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../.." && pwd -P)
 built=${1:?the directory of the build is missing}
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
+bash "$root/distribution/launcher/scripts/split-api.sh" "$built"
 class_path=$(printf '%s:' "$built"/lib/*.jar "$built"/maven/io/moorage/*/*/*[0-9A-Z].jar)
-
-# Packs directory $1 as jar $2. The fixed date keeps the release archive reproducible.
-pack() {
-  "$JAVA_HOME/bin/jar" --create --no-manifest --date 2000-01-01T00:00:00Z --file "$2.$$" -C "$1" .
-  mv "$2.$$" "$2"
-}
+# shellcheck source=distribution/launcher/scripts/api-jars.sh
+. "$root/distribution/launcher/scripts/api-jars.sh"
 
 # One reference covers all modules, so that its overview and links work from each module's jar.
 generate() {
   echo "moor: generating the Javadoc of the plugin API" >&2
   local sources
-  sources=$(printf '%s/src/main/java:' "$root"/{core/api,core/workload,plugins/plugin-testkit,core/replay})
+  sources=$(printf '%s:' "$scratch"/sources/* "$root/core/replay/src/main/java")
   # The test kit refers to JUnit and AssertJ, which are not in the build; their names appear without links.
   "$JAVA_HOME/bin/javadoc" -J-XX:TieredStopAtLevel=1 -quiet -notimestamp -Xdoclint:none --ignore-source-errors \
     -encoding UTF-8 -classpath "${class_path%:}" -sourcepath "${sources%:}" -notree \
@@ -39,19 +36,21 @@ generate() {
 
 names=()
 outdated=no
-for module in core/api core/workload plugins/plugin-testkit; do
-  for pom in "$built/maven/io/moorage/moorage-${module#*/}"/*/*.pom; do
-    name=${pom%.pom}
-    names+=("$name")
-    if [ "$name-javadoc.jar" -nt "$name.jar" ]; then continue; fi
-    outdated=yes
-    pack "$root/$module/src/main/java" "$name-sources.jar"
-  done
+for pom in "$built"/maven/io/moorage/moorage-{api,workload,plugin-testkit}/*/*.pom; do
+  names+=("${pom%.pom}")
+  [ "${pom%.pom}-javadoc.jar" -nt "${pom%.pom}.jar" ] || outdated=yes
 done
-if [ "$outdated" = yes ]; then
-  generate
-  for name in "${names[@]}"; do
-    cp "$scratch/javadoc.jar" "$name-javadoc.jar.$$"
-    mv "$name-javadoc.jar.$$" "$name-javadoc.jar"
-  done
-fi
+[ "$outdated" = yes ] || exit 0
+
+mkdir "$scratch/sources"
+for module in core/api core/workload plugins/plugin-testkit; do
+  sources=$scratch/sources/${module#*/}
+  cp -R "$root/$module/src/main/java" "$sources"
+  for source in $(internal_sources "$module"); do rm "$sources/$source"; done
+  for pom in "$built/maven/io/moorage/moorage-${module#*/}"/*/*.pom; do pack "$sources" "${pom%.pom}-sources.jar"; done
+done
+generate
+for name in "${names[@]}"; do
+  cp "$scratch/javadoc.jar" "$name-javadoc.jar.$$"
+  mv "$name-javadoc.jar.$$" "$name-javadoc.jar"
+done

@@ -29,28 +29,5 @@ publish() {
     mkdir -p "$repository/$(dirname "$file")"
     cp "$app/maven/$file" "$repository/$file"
   done
-  relocate_first_version "$repository"
   say "moor: copied the plugin API jars to $repository."
-}
-
-# Projects created by 0.1 and 0.2 depend on version 0.1.0-SNAPSHOT. Unless repository $1 has it, redirects it to this one.
-relocate_first_version() {
-  local old=0.1.0-SNAPSHOT directory artifact pom
-  for directory in "$app"/maven/io/moorage/moorage-*/*/; do
-    artifact=$(basename "$(dirname "$directory")")
-    pom=$1/io/moorage/$artifact/$old/$artifact-$old.pom
-    if [ ! -d "$directory" ] || [ -f "$pom" ]; then continue; fi
-    mkdir -p "$(dirname "$pom")"
-    cat >"$pom" <<POM
-<project xmlns="http://maven.apache.org/POM/4.0.0">
-  <modelVersion>4.0.0</modelVersion>
-  <groupId>io.moorage</groupId>
-  <artifactId>$artifact</artifactId>
-  <version>$old</version>
-  <distributionManagement>
-    <relocation><version>$(basename "$directory")</version></relocation>
-  </distributionManagement>
-</project>
-POM
-  done
 }

@@ -9,11 +9,8 @@ import java.util.regex.Pattern;
  * The relation between a cluster and those restored from its backups. A restored cluster's ID is a version 7 UUID (RFC
  * 9562): the first half holds the time of the restore, and the second half is that of the original ID. So any two restores
  * of one cluster can be ordered, even if they used the same backup.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Treat a {@link ClusterId} as opaque.
  */
-@Deprecated
-@Experimental
+@Internal
 public final class ClusterLineage {
     private static final Pattern RESTORED = Pattern.compile("[0-9a-f]{8}-[0-9a-f]{4}-7000-[0-9a-f]{4}-[0-9a-f]{12}");
     private static final int SECOND_HALF = 18;

@@ -7,14 +7,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * The rules for a task's configuration files. Each method returns an error message.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Use {@code TaskFields.read}, which reads and
- *     validates the fields of a task.
- */
-@Deprecated
-@Experimental
+/** The rules for a task's configuration files. Each method returns an error message. */
+@Internal
 public final class ConfigFileRules {
     private static final int SERVICES_MAX = 64;
     static final int SIGNAL_MAX = 64;

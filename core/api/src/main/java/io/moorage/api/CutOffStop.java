@@ -8,9 +8,8 @@ import java.util.Optional;
  * the task. An outage of the masters alone kills nothing.
  *
  * @param delay how long the task continues after a leader would have marked the agent unreachable; empty for ever
- * @since 0.6
  */
-@Experimental(since = "0.6")
+@Internal
 public record CutOffStop(Optional<Duration> delay) {
     /** The task label whose value is {@link #text}. */
     public static final String LABEL = "moorage.stopWhenCutOff";

@@ -2,11 +2,8 @@ package io.moorage.api;
 
 /**
  * The environment variables with which a task asks the Docker runtime to behave like Docker's own tools.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Describe containers with {@code TaskFields}.
  */
-@Deprecated
-@Experimental
+@Internal
 public final class DockerVariables {
     /**
      * Paths in the container, separated by colons, whose directories are created if they are missing. Each is the mount point

@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a type or member whose design is not settled. Any release may deprecate it in favor of a replacement. It is not removed,
- * and compiled plugins that use it keep working.
+ * Marks a type or member whose design is not settled. Any release may change or remove it, so a plugin that uses it may
+ * need changes and a new build.
  *
  * <p>On a type, the mark covers members and nested types. On a record component, it covers the accessor and the canonical
  * constructor.
@@ -17,6 +17,6 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD, ElementType.CONSTRUCTOR, ElementType.FIELD, ElementType.PARAMETER})
 public @interface Experimental {
-    /** The release that introduced the type. Empty if the oldest release that plugins can target has it. */
+    /** The release that introduced the type. Empty if the previous release has it. */
     String since() default "";
 }

@@ -12,9 +12,8 @@ import java.util.regex.Pattern;
  * rules must never change.
  *
  * @param workload the ID, without a leading slash
- * @since 0.6
  */
-@Experimental(since = "0.6")
+@Internal
 public record OwnVolumes(String workload) {
     private static final String RELATIVE = "--";
     private static final String ABSOLUTE = "__";

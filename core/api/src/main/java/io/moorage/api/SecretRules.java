@@ -5,14 +5,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * The rules for the names of secrets and the places where tasks receive them. Each method returns an error message.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Use {@code TaskFields.read}, which reads and
- *     validates the fields of a task.
- */
-@Deprecated
-@Experimental
+/** The rules for the names of secrets and the places where tasks receive them. Each method returns an error message. */
+@Internal
 public final class SecretRules {
     /** The number of variables, files and pull credentials that one task can take from secrets. */
     public static final int USES_MAX = 64;

@@ -7,17 +7,16 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a type that plugin authors should build on. It keeps its meaning, and is not deprecated within a major version. The mark
- * covers its members and nested types, except those that are {@link Experimental}.
+ * Marks a type that plugin authors should build on. It keeps its meaning, and plugins that were compiled against it keep working in
+ * the next release. The mark covers its members and nested types, except those that are {@link Experimental}.
  *
- * <p>Nothing that was released is removed, whatever its mark, so compiled plugins keep working. A release may add methods with a
- * default, record components, enum constants and subtypes of a sealed type. Give a switch a {@code default}, and prefer accessors
- * to record patterns.
+ * <p>A release may add methods with a default, record components, enum constants and subtypes of a sealed type. Give a switch a
+ * {@code default}, and prefer accessors to record patterns.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface Stable {
-    /** The release in which the type became stable. Empty if it was stable in the oldest release that plugins can target. */
+    /** The release in which the type became stable. Empty if it was stable in the previous release. */
     String since() default "";
 }

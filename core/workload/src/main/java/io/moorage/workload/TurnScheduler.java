@@ -1,5 +1,6 @@
 package io.moorage.workload;
 
+import io.moorage.api.Internal;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
 import io.moorage.api.Experimental;
@@ -162,9 +163,9 @@ public abstract class TurnScheduler implements Scheduler, IoListener {
     /**
      * Returns the object to tell when a workload changes other than through the routes of its kind.
      *
-     * @since 0.6
+     * @hidden
      */
-    @Experimental
+    @Internal
     protected final ClaimReporter volumeClaims() {
         return volumes.claims();
     }

@@ -1,5 +1,6 @@
 package io.moorage.architecture;
 
+import io.moorage.api.Internal;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.util.JavacTask;
@@ -43,10 +44,14 @@ final class ApiModel {
 
     /** Analyzes the sources, which are given by the name of their class. */
     ApiModel(Map<String, String> sources) throws IOException {
+        this(sources, System.getProperty("java.class.path"));
+    }
+
+    ApiModel(Map<String, String> sources, String classPath) throws IOException {
         var files = sources.entrySet().stream()
                 .map(source -> new Source(source.getKey(), source.getValue()))
                 .toList();
-        var options = List.of("-proc:none", "-classpath", System.getProperty("java.class.path"));
+        var options = List.of("-proc:none", "-classpath", classPath);
         task = (JavacTask) ToolProvider.getSystemJavaCompiler().getTask(null, null, diagnostics, options, null, files);
         task.parse().forEach(units::add);
         task.analyze();
@@ -107,7 +112,7 @@ final class ApiModel {
     }
 
     static boolean isStable(Element element) {
-        if (isExperimental(element) || element.getAnnotation(Deprecated.class) != null) {
+        if (isExperimental(element) || element.getAnnotation(Internal.class) != null) {
             return false;
         }
         return element.getEnclosingElement() instanceof PackageElement

@@ -1,5 +1,6 @@
 package io.moorage.architecture;
 
+import io.moorage.api.Internal;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -49,6 +50,8 @@ class MarkRulesTest {
             .and()
             .resideOutsideOfPackage("io.moorage.api.format")
             .and()
+            .areNotAnnotatedWith(Internal.class)
+            .and()
             .arePublic()
             .and()
             .areTopLevelClasses()
@@ -68,6 +71,6 @@ class MarkRulesTest {
             .as("Public types of the plugin SPI carry either @Stable or @Experimental")
             .because(
                     "plugin authors must know what they may rely on before they compile against it. What to do: mark it "
-                            + "@Experimental(since = \"...\") until a tutorial needs it, then @Stable; or make it package-private.")
+                            + "@Experimental(since = \"...\") until a tutorial needs it, then @Stable; or @Internal if only Moorage needs it.")
             .allowEmptyShould(true);
 }

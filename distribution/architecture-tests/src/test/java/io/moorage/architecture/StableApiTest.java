@@ -1,5 +1,10 @@
 package io.moorage.architecture;
 
+import java.util.stream.Collectors;
+import io.moorage.workload.spec.TaskSpec;
+import io.moorage.workload.spec.SpecReader;
+import io.moorage.api.TaskInfo;
+import io.moorage.api.Internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.server.plugins.PluginProject;
@@ -19,7 +24,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What plugin authors are shown uses only the stable API, and that API needs nothing else. */
+/** The published jars lack the internal types. Examples use only the stable API, and that API needs nothing else. */
 class StableApiTest {
     private static final Path ROOT = Path.of("../..");
     private static final Pattern TUTORIAL_CLASS = Pattern.compile("(?s)(\\w+)\\.java`:\\s+```java\n(.*?)```");
@@ -27,10 +32,13 @@ class StableApiTest {
             List.of("core/api", "core/workload", "plugins/plugin-testkit", "core/replay");
 
     private static final Map<String, String> SCAFFOLDS = new HashMap<>();
-    private static ApiModel api;
+    private static PublishedJars published;
+    private static ApiModel examplesModel;
+    private static ApiModel complete;
 
     @BeforeAll
-    static void analyzeScaffoldsAndExamples(@TempDir Path directory) throws IOException {
+    static void analyzeScaffoldsAndExamples(@TempDir Path directory, @TempDir Path build) throws Exception {
+        published = new PublishedJars(ROOT, build);
         for (var kind : PluginProject.KINDS) {
             new PluginProject(kind, directory.resolve(kind).resolve("hello")).write();
         }
@@ -43,12 +51,13 @@ class StableApiTest {
                 examples.put(name, text);
             }
         });
-        api = new ApiModel(examples);
+        examplesModel = new ApiModel(examples, published.classPath());
+        complete = new ApiModel(Map.of("Empty", "class Empty {}"));
     }
 
     @Test
     void shouldUseOnlyTheStableApiInScaffoldsAndExamples() {
-        assertUsesOnlyTheStableApi(api);
+        assertUsesOnlyTheStableApi(examplesModel);
     }
 
     @Test
@@ -62,7 +71,7 @@ class StableApiTest {
         }
 
         assertThat(sources).containsEntry("HelloScheduler", SCAFFOLDS.get("HelloScheduler"));
-        assertUsesOnlyTheStableApi(new ApiModel(sources));
+        assertUsesOnlyTheStableApi(new ApiModel(sources, published.classPath()));
     }
 
     private static void assertUsesOnlyTheStableApi(ApiModel model) {
@@ -77,7 +86,7 @@ class StableApiTest {
         var stable = stableElements();
 
         assertThat(stable).map(Object::toString).contains("io.moorage.workload.kind.KindScheduler");
-        assertThat(stable.stream().flatMap(api::leaks))
+        assertThat(stable.stream().flatMap(complete::leaks))
                 .as("What to do: mark the member @Experimental, or make the exposed type @Stable")
                 .isEmpty();
     }
@@ -95,27 +104,47 @@ class StableApiTest {
     }
 
     @Test
-    void shouldNameAReplacementForEachDeprecatedTypeAndNeverAnnounceRemoval() throws IOException {
+    void shouldDeprecateNothing() throws IOException {
         for (var module : MODULES) {
-            sources(ROOT.resolve(module + "/src/main/java"), ".*").forEach((name, text) -> {
-                if (text.contains("\n@Deprecated")) {
-                    assertThat(text)
-                            .as(name)
-                            .doesNotContain("forRemoval")
-                            .containsPattern("@deprecated [^/]*\\{@(link|code)");
-                }
-            });
+            sources(ROOT.resolve(module + "/src/main/java"), ".*").forEach((name, text) -> assertThat(text.contains("@Deprecated"))
+                    .as("%s is deprecated. What to do: delete it, or mark it @Internal if only Moorage needs it", name)
+                    .isFalse());
         }
     }
 
-    /** The static analysis ignores these uses, because the bundled frameworks need them. */
     @Test
-    void shouldNotUseDeprecatedTypesInShippedPlugins() throws IOException {
+    void shouldPublishEveryTypeButTheInternalOnes() throws Exception {
+        assertThat(published.classes("internal")).contains(SpecReader.class).allMatch(PublishedJars::isInternal);
+        assertThat(published.api()).contains(TaskInfo.class, TaskSpec.class).noneMatch(PublishedJars::isInternal);
+        assertThat(published.testKitPom()).containsOnlyOnce("<artifactId>moorage-internal</artifactId>");
+    }
+
+    @Test
+    void shouldNotCompileAPluginAgainstAnInternalType() throws IOException {
+        var sources = Map.of("Bad", "class Bad { io.moorage.workload.spec.SpecReader reader; }");
+
+        assertThat(new ApiModel(sources).errors()).isEmpty();
+        assertThat(new ApiModel(sources, published.classPath()).errors()).singleElement().asString().contains("cannot find symbol");
+    }
+
+    @Test
+    void shouldExposeNoInternalTypeInPublishedSignatures() throws Exception {
+        var internal = Pattern.compile(published.classes("internal").stream()
+                .map(type -> Pattern.quote(type.getName()) + "\\b")
+                .collect(Collectors.joining("|")));
+
+        assertThat(published.api().stream().flatMap(PublishedJars::signatures).filter(internal.asPredicate()))
+                .as("What to do: mark the method @Internal, or make the exposed type @Experimental")
+                .isEmpty();
+    }
+
+    @Test
+    void shouldNotUseInternalTypesInShippedPlugins() throws IOException {
         var sources = sources(ROOT.resolve("plugins"), "(?!plugin-testkit)[^/]+/src/main/.*");
 
-        assertThat(api.typesNamedIn(String.join("\n", sources.values())))
+        assertThat(complete.typesNamedIn(String.join("\n", sources.values())))
                 .isNotEmpty()
-                .filteredOn(type -> type.getAnnotation(Deprecated.class) != null)
+                .filteredOn(type -> type.getAnnotation(Internal.class) != null)
                 .isEmpty();
     }
 
@@ -124,7 +153,7 @@ class StableApiTest {
         var overview = Files.readString(ROOT.resolve("core/api/src/main/javadoc/overview.html"));
 
         assertThat(PluginProject.KINDS).allMatch(kind -> overview.contains("<code>%s</code>".formatted(kind)));
-        assertThat(api.typesNamedIn(overview).filter(type -> !ApiModel.isStable(type)))
+        assertThat(complete.typesNamedIn(overview).filter(type -> !ApiModel.isStable(type)))
                 .map(Object::toString)
                 .containsExactly("io.moorage.api.Stable", "io.moorage.api.Experimental");
     }
@@ -160,7 +189,7 @@ class StableApiTest {
         for (var module : MODULES) {
             var root = ROOT.resolve(module + "/src/main/java");
             for (var info : files(root, ".*/package-info.java")) {
-                stable.addAll(api.stableIn(
+                stable.addAll(complete.stableIn(
                         root.relativize(info.getParent()).toString().replace('/', '.')));
             }
         }

@@ -154,17 +154,6 @@ class NewPluginTest {
         }
     }
 
-    @Test
-    void shouldBuildAProjectThatNamesTheVersionOfEarlierReleases() throws IOException {
-        try (var shell = new AuthorShell("mine")) {
-            shell.output("mkdir ~/moorage && tar -xzf '%s' -C ~/moorage --strip-components 1".formatted(archive));
-            shell.output(MOOR + "plugin new scheduler ~/mine");
-            shell.output("sed -i 's|<moorage.version>[^<]*|<moorage.version>0.1.0-SNAPSHOT|' pom.xml");
-
-            assertThat(shell.output("mvn -B package")).contains("has been relocated", "BUILD SUCCESS");
-        }
-    }
-
     private static void runCopy(AuthorShell shell, String id, boolean docker, String expected) throws IOException {
         var service = new JsonObject(shell.output("cat service.json")).put("id", id);
         if (docker) {

@@ -88,28 +88,6 @@ class BuildCommandTest {
     }
 
     @Test
-    void shouldRedirectTheVersionOfOlderProjectsUnlessItsJarsArePublished() throws Exception {
-        // given
-        var moor = MoorFolder.archive(folder);
-        moor.bundledRuntime("25.0.3");
-        moor.write("maven/io/moorage/moorage-api/7.0/moorage-api-7.0.pom", "pom");
-        moor.write("maven/io/moorage/moorage-workload/7.0/moorage-workload-7.0.pom", "pom");
-        var old = ".m2/repository/io/moorage/%1$s/0.1.0-SNAPSHOT/%1$s-0.1.0-SNAPSHOT.pom";
-        var released = moor.home().resolve(old.formatted("moorage-workload"));
-        Files.createDirectories(released.getParent());
-        Files.writeString(released, "released");
-
-        // when
-        moor.run(NOTHING, "publish");
-
-        // then
-        assertThat(moor.home().resolve(old.formatted("moorage-api")))
-                .content()
-                .contains("<artifactId>moorage-api<", "<relocation><version>7.0</version></relocation>");
-        assertThat(released).hasContent("released");
-    }
-
-    @Test
     void shouldPublishWhatItHasBuiltInACheckout() throws Exception {
         // given
         var moor = MoorFolder.checkout(folder).maven("""

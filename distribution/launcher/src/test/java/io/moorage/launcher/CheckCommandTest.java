@@ -37,16 +37,11 @@ class CheckCommandTest {
         }
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "io.moorage.workload.spec.SpecReader in io.moorage.workload.spec has been deprecated, 0",
-        "read() in io.moorage.workload.spec.TaskFields has been deprecated, 1",
-        "java.util.Observer in java.util has been deprecated, 1"
-    })
-    void shouldAllowOnlyThePluginApisDeprecatedTypes(String warning, int exitCode) throws Exception {
-        moor.maven("echo \"[WARNING] $PWD/core/cli/src/main/java/a/New.java:[1,2] %s\"".formatted(warning));
+    @Test
+    void shouldFailOnAUseOfADeprecatedType() throws Exception {
+        moor.maven("echo \"[WARNING] $PWD/core/cli/src/main/java/a/New.java:[1,2] io.moorage.api.Old in io.moorage.api has been deprecated\"");
 
-        assertThat(moor.run(Map.of(), "check").exitCode()).isEqualTo(exitCode);
+        assertThat(moor.run(Map.of(), "check").exitCode()).isEqualTo(1);
     }
 
     @Test

@@ -1,6 +1,6 @@
 package io.moorage.api.containerizer;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import io.moorage.api.StartReport;
 import java.util.Map;
 import java.util.Optional;
@@ -9,10 +9,8 @@ import java.util.stream.Stream;
 /**
  * How the agent treats the tag of a task's image. Its name travels in the variable {@link #VARIABLE}.
  * An image that came from no registry has no digest, and runs as it is.
- *
- * @since 0.6
  */
-@Experimental(since = "0.6")
+@Internal
 public enum ImageResolution {
     /** Pulls the image if the registry has another one under the tag, and reports {@link StartReport#imageDigest}. */
     NEWEST,

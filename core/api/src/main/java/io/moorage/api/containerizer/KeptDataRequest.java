@@ -1,6 +1,6 @@
 package io.moorage.api.containerizer;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import io.moorage.api.TaskId;
 import java.util.List;
 import java.util.Map;
@@ -16,9 +16,8 @@ import java.util.Optional;
  * @param surge whether the task starts beside its predecessor, instead of filling a gap
  * @param outdated the beginnings of the IDs of the agent's tasks that are to be replaced
  * @param stopping likewise, for the tasks that are being stopped
- * @since 0.6
  */
-@Experimental(since = "0.6")
+@Internal
 public record KeptDataRequest(
         String workload, String key, String version, boolean surge, List<String> outdated, List<String> stopping) {
     public static final String VARIABLE = "MOORAGE_KEEP_DATA";

@@ -2,7 +2,7 @@ package io.moorage.api.template;
 
 import io.moorage.api.Blob;
 import io.moorage.api.ConfigFile;
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import io.moorage.api.discovery.ServiceAddresses;
 import java.util.List;
 import java.util.Map;
@@ -11,14 +11,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/**
- * The parsed text of a {@link ConfigFile}. Rendering inserts values as they are, and never evaluates them.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Use {@code TaskFields.read}, which reads and
- *     validates the fields of a task.
- */
-@Deprecated
-@Experimental
+/** The parsed text of a {@link ConfigFile}. Rendering inserts values as they are, and never evaluates them. */
+@Internal
 public record FileTemplate(List<Part> parts) {
     public static final int RENDERED_BYTES_MAX = 1 << 20;
 

@@ -1,5 +1,6 @@
 package io.moorage.api.template;
 
+import io.moorage.api.Internal;
 import io.moorage.api.template.FileTemplate.Part;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,6 +12,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The parser of one {@link FileTemplate}. */
+@Internal
 final class TemplateParser {
     private static final Pattern OPENING = Pattern.compile("\\\\\\{\\{|\\{\\{(?!\\{)");
     private static final Pattern VARIABLE = Pattern.compile("([A-Za-z_]\\w*)(?::-(.*))?");

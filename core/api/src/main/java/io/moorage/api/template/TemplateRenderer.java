@@ -1,5 +1,6 @@
 package io.moorage.api.template;
 
+import io.moorage.api.Internal;
 import io.moorage.api.Blob;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.template.FileTemplate.Part;
@@ -13,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** One rendering of a {@link FileTemplate}. */
+@Internal
 final class TemplateRenderer {
     private final Map<String, String> variables;
     private final Map<String, Blob> secrets;

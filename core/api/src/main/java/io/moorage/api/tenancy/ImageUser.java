@@ -2,7 +2,7 @@ package io.moorage.api.tenancy;
 
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.DockerOptions;
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -13,10 +13,8 @@ import java.util.regex.Pattern;
  *
  * @param name a user of the image, or an empty string for the image's default
  * @param roleId the ID of the role's user
- * @deprecated Only Moorage and its bundled frameworks need this type. Call {@code Change.admit}.
  */
-@Deprecated
-@Experimental
+@Internal
 public record ImageUser(String name, int roleId) {
     /** The key of the launch policy that lists the roles with such users. */
     public static final String RULE = "image_users";

@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * @param idPrefixes the reserved names; since 0.3
  * @param notifyUrls the {@link UrlPattern}s that a role and its descendants may notify, or all roles under {@code *}; since 0.4
  * @param serviceProtection present if only those who may see a tenant's service can connect to it; since 0.4
- * @param imageUsers the roles that may have an {@link ImageUser}, with their descendants, or {@code *} for all; since 0.5
+ * @param imageUsers the roles that may run as their image's user, with their descendants, or {@code *} for all; since 0.5
  */
 @Experimental
 public record LaunchPolicy(
@@ -131,7 +131,7 @@ public record LaunchPolicy(
                 .isPresent();
     }
 
-    /** Returns whether the role's containers may have an {@link ImageUser}. */
+    /** Returns whether the role's containers may run as their image's user. */
     public boolean allowsImageUsers(Role role) {
         return ServiceProtection.covers(role)
                 && imageUsers.stream().anyMatch(listed -> listed.equals(Role.DEFAULT) || role.within(listed));

@@ -1,18 +1,12 @@
 package io.moorage.api.tenancy;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.FrameworkProfile;
 import java.util.TreeMap;
 
-/**
- * The framework label with which a scheduler plugin declares that it separates tenants.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Call
- *     {@link io.moorage.api.scheduler.SchedulerDescription#withTenancy}.
- */
-@Deprecated
-@Experimental
+/** The framework label with which a scheduler plugin declares that it separates tenants. */
+@Internal
 public final class Tenancy {
     /**
      * The framework label, with the value {@code true}, of a plugin whose routes give control over the master's host. Confined tokens

@@ -3,7 +3,7 @@ package io.moorage.workload.clock;
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Blob;
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.Start;
@@ -22,12 +22,8 @@ import java.util.TreeMap;
  * Corrects a scheduler's stored times when it starts, so that its delays count elapsed time. It adds {@link
  * Start#clockStep} to each time, moves times that are still in the future to the present, and stores the changed records
  * again during the first turns.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Call
- *     {@link io.moorage.workload.TurnScheduler#correctedState}.
  */
-@Deprecated
-@Experimental
+@Internal
 public final class ClockCorrection {
     /** The timer that continues the writes. */
     public static final String TIMER = "moorage.clock-correction";

@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.function.Function;
 
 /**
- * A field of stored JSON records that a delay depends on, in epoch milliseconds or as ISO 8601 text. {@link
- * ClockCorrection} corrects it. Do not declare times that identify something, such as versions.
+ * A field of stored JSON records that a delay depends on, in epoch milliseconds or as ISO 8601 text. It is
+ * corrected when the clock jumps. Do not declare times that identify something, such as versions.
  *
  * @param keyPrefix the start of the records' keys
  * @param pointer the field, as a JSON pointer

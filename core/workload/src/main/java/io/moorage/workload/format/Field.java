@@ -179,7 +179,7 @@ public final class Field {
     }
 
     /**
-     * Returns a field of one of several {@link Layers}. It stays absent if it is omitted and stays present if it is empty. The
+     * Returns a field of one of several layers of settings. It stays absent if it is omitted and stays present if it is empty. The
      * reference lists it only at the top level.
      */
     public Field layered() {

@@ -2,18 +2,12 @@ package io.moorage.workload.format;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import io.moorage.workload.json.JsonText;
 import java.util.List;
 
-/**
- * Writes field tables as a JSON Schema of draft 7, with which editors complete and check definitions.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Declare a {@link FieldTable}, which provides the
- *     schema and the suggestions.
- */
-@Deprecated
-@Experimental
+/** Writes field tables as a JSON Schema of draft 7, with which editors complete and check definitions. */
+@Internal
 public final class JsonSchema {
     private JsonSchema() {}
 

@@ -3,7 +3,7 @@ package io.moorage.workload.format;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import io.moorage.workload.json.JsonText;
 import java.util.Collection;
 import java.util.List;
@@ -12,11 +12,8 @@ import java.util.Optional;
 /**
  * Arithmetic on objects that override each other, such as a template and a definition. A higher layer adds entries to a map, and
  * replaces any other value. Other keys than those of the fields are ignored.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Declare your kind's own {@link FieldTable}.
  */
-@Deprecated
-@Experimental
+@Internal
 public record Layers(List<Field> fields) {
     public Layers {
         fields = List.copyOf(fields);

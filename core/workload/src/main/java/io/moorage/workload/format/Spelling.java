@@ -1,20 +1,14 @@
 package io.moorage.workload.format;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/**
- * Suggests the known name that is closest to a misspelled one.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Declare a {@link FieldTable}, which provides the
- *     schema and the suggestions.
- */
-@Deprecated
-@Experimental
+/** Suggests the known name that is closest to a misspelled one. */
+@Internal
 public final class Spelling {
     /** Longer text is no misspelled name, and comparing it would be slow. */
     private static final int NAME_CHARS_MAX = 256;

@@ -3,7 +3,7 @@ package io.moorage.workload.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import io.moorage.api.scheduler.Response;
 import io.moorage.workload.json.JsonText;
 import java.nio.charset.StandardCharsets;
@@ -11,14 +11,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/**
- * Optimistic locking for definitions. A revision is a hash of the content, so it survives a failover.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Implement
- *     {@link io.moorage.workload.kind.KindFormat}, whose routes validate changes and check revisions.
- */
-@Deprecated
-@Experimental
+/** Optimistic locking for definitions. A revision is a hash of the content, so it survives a failover. */
+@Internal
 public final class Revision {
     private Revision() {}
 

@@ -6,19 +6,15 @@ import com.fasterxml.jackson.databind.JsonSerializable;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import com.fasterxml.jackson.databind.node.POJONode;
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import java.io.IOException;
 import java.util.function.Supplier;
 
 /**
  * JSON that is built while it is printed. A tree takes about ten times the memory of its text, so long lists use this to
  * hold only one element's tree at a time.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Extend
- *     {@link io.moorage.workload.kind.KindScheduler}; the master lists and pages its workloads.
  */
-@Deprecated
-@Experimental
+@Internal
 public final class LazyJson {
     private LazyJson() {}
 

@@ -3,7 +3,7 @@ package io.moorage.workload.kind;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Blob;
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.workload.Turn;
@@ -14,14 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 
-/**
- * A kind that makes its changes through the scheduler's own HTTP API, so that both validate and authorize alike.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Implement {@link KindFormat}, whose routes
- *     validate changes and check revisions.
- */
-@Deprecated
-@Experimental
+/** A kind that makes its changes through the scheduler's own HTTP API, so that both validate and authorize alike. */
+@Internal
 public abstract class ForwardingKind implements WorkloadKind {
     private final BiFunction<Turn, Request, Response> api;
 

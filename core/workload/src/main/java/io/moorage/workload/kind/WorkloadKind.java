@@ -87,7 +87,7 @@ public interface WorkloadKind {
 
     /**
      * Returns the notifier with which the kind supports the field {@code notify}. {@link KindRoutes} then reads, checks and
-     * stores that field, except for a {@link ForwardingKind}, whose own API does.
+     * stores that field.
      */
     @Experimental
     default Optional<Notifier> workloadNotifier() {

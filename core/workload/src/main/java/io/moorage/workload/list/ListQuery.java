@@ -2,7 +2,7 @@ package io.moorage.workload.list;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import io.moorage.workload.json.JsonText;
 import java.util.Collection;
 import java.util.Comparator;
@@ -13,14 +13,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * A validated request for one page of a {@link Listing}.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Extend
- *     {@link io.moorage.workload.kind.KindScheduler}; the master lists and pages its workloads.
- */
-@Deprecated
-@Experimental
+/** A validated request for one page of a {@link Listing}. */
+@Internal
 public final class ListQuery<T> {
     private final Predicate<T> matches;
     private final Function<T, String> status;

@@ -1,7 +1,7 @@
 package io.moorage.workload.list;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.workload.http.Answer;
@@ -20,12 +20,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The parameters that a list supports: {@code q}, {@code status}, {@code sort}, {@code offset}, {@code limit} and its
  * own filters. Configure it once; after that, threads may share it.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Extend
- *     {@link io.moorage.workload.kind.KindScheduler}; the master lists and pages its workloads.
  */
-@Deprecated
-@Experimental
+@Internal
 public final class Listing<T> {
     public static final int LIMIT_DEFAULT = 50;
     public static final int LIMIT_MAX = 500;

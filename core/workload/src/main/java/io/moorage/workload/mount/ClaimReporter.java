@@ -1,6 +1,6 @@
 package io.moorage.workload.mount;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import io.moorage.api.VolumeClaim.Submission;
 import io.moorage.api.VolumeUse;
 import io.moorage.api.scheduler.SchedulerCall;
@@ -18,7 +18,7 @@ import java.util.function.Function;
  * Tells the master which named volumes a scheduler's definitions mount. It stores nothing: each subscription derives the claims from
  * the definitions again, so that none outlives its workload.
  */
-@Experimental(since = "0.6")
+@Internal
 public final class ClaimReporter {
     private final Map<String, List<VolumeUse>> reported = new HashMap<>();
     private final Map<String, Submission> submissions = new HashMap<>();

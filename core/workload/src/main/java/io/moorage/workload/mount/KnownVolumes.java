@@ -1,5 +1,6 @@
 package io.moorage.workload.mount;
 
+import io.moorage.api.Internal;
 import io.moorage.api.AgentId;
 import io.moorage.api.Experimental;
 import io.moorage.api.Role;
@@ -27,8 +28,9 @@ public final class KnownVolumes {
     /**
      * Returns the scheduler's claims.
      *
-     * @since 0.6
+     * @hidden
      */
+    @Internal
     public ClaimReporter claims() {
         return claims;
     }

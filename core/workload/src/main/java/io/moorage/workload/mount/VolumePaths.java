@@ -1,20 +1,14 @@
 package io.moorage.workload.mount;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import io.moorage.api.isolation.Mount;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * The rules for the path of a persistent or named volume. Each method returns an error message.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Use
- *     {@link io.moorage.workload.spec.TaskFields#read}, which reads and validates the fields of a task.
- */
-@Deprecated
-@Experimental
+/** The rules for the path of a persistent or named volume. Each method returns an error message. */
+@Internal
 public final class VolumePaths {
     private static final Pattern RESERVED = Pattern.compile("/(proc|sys|dev)(/.*)?|/mnt(/mesos(/sandbox(/.*)?)?)?");
 

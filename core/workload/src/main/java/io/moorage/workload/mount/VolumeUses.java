@@ -1,7 +1,7 @@
 package io.moorage.workload.mount;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import io.moorage.api.Role;
 import io.moorage.api.VolumeClaim;
 import io.moorage.api.VolumeClaim.Access;
@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Derives the claims on named volumes from a definition. */
-@Experimental(since = "0.6")
+@Internal
 public final class VolumeUses {
     private static final List<String> PARTS = List.of("steps", "containers", "components");
 

@@ -1,15 +1,9 @@
 package io.moorage.workload.notify;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 
-/**
- * Escaping for the messages of Slack and similar chats.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Add
- *     {@link io.moorage.workload.spec.NotifyField#FIELD} to your kind, whose notifications are then sent for you.
- */
-@Deprecated
-@Experimental
+/** Escaping for the messages of Slack and similar chats. */
+@Internal
 public final class ChatText {
     private static final String ELLIPSIS = " ...";
 

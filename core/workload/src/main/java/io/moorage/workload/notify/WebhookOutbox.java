@@ -1,7 +1,7 @@
 package io.moorage.workload.notify;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import io.moorage.api.Role;
 import io.moorage.api.scheduler.IoCall.SendHttp;
 import io.moorage.api.scheduler.IoEvent;
@@ -25,12 +25,8 @@ import java.util.function.Function;
 /**
  * The stored notifications that await delivery. Those of one source, such as a job, are sent in order, and again after a failover.
  * A source's newest message is retried until it is delivered. Older ones may be dropped, and the next one then states how many.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Add
- *     {@link io.moorage.workload.spec.NotifyField#FIELD} to your kind, whose notifications are then sent for you.
  */
-@Deprecated
-@Experimental
+@Internal
 public final class WebhookOutbox {
     static final int MESSAGES_MAX = 20_000;
     static final int OF_SOURCE_MAX = 100;

@@ -1,15 +1,10 @@
 package io.moorage.workload.offer;
 
 import io.moorage.api.AgentId;
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 
-/**
- * The name of an agent in messages.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Use {@link io.moorage.api.Offer#hostname}.
- */
-@Deprecated
-@Experimental
+/** The name of an agent in messages. */
+@Internal
 public final class AgentLabel {
     private AgentLabel() {}
 

@@ -141,7 +141,7 @@ public final class AgentOffer {
         launches.add(allocate(task, claim));
     }
 
-    /** Returns the agent's {@link AgentLabel}. */
+    /** Returns the agent's name for messages. */
     public String label() {
         if (label.isEmpty()) {
             label = AgentLabel.of(agentId(), host());

@@ -1,19 +1,12 @@
 package io.moorage.workload.offer;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * A decider that checks an agent's hostname and attributes against constraints that involve no other agent.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Let
- *     {@link io.moorage.workload.supervisor.GangSupervisor} place your tasks, or use {@link OfferRound} with
- *     {@link io.moorage.workload.spec.TaskCandidate}.
- */
-@Deprecated
-@Experimental
+/** A decider that checks an agent's hostname and attributes against constraints that involve no other agent. */
+@Internal
 public final class AttributeDecider<W> implements Decider<W> {
     private final Function<W, List<AttributeConstraint>> constraints;
 

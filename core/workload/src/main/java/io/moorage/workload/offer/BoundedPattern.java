@@ -1,18 +1,11 @@
 package io.moorage.workload.offer;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/**
- * Regular expression matching with a limit on character reads, which stops runaway backtracking.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Let
- *     {@link io.moorage.workload.supervisor.GangSupervisor} place your tasks, or use {@link OfferRound} with
- *     {@link io.moorage.workload.spec.TaskCandidate}.
- */
-@Deprecated
-@Experimental
+/** Regular expression matching with a limit on character reads, which stops runaway backtracking. */
+@Internal
 public final class BoundedPattern {
     /** The maximum number of character reads per match. */
     public static final int LOOKS_MAX = 200_000;

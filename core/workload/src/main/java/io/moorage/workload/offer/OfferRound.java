@@ -35,13 +35,13 @@ import java.util.stream.Stream;
  *
  * <p>With {@link Packing}, regular workloads go to the agents in use first, while the tasks of one workload are still spread.
  *
- * <p>Rented agents are used only if no owned one fits, and are filled one by one; see {@link RentedAgents}.
+ * <p>Rented agents are used only if no owned one fits, and are filled one by one.
  */
 @Experimental
 public final class OfferRound<K, G, W> {
     /** The maximum number of launches per round, which keeps a turn well within the callback time limit. */
     public static final int LAUNCHES_MAX = 2_000;
-    /** The limit on the total {@link TaskSize} per round, which keeps the batch within its size limit. */
+    /** The limit on the total size of the tasks per round, which keeps the batch within its size limit. */
     public static final int LAUNCH_CHARS_MAX = 4 * 1024 * 1024;
     /** Of all records that frameworks keep of what one round launches, for the same reason. */
     static final int RECORD_CHARS_MAX = 2 * 1024 * 1024;

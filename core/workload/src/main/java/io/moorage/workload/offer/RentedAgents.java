@@ -1,18 +1,11 @@
 package io.moorage.workload.offer;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import java.util.Comparator;
 import java.util.List;
 
-/**
- * The order in which rented agents are used, which lets as many of them as possible become idle and be returned.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Let
- *     {@link io.moorage.workload.supervisor.GangSupervisor} place your tasks, or use {@link OfferRound} with
- *     {@link io.moorage.workload.spec.TaskCandidate}.
- */
-@Deprecated
-@Experimental
+/** The order in which rented agents are used, which lets as many of them as possible become idle and be returned. */
+@Internal
 public final class RentedAgents {
     /** The ID breaks ties, so that successive rounds fill the same idle agent. */
     private static final Comparator<AgentOffer> FULLEST_FIRST = Comparator.comparingDouble(AgentOffer::freeShare)

@@ -1,20 +1,13 @@
 package io.moorage.workload.offer;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import io.moorage.api.RuntimeStatus;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/**
- * A decider that rejects agents without the required runtime: Docker for an image, and the process runtime otherwise.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Let
- *     {@link io.moorage.workload.supervisor.GangSupervisor} place your tasks, or use {@link OfferRound} with
- *     {@link io.moorage.workload.spec.TaskCandidate}.
- */
-@Deprecated
-@Experimental
+/** A decider that rejects agents without the required runtime: Docker for an image, and the process runtime otherwise. */
+@Internal
 public final class RuntimeDecider<W> implements Decider<W> {
     private final Predicate<W> hasImage;
     private final Function<W, List<String>> runtimes;

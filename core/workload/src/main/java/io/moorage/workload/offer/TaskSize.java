@@ -1,7 +1,7 @@
 package io.moorage.workload.offer;
 
 import io.moorage.api.Blob;
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import io.moorage.api.Id;
 import io.moorage.api.TaskInfo;
 import java.lang.reflect.RecordComponent;
@@ -13,13 +13,8 @@ import java.util.Optional;
 /**
  * An upper bound on the encoded size of a task, for keeping a batch within the limit of a plugin process. Plugins have
  * no access to the codec, so it visits every record component instead, including those that are added later.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Let
- *     {@link io.moorage.workload.supervisor.GangSupervisor} place your tasks, or use {@link OfferRound} with
- *     {@link io.moorage.workload.spec.TaskCandidate}.
  */
-@Deprecated
-@Experimental
+@Internal
 public final class TaskSize {
     /** The most that a number, a duration, an enum constant or the type name of a record takes. */
     private static final int SCALAR_BYTES = 24;

@@ -1,6 +1,6 @@
 package io.moorage.workload.spec;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import io.moorage.api.OfferConstraints;
 import io.moorage.api.OfferConstraints.Exists;
 import io.moorage.api.OfferConstraints.TextEquals;
@@ -19,15 +19,8 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/**
- * The constraints on the agent of a workload's next task, translated into conditions that the master can check.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Call
- *     {@link io.moorage.workload.supervisor.GangSupervisor#reportDemand}, or use
- *     {@link io.moorage.workload.demand.ShapeBuilder}.
- */
-@Deprecated
-@Experimental
+/** The constraints on the agent of a workload's next task, translated into conditions that the master can check. */
+@Internal
 public final class AgentConditions {
     /** Leaves room for two alternatives, each with two further conditions. */
     private static final int CONDITIONS_MAX = OfferConstraints.CONSTRAINTS_MAX / 2 - 2;

@@ -1,7 +1,7 @@
 package io.moorage.workload.spec;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import io.moorage.api.FetchUri;
 import io.moorage.api.SecretRules;
 import io.moorage.api.bundle.BundleManifest;
@@ -20,12 +20,8 @@ import java.util.stream.Stream;
 /**
  * The field {@code build}. A client replaces it with the image that a job with {@link #ONLY} has built, so no other workload is
  * stored with it.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Use {@link TaskFields#read}, which reads and
- *     validates the fields of a task.
  */
-@Deprecated
-@Experimental
+@Internal
 public final class BuildField {
     private static final int ARGS_MAX = 100;
     private static final int ARG_LENGTH_MAX = 16 * 1024;

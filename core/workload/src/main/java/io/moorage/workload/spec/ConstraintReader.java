@@ -1,6 +1,6 @@
 package io.moorage.workload.spec;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.Dialect;
 import io.moorage.workload.spec.Constraint.Operator;
@@ -12,14 +12,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/**
- * Reads constraints: arrays of two or three strings.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Use {@link TaskFields#read}, which reads and
- *     validates the fields of a task.
- */
-@Deprecated
-@Experimental
+/** Reads constraints: arrays of two or three strings. */
+@Internal
 public final class ConstraintReader {
     private static final String KNOWN = Arrays.toString(Operator.values());
 

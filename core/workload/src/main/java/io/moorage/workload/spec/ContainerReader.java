@@ -5,7 +5,7 @@ import static io.moorage.workload.json.Cursor.VALUE_LENGTH_MAX;
 
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.DockerOptions;
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import io.moorage.api.NamedNetwork;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.Dialect;
@@ -15,14 +15,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/**
- * The reader of containers, volumes and networks. Its public methods read the parts that all APIs spell alike.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Use {@link TaskFields#read}, which reads and
- *     validates the fields of a task.
- */
-@Deprecated
-@Experimental
+/** The reader of containers, volumes and networks. Its public methods read the parts that all APIs spell alike. */
+@Internal
 public final class ContainerReader {
 
     private enum Access {

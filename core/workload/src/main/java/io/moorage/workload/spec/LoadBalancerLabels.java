@@ -1,7 +1,7 @@
 package io.moorage.workload.spec;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -12,14 +12,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/**
- * Finds the labels of marathon-lb that Moorage's proxy does not apply.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Publish your services with
- *     {@link io.moorage.api.discovery.ServiceAddresses}.
- */
-@Deprecated
-@Experimental
+/** Finds the labels of marathon-lb that Moorage's proxy does not apply. */
+@Internal
 public record LoadBalancerLabels(Map<String, String> labels) {
     private static final Pattern LABEL = Pattern.compile("HAPROXY_(?:(\\d{1,9})_)?(.+)");
     private static final Set<String> APPLIED_TO_A_PORT =

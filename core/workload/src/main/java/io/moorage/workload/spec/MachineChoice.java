@@ -12,7 +12,7 @@ import java.util.Map;
  * The machines that a workload may use besides the dependable ones in the masters' region.
  *
  * <p>To support these fields, a framework needs the capability REGION_AWARE and the label
- * {@code MachineLabels.INTERRUPTIBLE}, and overrides {@code SpecReader.machines}. It matches offers with
+ * {@code MachineLabels.INTERRUPTIBLE}. It matches offers with
  * {@code HomeRegion.decider}, and passes that region to {@code ShapeBuilder.from} and
  * {@code GangPlacer.keepInOneRegion}.
  *

@@ -2,7 +2,7 @@ package io.moorage.workload.spec;
 
 import io.moorage.api.ContainerInfo.Parameter;
 import io.moorage.api.DockerOptions;
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import io.moorage.api.TaskLimits;
 import io.moorage.api.isolation.DockerLimits;
 import io.moorage.api.isolation.Limits;
@@ -14,11 +14,8 @@ import java.util.Optional;
  * such a parameter must still load.
  *
  * @param index the position in the container's parameters
- * @deprecated Only Moorage and its bundled frameworks need this type. Call
- *     {@link io.moorage.workload.kind.Change#admit}.
  */
-@Deprecated
-@Experimental
+@Internal
 public record ParameterProblem(int index, String message) {
     /** Returns the first problem of a submitted specification. */
     public static Optional<ParameterProblem> find(TaskSpec spec) {

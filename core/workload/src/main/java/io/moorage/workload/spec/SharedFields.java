@@ -3,7 +3,7 @@ package io.moorage.workload.spec;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import io.moorage.api.FetchUri;
 import io.moorage.api.bundle.BundleManifest;
 import io.moorage.workload.json.Cursor;
@@ -15,12 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The fields that mean the same in every kind: {@code command}, {@code image}, {@code env} and {@code workdir}. Each method returns
  * a copy of a definition in the older spelling that its framework reads and stores. If both spellings are there, the older one wins.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Use {@link TaskFields#read}, which reads and
- *     validates the fields of a task.
  */
-@Deprecated
-@Experimental
+@Internal
 public final class SharedFields {
     public static final String WORKDIR = "workdir";
     public static final String IMAGE = "image";

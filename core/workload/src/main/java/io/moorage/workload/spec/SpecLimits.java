@@ -1,15 +1,9 @@
 package io.moorage.workload.spec;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 
-/**
- * The size limits of a task specification.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Use {@link TaskFields#read}, which reads and
- *     validates the fields of a task.
- */
-@Deprecated
-@Experimental
+/** The size limits of a task specification. */
+@Internal
 public final class SpecLimits {
     public static final double CPUS_MAX = 1_000_000;
     /** For memory and disk in MiB, and for custom resources. */

@@ -4,7 +4,7 @@ import static io.moorage.workload.json.Cursor.NAME_LENGTH_MAX;
 import static io.moorage.workload.json.Cursor.VALUE_LENGTH_MAX;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import io.moorage.api.FetchUri;
 import io.moorage.api.NamedNetwork;
 import io.moorage.api.Resources;
@@ -29,12 +29,8 @@ import java.util.regex.Pattern;
 /**
  * The reader of task specifications. It reads Marathon's syntax; an API overrides the parts that it spells differently.
  * Stored definitions are read with it too, so it must keep accepting what they can contain.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Use {@link TaskFields#read}, which reads and
- *     validates the fields of a task.
  */
-@Deprecated
-@Experimental
+@Internal
 public abstract class SpecReader {
     private static final int OUTPUTS_MAX = 64;
     private static final Set<String> BUILT_IN =

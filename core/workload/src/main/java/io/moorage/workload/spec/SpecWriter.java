@@ -1,18 +1,13 @@
 package io.moorage.workload.spec;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import io.moorage.api.Resources;
 import io.moorage.workload.json.Dialect;
 import java.util.TreeMap;
 
-/**
- * The writer of a specification's parts, in the syntax of {@link SpecReader}. Each method adds fields to its argument.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Use {@link TaskFields#write}.
- */
-@Deprecated
-@Experimental
+/** The writer of a specification's parts, in the syntax of {@link SpecReader}. Each method adds fields to its argument. */
+@Internal
 public final class SpecWriter {
     private SpecWriter() {}
 

@@ -38,7 +38,7 @@ public record TaskOptions(
 
     private static final Duration AGENT_STOP_TIMEOUT = Duration.ofSeconds(3);
 
-    /** A field that a framework enables in {@link SpecReader#supportedOptions}. */
+    /** A field that a framework may support. */
     public enum Field {
         OUTPUTS,
         NOTIFY

@@ -23,7 +23,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The description of a workload's tasks, independent of the API that it was submitted to. {@link SpecReader} reads it,
+ * The description of a workload's tasks, independent of the API that it was submitted to. {@link TaskFields} reads it,
  * {@link TaskCandidate} places it and {@link TaskBuilder} turns it into tasks.
  *
  * @param user empty for the user of the agent or image

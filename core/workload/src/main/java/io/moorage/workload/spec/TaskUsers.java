@@ -1,7 +1,7 @@
 package io.moorage.workload.spec;
 
 import io.moorage.api.DockerOptions;
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import io.moorage.api.Role;
 import io.moorage.api.tenancy.ImageUser;
 import io.moorage.api.tenancy.Requester;
@@ -9,14 +9,8 @@ import io.moorage.api.tenancy.RoleUser;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The choice of the user that a specification is stored with.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Call
- *     {@link io.moorage.workload.kind.Change#admit}.
- */
-@Deprecated
-@Experimental
+/** The choice of the user that a specification is stored with. */
+@Internal
 public final class TaskUsers {
     private TaskUsers() {}
 

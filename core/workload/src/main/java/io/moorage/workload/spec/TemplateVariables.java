@@ -1,20 +1,14 @@
 package io.moorage.workload.spec;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import io.moorage.api.template.FileTemplate;
 import io.moorage.workload.json.Cursor;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/**
- * The check that a template uses only variables that its task will have.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Use {@link TaskFields#read}, which reads and
- *     validates the fields of a task.
- */
-@Deprecated
-@Experimental
+/** The check that a template uses only variables that its task will have. */
+@Internal
 public final class TemplateVariables {
     private static final Set<String> AGENT_VARIABLES =
             Set.of("MESOS_SANDBOX", "MESOS_TASK_ID", "MESOS_AGENT_ID", "MESOS_FRAMEWORK_ID", "MOORAGE_HOST_IP");

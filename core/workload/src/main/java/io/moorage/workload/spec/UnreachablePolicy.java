@@ -1,7 +1,7 @@
 package io.moorage.workload.spec;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import io.moorage.workload.json.Cursor;
 import java.time.Duration;
 import java.util.Optional;
@@ -11,12 +11,8 @@ import java.util.Optional;
  *
  * @param timeout the time from {@code TASK_UNREACHABLE} until the attempt is lost; empty for the framework's default
  * @param retry whether such an attempt is retried, although it may still be running
- * @deprecated Only Moorage and its bundled frameworks need this type. Let
- *     {@link io.moorage.workload.supervisor.GangSupervisor} replace unreachable tasks, or implement
- *     {@link io.moorage.workload.task.InstanceListener#unreachable}.
  */
-@Deprecated
-@Experimental
+@Internal
 public record UnreachablePolicy(Optional<Duration> timeout, boolean retry) {
     public static final UnreachablePolicy DEFAULT = new UnreachablePolicy(Optional.empty(), false);
     public static final int TIMEOUT_SECONDS_MAX = 365 * 24 * 3600;

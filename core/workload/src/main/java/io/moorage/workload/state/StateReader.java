@@ -2,7 +2,7 @@ package io.moorage.workload.state;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Blob;
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Parsed;
 import java.util.Map;
@@ -13,11 +13,8 @@ import java.util.function.BiConsumer;
  *
  * <p>A record with a newer version stops the plugin, because reading part of it and writing it back would lose data. An
  * unreadable record is reported and skipped so that the others still load.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Keep records in a {@link StateStore}.
  */
-@Deprecated
-@Experimental
+@Internal
 public final class StateReader {
     static final String VERSION = "v";
 

@@ -2,7 +2,7 @@ package io.moorage.workload.state;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import io.moorage.api.scheduler.SchedulerCall.Delete;
 import io.moorage.api.scheduler.SchedulerCall.Put;
 import io.moorage.workload.Turn;
@@ -15,11 +15,8 @@ import java.util.function.Supplier;
 /**
  * A buffer of puts and deletes that keeps the last change per key until it is flushed into a batch. If a turn fails
  * partway, the next turn flushes its changes. The buffer grows with the number of keys changed in a turn.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Keep records in a {@link StateStore}.
  */
-@Deprecated
-@Experimental
+@Internal
 public final class StateWriter {
     private Map<String, Optional<Supplier<Blob>>> unflushed = new LinkedHashMap<>();
 

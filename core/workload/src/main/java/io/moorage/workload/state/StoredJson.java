@@ -2,7 +2,7 @@ package io.moorage.workload.state;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import io.moorage.workload.json.JsonText;
 import java.time.Instant;
 import java.util.Map;
@@ -13,11 +13,8 @@ import java.util.stream.Collectors;
 /**
  * Accessors for the fields of stored records. A missing required field causes an {@link IllegalArgumentException}.
  * Times are stored as epoch milliseconds.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Keep records in a {@link StateStore}.
  */
-@Deprecated
-@Experimental
+@Internal
 public final class StoredJson {
     private StoredJson() {}
 

@@ -1,7 +1,7 @@
 package io.moorage.workload.volume;
 
 import io.moorage.api.AgentId;
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import io.moorage.api.Role;
 import io.moorage.api.VolumeSettings;
 import io.moorage.api.scheduler.ClusterVolume;
@@ -26,12 +26,8 @@ import java.util.stream.Stream;
 /**
  * The persistent volumes that are becoming named ones. Once an adoption has begun, they belong to no instance, so nothing launches on them or deletes them.
  * Their records are stored until the master reports the new names.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Use named volumes, which
- *     {@link io.moorage.workload.spec.TaskFields} provides, or {@link io.moorage.workload.gang.Member#withVolumes}.
  */
-@Deprecated
-@Experimental
+@Internal
 public final class Adoptions {
     private static final Duration RETRY = Duration.ofMillis(500);
 

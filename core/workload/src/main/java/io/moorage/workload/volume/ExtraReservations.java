@@ -1,7 +1,7 @@
 package io.moorage.workload.volume;
 
 import io.moorage.api.AgentId;
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import io.moorage.api.ResourceOperation;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
@@ -32,12 +32,8 @@ import java.util.stream.Stream;
  * have one, so that the scheduler asks for offers until each is gone.
  *
  * <p>Resources that are already reserved for the role cannot be set aside, so another of its tasks may take them.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Use named volumes, which
- *     {@link io.moorage.workload.spec.TaskFields} provides, or {@link io.moorage.workload.gang.Member#withVolumes}.
  */
-@Deprecated
-@Experimental
+@Internal
 public final class ExtraReservations {
     /** An offer that arrives within this time after a RESERVE may have been made before it. */
     private static final Duration OFFER_AGE_MAX = Duration.ofMinutes(1);

@@ -1,5 +1,6 @@
 package io.moorage.workload.volume;
 
+import io.moorage.api.Internal;
 import io.moorage.api.DataLoss;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.Experimental;
@@ -76,12 +77,22 @@ public final class PersistentVolumes {
         adoptions = new Adoptions(bindings, store, roles);
     }
 
-    /** Returns the volumes that are becoming named ones. */
+    /**
+     * Returns the volumes that are becoming named ones.
+     *
+     * @hidden
+     */
+    @Internal
     public Adoptions adoptions() {
         return adoptions;
     }
 
-    /** Returns the reservations for instances that are about to grow. */
+    /**
+     * Returns the reservations for instances that are about to grow.
+     *
+     * @hidden
+     */
+    @Internal
     public ExtraReservations extra() {
         return extra;
     }

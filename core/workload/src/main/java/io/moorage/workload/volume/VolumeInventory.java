@@ -2,7 +2,7 @@ package io.moorage.workload.volume;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.AgentId;
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import io.moorage.api.Role;
 import io.moorage.workload.json.JsonText;
 import java.util.List;
@@ -18,11 +18,8 @@ import java.util.stream.Collectors;
  * @param missing the IDs of confirmed bindings whose volumes do not exist
  * @param active the IDs of bindings whose volumes a task uses or whose instance has reserved resources
  * @param found the volumes that belong to none of the scheduler's instances
- * @deprecated Only Moorage and its bundled frameworks need this type. Use named volumes, which
- *     {@link io.moorage.workload.spec.TaskFields} provides, or {@link io.moorage.workload.gang.Member#withVolumes}.
  */
-@Deprecated
-@Experimental
+@Internal
 public record VolumeInventory(
         boolean restoring, boolean complete, Set<String> missing, Set<String> active, List<Found> found) {
     /**

@@ -1,18 +1,12 @@
 package io.moorage.workload.volume;
 
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import io.moorage.workload.Entropy;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/**
- * The IDs and reservation labels by which an agent's volume can be traced to its instance without stored state.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Use named volumes, which
- *     {@link io.moorage.workload.spec.TaskFields} provides, or {@link io.moorage.workload.gang.Member#withVolumes}.
- */
-@Deprecated
-@Experimental
+/** The IDs and reservation labels by which an agent's volume can be traced to its instance without stored state. */
+@Internal
 public final class VolumeNames {
     /** The label with the name of the framework that made a reservation. */
     public static final String FRAMEWORK_LABEL = "moorage.framework";

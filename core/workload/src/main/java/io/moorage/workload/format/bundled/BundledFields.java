@@ -1,19 +1,14 @@
 package io.moorage.workload.format.bundled;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.format.Layers;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The field tables of the bundled kinds.
- *
- * @deprecated Only Moorage and its bundled frameworks need this type. Declare your kind's own {@link FieldTable}.
- */
-@Deprecated
-@Experimental
+/** The field tables of the bundled kinds. */
+@Internal
 public final class BundledFields {
     private BundledFields() {}
 
