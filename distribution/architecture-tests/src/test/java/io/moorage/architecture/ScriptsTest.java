@@ -52,6 +52,7 @@ class ScriptsTest {
                         "distribution/end-to-end/fresh-machine",
                         "distribution/images/build-image.sh",
                         "distribution/launcher/scripts/document-api.sh",
+                        "distribution/launcher/scripts/split-api.sh",
                         "distribution/vm-tests/build-image",
                         "distribution/vm-tests/vm",
                         "distribution/vm-tests/guest/cgroups",

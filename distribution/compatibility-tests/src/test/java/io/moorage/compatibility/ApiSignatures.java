@@ -1,5 +1,12 @@
 package io.moorage.compatibility;
 
+import javassist.bytecode.annotation.Annotation;
+import javassist.bytecode.ParameterAnnotationsAttribute;
+import javassist.bytecode.AnnotationsAttribute;
+import javassist.bytecode.AttributeInfo;
+import java.util.stream.Stream;
+import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.TaskInfo;
@@ -29,15 +36,43 @@ final class ApiSignatures {
 
     private ApiSignatures() {}
 
-    /** The class files of the version on the class path. */
+    /** The {@code @Stable} classes of the version on the class path, without their {@code @Experimental} members. */
     static SortedMap<String, byte[]> read() throws Exception {
         var classes = new TreeMap<String, byte[]>();
         for (var member : ONE_PER_MODULE) {
             var module = Path.of(
                     member.getProtectionDomain().getCodeSource().getLocation().toURI());
-            classes.putAll(read(module, ""));
+            for (var file : classFiles(module, "").entrySet()) {
+                var name = file.getKey().replace(".class", "").replace('/', '.');
+                if (isStable(Class.forName(name, false, member.getClassLoader()))) {
+                    classes.put(file.getKey(), edit(file.getValue(), ApiSignatures::stripStable));
+                }
+            }
         }
         return classes;
+    }
+
+    private static boolean isStable(Class<?> type) {
+        var outer = type.getDeclaringClass();
+        return !type.isAnnotationPresent(Experimental.class)
+                && (outer == null ? type.isAnnotationPresent(Stable.class) : isStable(outer));
+    }
+
+    private static void stripStable(ClassFile type) {
+        type.getFields().removeIf(field -> isExperimental(field.getAttributes()));
+        type.getMethods().removeIf(method -> isExperimental(method.getAttributes()));
+        strip(type);
+    }
+
+    /** The mark of a record component reaches the parameter of the canonical constructor. */
+    private static boolean isExperimental(List<AttributeInfo> attributes) {
+        return attributes.stream()
+                .flatMap(attribute -> switch (attribute) {
+                    case AnnotationsAttribute marks -> Stream.of(marks.getAnnotations());
+                    case ParameterAnnotationsAttribute marks -> Stream.of(marks.getAnnotations()).flatMap(Stream::of);
+                    default -> Stream.<Annotation>empty();
+                })
+                .anyMatch(mark -> mark.getTypeName().equals(Experimental.class.getName()));
     }
 
     /** The class files of the two drivers. The Spark jar also contains Mesos' messages, which are left out. */
@@ -51,13 +86,17 @@ final class ApiSignatures {
 
     private static SortedMap<String, byte[]> read(Path module, String prefix) throws IOException {
         var classes = new TreeMap<String, byte[]>();
-        for (var file : Archives.read(module).entrySet()) {
-            if (file.getKey().startsWith(prefix) && file.getKey().endsWith(".class")) {
-                classes.put(file.getKey(), edit(file.getValue(), ApiSignatures::strip));
-            }
+        for (var file : classFiles(module, prefix).entrySet()) {
+            classes.put(file.getKey(), edit(file.getValue(), ApiSignatures::strip));
         }
-        assertThat(classes).as("The classes in %s", module).isNotEmpty();
         return classes;
+    }
+
+    private static SortedMap<String, byte[]> classFiles(Path module, String prefix) throws IOException {
+        var files = new TreeMap<>(Archives.read(module));
+        files.keySet().removeIf(name -> !name.startsWith(prefix) || !name.endsWith(".class"));
+        assertThat(files).as("The classes in %s", module).isNotEmpty();
+        return files;
     }
 
     static byte[] edit(byte[] bytes, Consumer<ClassFile> change) throws IOException {

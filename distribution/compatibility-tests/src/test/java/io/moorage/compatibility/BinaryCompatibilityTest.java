@@ -22,29 +22,27 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Compares the API, the workload library, the test kit and the drivers with each release, using japicmp. */
+/** Compares the stable API and the drivers with the previous release, using japicmp. */
 class BinaryCompatibilityTest {
     private static final String SCHEDULER = "io/moorage/api/scheduler/Scheduler.class";
 
     @TempDir
     Path directory;
 
-    @ParameterizedTest
-    @EnumSource
-    void shouldKeepEveryReleasedClassAndMethod(Release release) throws Exception {
-        assertThat(incompatibilities(release.fixture(ApiSignatures.API), jar("current", ApiSignatures.read())))
+    @Test
+    void shouldKeepEveryStableClassAndMethod() throws Exception {
+        assertThat(incompatibilities(Release.last().fixture(ApiSignatures.API), jar("current", ApiSignatures.read())))
                 .as("Changes that break released plugins; see docs/operate/upgrades.md")
                 .isEmpty();
     }
 
-    @ParameterizedTest
-    @MethodSource("io.moorage.compatibility.Release#sinceSecond")
-    void shouldKeepEveryClassAndMethodOfTheDrivers(Release release) throws IOException {
+    @Test
+    void shouldKeepEveryClassAndMethodOfTheDrivers() throws IOException {
         var current = ApiSignatures.readDrivers(
                 Path.of("../../frameworks/mesos-driver/target/classes"),
                 Path.of("../../frameworks/spark/target/classes"));
 
-        assertThat(incompatibilities(release.fixture(ApiSignatures.DRIVERS), jar("current", current)))
+        assertThat(incompatibilities(Release.last().fixture(ApiSignatures.DRIVERS), jar("current", current)))
                 .as("Changes that break released frameworks; see docs/operate/upgrades.md")
                 .isEmpty();
     }
@@ -52,7 +50,7 @@ class BinaryCompatibilityTest {
     @Test
     void shouldDetectARenamedSpiMethod() throws IOException {
         var released = Objects.requireNonNull(
-                Archives.read(Release.FIRST.fixture(ApiSignatures.API)).get(SCHEDULER));
+                Archives.read(Release.last().fixture(ApiSignatures.API)).get(SCHEDULER));
         var renamed = ApiSignatures.edit(
                 released, type -> type.getMethods().getFirst().setName("renamed"));
 

@@ -28,7 +28,7 @@ class SpiVersionTest {
             }
         }
 
-        assertThat(firstUse).containsKeys("0.1", "0.2", "0.3");
+        assertThat(firstUse).containsKey("0.6");
         firstUse.forEach((version, file) -> assertThat(SpiVersions.isUnknown(version + ".0"))
                 .as("%s is marked since %s. Add that version to SpiVersions.", file, version)
                 .isFalse());

@@ -1,5 +1,6 @@
 package io.moorage.endtoend;
 
+import org.junit.jupiter.api.BeforeAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -19,6 +20,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("full")
 @Tag("packaging")
 class PluginTutorialsTest {
+    @BeforeAll
+    static void removeInternalTypesFromTheApiJars() throws IOException {
+        try (var shell = new AuthorShell("none")) {
+            shell.output("'%s/distribution/launcher/scripts/split-api.sh' '%s'".formatted(AuthorShell.ROOT, AuthorShell.LAUNCHER));
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"Crew", "CrewScheduler", "CrewSchedulerFactory"})
     void shouldShowTheSourceOfTheExampleCrew(String name) throws IOException {

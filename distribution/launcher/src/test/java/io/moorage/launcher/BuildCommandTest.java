@@ -93,6 +93,7 @@ class BuildCommandTest {
         var moor = MoorFolder.checkout(folder).maven("""
                 mkdir -p distribution/launcher/target/lib distribution/launcher/target/maven/io
                 touch distribution/launcher/target/moor.jar distribution/launcher/target/maven/io/a.jar""");
+        moor.write("distribution/launcher/scripts/split-api.sh", "touch \"$1/maven/io/internal.jar\"");
         moor.jdk("98.0.1");
 
         // when
@@ -101,6 +102,7 @@ class BuildCommandTest {
         // then
         assertThat(run.exitCode()).as(run.errors()).isZero();
         assertThat(moor.home().resolve(".m2/repository/io/a.jar")).exists();
+        assertThat(moor.home().resolve(".m2/repository/io/internal.jar")).exists();
     }
 
     @Test
