@@ -112,6 +112,8 @@
     <zookeeper.version>3.9.6</zookeeper.version>
     <sqlite.version>3.54.1.0</sqlite.version>
     <commons-compress.version>1.28.0</commons-compress.version>
+    <commons-csv.version>1.14.1</commons-csv.version>
+    <commons-io.version>2.22.0</commons-io.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
 
     <!-- Version 5, because the published test kit runs in plugins' own builds. -->
@@ -447,6 +449,18 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-compress</artifactId>
         <version>${commons-compress.version}</version>
+      </dependency>
+      <!-- Parses the CSV files of traces. The JDK has no CSV parser. Apache-2.0. -->
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-csv</artifactId>
+        <version>${commons-csv.version}</version>
+      </dependency>
+      <!-- Reads byte order marks, which the JDK's decoders keep or ignore. Commons Compress needs it too. Apache-2.0. -->
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
       </dependency>
       <!-- The ZooKeeper client behind zk:// addresses. Their dependencies, such as Netty for TLS, are not needed for that. -->
       <dependency>

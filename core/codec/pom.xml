@@ -35,6 +35,10 @@
       <artifactId>jackson-datatype-jsr310</artifactId>
     </dependency>
     <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.moorage</groupId>
       <artifactId>moorage-link</artifactId>
       <version>${project.version}</version>

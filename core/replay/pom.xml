@@ -58,6 +58,10 @@
       <artifactId>moorage-reclaim</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-csv</artifactId>
+    </dependency>
     <!-- Only the command and the trace readers need it, so the tests of plugins do not get it. -->
     <dependency>
       <groupId>io.moorage</groupId>

@@ -78,6 +78,11 @@ class LocalTest(unittest.TestCase):
             with self.assertRaisesRegex(moorage.MoorageError, "gone.txt': it does not exist"):
                 _requirements.read(str(self.root / name))
 
+    def test_requirements_are_read_as_powershell_saves_them(self):
+        for encoding in ("utf-8", "utf-8-sig", "utf-16"):
+            (self.root / "all.txt").write_text("numpy  # café", encoding)
+            self.assertEqual(_requirements.text_of(self.root / "all.txt"), "numpy  # café")
+
     def test_moorignore_overrules_git(self):
         self.shell(PROJECT)
         (self.root / "p/.moorignore").write_text(".*ignore\nmodule\napp/kept.log\n!app/.env\n!build\n!data")
@@ -85,12 +90,8 @@ class LocalTest(unittest.TestCase):
 
     def test_damaged_rule_stops_the_upload(self):
         self.shell("git init -q; touch secret.txt résumé.txt")
-        wide = "*.log\r\n".encode("utf-16")
         for content in (
             b"*.log\n" + "secret.txt\r\n".encode("utf-16-le"),
-            wide + b"secret.txt\n",
-            wide + b"secret.txt\r\n",
-            wide + b"secret.txt",
             b"*.log\nsecret.txt\t\n",
             "*.log\nrésumé.txt\n".encode("latin-1"),
         ):
@@ -100,10 +101,15 @@ class LocalTest(unittest.TestCase):
                     self.files(".")
                 (self.root / name).unlink()
 
+    def test_ignore_file_in_utf16_is_rejected(self):
+        (self.root / ".gitignore").write_bytes("# private\nsecret.txt\n".encode("utf-16"))
+        with self.assertRaisesRegex(moorage.MoorageError, "line 1 is not valid UTF-8"):
+            self.files(".")
+
     def test_flaw_without_effect_is_accepted(self):
         self.shell("touch main secret.txt")
         (self.root / ".gitignore").write_bytes(b"# caf\xe9\n*.log\t\n")
-        (self.root / ".moorignore").write_bytes("数据\n.*\nsecret.txt\n".encode("utf-16"))
+        (self.root / ".moorignore").write_bytes("数据\n.*\nsecret.txt\n".encode("utf-8-sig"))
         self.assertEqual(self.files("."), ["main"])
 
     def test_other_rules_apply_inside_an_ignored_directory(self):

@@ -12,7 +12,6 @@ from ._errors import MoorageError
 
 BYTES_MAX = 8 << 20
 LINES_MAX = 200_000
-_MARKED = ("utf-32-le", "utf-32-be", "utf-16-le", "utf-16-be")
 _INVISIBLE = " \t\v\f\xa0\u1680\u202f\u205f\u3000" + "".join(map(chr, range(0x2000, 0x200C)))
 
 
@@ -31,13 +30,13 @@ class IgnoreFile(NamedTuple):
     file: Path
     rules: list[_ignore.Rule]
     flaws: list[Flaw]
-    readable_by_git: bool  # not UTF-16, which PowerShell writes, nor lines that end in a carriage return alone
+    readable_by_git: bool  # false for lines that end in a carriage return alone
 
     def flaws_for_git(self) -> list[Flaw]:
         """Returns the flaws of a file whose rules git applies in our place."""
         if self.readable_by_git:
             return self.flaws
-        cause = "git cannot read its encoding or line endings"
+        cause = "git cannot read its line endings"
         return [Flaw(rule, self.file, cause) for rule in self.rules if not rule.negated]
 
 
@@ -46,43 +45,26 @@ def read(file: Path | None, base: str) -> IgnoreFile:
         return IgnoreFile(Path(), [], [], True)
     with file.open("rb") as stream:
         data = stream.read(BYTES_MAX + 1)
-    encoding = next((one for one in _MARKED if data.startswith("\ufeff".encode(one))), "utf-8")
-    text = data.decode(encoding, "replace").removeprefix("\ufeff")
+    text = data.decode("utf-8-sig", "replace")
     lines = re.split(r"\r\n?|\n", text.rstrip("\r\n"))
     if len(data) > BYTES_MAX or len(lines) > LINES_MAX:
         raise MoorageError(
             f"Cannot use the ignore file '{file}': it exceeds the limit of {BYTES_MAX >> 20} MiB or {LINES_MAX} lines."
             " Replace lists of files with patterns."
         )
-    foreign = text.find("\0") if encoding == "utf-8" else _foreign_text(text, encoding)
-    if foreign >= 0:
-        number = len(re.split(r"\r\n?|\n", text[:foreign]))
-        raise _invalid(file, f"the encoding changes in line {number}, as after '>>' in Windows PowerShell")
+    for number, line in enumerate(lines, 1):
+        if "\0" in line or ("\ufffd" in line and not line.startswith("#")):
+            raise _invalid(file, f"line {number} is not valid UTF-8")
     flaws = [flaw for number, line in enumerate(lines, 1) for flaw in _flaws(file, base, number, line)]
-    return IgnoreFile(file, _ignore.parse(base, text), flaws, encoding == "utf-8" and (len(lines) < 2 or "\n" in text))
-
-
-def _foreign_text(text: str, encoding: str) -> int:
-    """Returns where text in another encoding starts, or -1. Two bytes of appended UTF-8 become one wide character."""
-    for run in re.finditer(r"[^\x00-\xff]{2,}", text):
-        as_utf8 = run[0].encode(encoding).decode("utf-8", "replace")
-        last_line = run.end() == len(text) and text.endswith("\n", 0, run.start())
-        plain = not re.search(r"[\x00-\x08\x0b\x0c\x0e-\x1f\ufffd]", as_utf8)
-        if plain and (last_line or re.search(r"[^\n]{2}\n\Z", as_utf8)):
-            return run.start()
-    return text.replace("\ufffd", "\0").find("\0")
+    return IgnoreFile(file, _ignore.parse(base, text), flaws, len(lines) < 2 or "\n" in text)
 
 
 def _flaws(file: Path, base: str, number: int, line: str) -> list[Flaw]:
     visible = line.replace("\ufeff", "").rstrip(_INVISIBLE)
-    if "\ufffd" in line:
-        cause = f"line {number} is not valid UTF-8"
-    elif visible != line.rstrip(" "):
-        cause = f"a tab or another invisible character is part of the pattern in line {number}"
-    else:
+    if visible == line.rstrip(" "):
         return []
-    rules = _ignore.parse(base, re.sub("\ufffd+", "?*", visible))
-    return [Flaw(rule, file, cause) for rule in rules if not rule.negated]
+    cause = f"a tab or another invisible character is part of the pattern in line {number}"
+    return [Flaw(rule, file, cause) for rule in _ignore.parse(base, visible) if not rule.negated]
 
 
 def _invalid(file: Path, cause: str) -> MoorageError:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import itertools
+import json
 import os
 import re
 from pathlib import Path
@@ -129,9 +130,9 @@ def _content(file: Path) -> bytes:
 
 
 def text_of(file: Path) -> str:
+    """PowerShell writes the output of `pip freeze` in UTF-16."""
     content = _content(file)
-    wide = content[:2] in (b"\xff\xfe", b"\xfe\xff")
-    return content.decode("utf-16" if wide else "utf-8-sig", "replace")
+    return content.decode(json.detect_encoding(content), "replace")
 
 
 def _refused(file: Path, cause: str) -> MoorageError:

@@ -1,5 +1,6 @@
 package io.moorage.trust;
 
+import io.moorage.codec.text.UserText;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
@@ -93,7 +94,7 @@ public record CertificateFiles(Path certificate, Path key) {
     private static List<Object> blocks(Path file) throws IOException {
         var blocks = new ArrayList<Object>();
         try (var in = Files.newInputStream(file)) {
-            var text = new String(in.readNBytes(FILE_BYTES_MAX), StandardCharsets.UTF_8).replace("\uFEFF", "");
+            var text = Pem.separate(UserText.decode(in.readNBytes(FILE_BYTES_MAX)));
             var parser = new PEMParser(new StringReader(text));
             for (var block = parser.readObject(); block != null; block = parser.readObject()) {
                 blocks.add(block);

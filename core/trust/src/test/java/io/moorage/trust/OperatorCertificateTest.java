@@ -1,5 +1,6 @@
 package io.moorage.trust;
 
+import java.nio.charset.Charset;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -44,6 +45,24 @@ class OperatorCertificateTest {
         // then
         assertThat(chain(certificate)[0]).isEqualTo(Certificates.parse(Files.readString(files.certificate())));
         assertThat(certificate.reload()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UTF-8, true", "UTF-8, false", "UTF-16LE, true"})
+    void shouldReadEveryBlockOfJoinedFiles(Charset charset, boolean finalNewline) throws Exception {
+        // given
+        var files = generate("own", EC);
+        var first = Files.readString(files.certificate());
+        var second = Files.readString(generate("other", EC).certificate());
+        var start = "\uFEFF" + (finalNewline ? first : first.strip()) + "\uFEFF";
+        var both = Files.writeString(dir.resolve("both.pem"), start + Files.readString(files.key()), charset);
+
+        // when
+        var certificate = load(new CertificateFiles(both, both));
+
+        // then
+        assertThat(chain(certificate)[0]).isEqualTo(Certificates.parse(first));
+        assertThat(Pem.certificates(start + second)).containsExactly(Certificates.parse(first), Certificates.parse(second));
     }
 
     @Test

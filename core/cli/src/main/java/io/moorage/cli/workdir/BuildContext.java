@@ -96,8 +96,7 @@ public record BuildContext(LocalBundle bundle, String dockerfile) {
             if (Files.size(file) > IGNORE_BYTES_MAX) {
                 throw new IllegalArgumentException("It exceeds the limit of %d MiB".formatted(IGNORE_BYTES_MAX >> 20));
             }
-            var bytes = Files.readAllBytes(file);
-            return DockerIgnore.parse(new String(bytes, UserText.charset(bytes)));
+            return DockerIgnore.parse(UserText.normalize(IgnoreFile.text(file)));
         } catch (IllegalArgumentException invalid) {
             throw FailedException.usage(
                     "Cannot use the ignore file '%s'.".formatted(file),

@@ -20,7 +20,7 @@ record DockerIgnore(List<IgnoreRule> rules, String base) implements EntryFilter 
     /** Throws an {@link IllegalArgumentException} for a malformed pattern, which could let private files through. */
     static DockerIgnore parse(String text) {
         var rules = new ArrayList<IgnoreRule>();
-        var lines = text.replaceFirst("^\uFEFF", "").lines().toList();
+        var lines = text.lines().toList();
         for (int i = 0; i < lines.size(); i++) {
             var line = lines.get(i).strip();
             if (line.isEmpty() || lines.get(i).startsWith("#")) {
@@ -29,7 +29,6 @@ record DockerIgnore(List<IgnoreRule> rules, String base) implements EntryFilter 
             boolean negated = line.startsWith("!");
             var pattern = line.substring(negated ? 1 : 0).strip();
             if (pattern.isEmpty()
-                    || pattern.contains("\0")
                     || !CLOSED.matcher(pattern).matches()) {
                 throw new IllegalArgumentException("Line %d is not a valid pattern".formatted(i + 1));
             }

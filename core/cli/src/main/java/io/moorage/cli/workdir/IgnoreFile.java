@@ -1,5 +1,6 @@
 package io.moorage.cli.workdir;
 
+import org.apache.commons.io.input.BOMInputStream;
 import io.moorage.cli.client.FailedException;
 import io.moorage.codec.text.UserText;
 import java.io.IOException;
@@ -12,20 +13,14 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The rules of one ignore file. A damaged rule would upload what it is meant to exclude, so reading fails if encodings
- * are mixed. The Python client's {@code _ignore_file.py} must decide alike.
+ * The rules of one ignore file. A damaged rule would upload what it is meant to exclude, so rules must be UTF-8. The Python
+ * client's {@code _ignore_file.py} must decide alike.
  *
- * @param readableByGit false for UTF-16, which PowerShell writes, and for lines that end in a carriage return alone
+ * @param readableByGit false for lines that end in a carriage return alone
  */
 record IgnoreFile(Path file, List<IgnoreRule> rules, List<Flaw> flaws, boolean readableByGit) {
     static final int BYTES_MAX = 8 << 20;
     static final int LINES_MAX = 200_000;
-
-    /** UTF-16 characters without a zero byte. Each two bytes of appended UTF-8 become one of them. */
-    private static final Pattern WIDE = Pattern.compile("[^\\x00-\\xFF]{2,}");
-
-    private static final Pattern PLAIN_TEXT = Pattern.compile("[^\\x00-\\x08\\x0B\\x0C\\x0E-\\x1F\\uFFFD]+");
-    private static final Pattern LINE_END = Pattern.compile("[^\\n]{2}\\n\\z");
 
     /**
      * A line that does not work as it appears to. Repositories have many harmless ones, so it stops an upload only if
@@ -47,17 +42,7 @@ record IgnoreFile(Path file, List<IgnoreRule> rules, List<Flaw> flaws, boolean r
         if (Files.size(file) > BYTES_MAX) {
             throw tooLarge(file);
         }
-        var bytes = Files.readAllBytes(file);
-        var charset = UserText.charset(bytes);
-        boolean utf8 = charset.equals(StandardCharsets.UTF_8);
-        var text = new String(bytes, charset).replaceFirst("^\uFEFF", "");
-        int foreign = utf8 ? text.indexOf('\0') : foreignText(text, charset);
-        if (foreign >= 0) {
-            throw invalid(
-                    file,
-                    "Line %d: the encoding changes here, as when '>>' appends to a file in Windows PowerShell"
-                            .formatted(text.substring(0, foreign + 1).lines().count()));
-        }
+        var text = text(file);
         var lines = text.lines().limit(LINES_MAX + 1).toList();
         if (lines.size() > LINES_MAX) {
             throw tooLarge(file);
@@ -66,7 +51,22 @@ record IgnoreFile(Path file, List<IgnoreRule> rules, List<Flaw> flaws, boolean r
                 file,
                 IgnoreRule.parse(base, text),
                 flaws(file, base, lines),
-                utf8 && (lines.size() < 2 || text.contains("\n")));
+                lines.size() < 2 || text.contains("\n"));
+    }
+
+    /** Returns the text of an ignore file of git, Docker or Moorage. Only its comments may be in another encoding than UTF-8. */
+    static String text(Path file) throws IOException {
+        try (var in = BOMInputStream.builder().setPath(file).get()) {
+            var text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            var lines = text.lines().iterator();
+            for (int number = 1; lines.hasNext(); number++) {
+                var line = lines.next();
+                if (line.contains("\0") || (line.contains("\uFFFD") && !line.startsWith("#"))) {
+                    throw invalid(file, "Line %d: the text is not valid UTF-8".formatted(number));
+                }
+            }
+            return text;
+        }
     }
 
     /** Returns the flaws of a file whose rules git applies in our place. */
@@ -75,21 +75,8 @@ record IgnoreFile(Path file, List<IgnoreRule> rules, List<Flaw> flaws, boolean r
                 ? flaws
                 : rules.stream()
                         .filter(rule -> !rule.negated())
-                        .map(rule -> new Flaw(rule, file, "Git cannot read its encoding or line endings"))
+                        .map(rule -> new Flaw(rule, file, "Git cannot read its line endings"))
                         .toList();
-    }
-
-    /** Returns where text that is not in the file's UTF-16 or UTF-32 starts, or -1. */
-    private static int foreignText(String text, Charset charset) {
-        for (var run = WIDE.matcher(text); run.find(); ) {
-            var asUtf8 = new String(run.group().getBytes(charset), StandardCharsets.UTF_8);
-            boolean lastLine = run.end() == text.length() && text.startsWith("\n", run.start() - 1);
-            if (PLAIN_TEXT.matcher(asUtf8).matches()
-                    && (lastLine || LINE_END.matcher(asUtf8).find())) {
-                return run.start();
-            }
-        }
-        return text.replace('\uFFFD', '\0').indexOf('\0');
     }
 
     private static List<Flaw> flaws(Path file, String base, List<String> lines) {
@@ -97,15 +84,9 @@ record IgnoreFile(Path file, List<IgnoreRule> rules, List<Flaw> flaws, boolean r
         for (int i = 0; i < lines.size(); i++) {
             var line = lines.get(i);
             var visible = UserText.stripTrailing(line.replace("\uFEFF", ""));
-            boolean undecodable = line.contains("\uFFFD");
-            if (undecodable || !line.equals(visible + " ".repeat(line.length() - visible.length()))) {
-                var cause = "Line %d: %s"
-                        .formatted(
-                                i + 1,
-                                undecodable
-                                        ? "the text is not valid UTF-8"
-                                        : "a tab or another invisible character is part of the pattern");
-                IgnoreRule.parse(base, visible.replaceAll("\uFFFD+", "?*")).stream()
+            if (!line.equals(visible + " ".repeat(line.length() - visible.length()))) {
+                var cause = "Line %d: a tab or another invisible character is part of the pattern".formatted(i + 1);
+                IgnoreRule.parse(base, visible).stream()
                         .filter(rule -> !rule.negated())
                         .forEach(rule -> flaws.add(new Flaw(rule, file, cause)));
             }

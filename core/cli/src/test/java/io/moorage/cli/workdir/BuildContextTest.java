@@ -144,12 +144,14 @@ class BuildContextTest {
         assertThat(paths()).contains("a.go").doesNotContain("b.txt", ".dockerignore");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE"})
-    void shouldReadRulesWithAByteOrderMark(Charset charset) throws IOException {
-        Files.write(context.resolve(".dockerignore"), "\uFEFFa.go\r\n".getBytes(charset));
+    @Test
+    void shouldReadJoinedRulesWithByteOrderMarksAndRejectUtf16() throws IOException {
+        write(".dockerignore", "\uFEFFa.go\r\n\uFEFFb.txt\r\n");
+        assertThat(paths()).doesNotContain("a.go", "b.txt");
 
-        assertThat(paths()).doesNotContain("a.go");
+        Files.writeString(context.resolve(".dockerignore"), "a.go\r\n", StandardCharsets.UTF_16);
+        assertThatThrownBy(this::paths)
+                .isInstanceOfSatisfying(FailedException.class, e -> assertThat(e.why()).contains("Line 1", "UTF-8"));
     }
 
     @ParameterizedTest

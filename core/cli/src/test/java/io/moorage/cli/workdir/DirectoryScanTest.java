@@ -1,5 +1,6 @@
 package io.moorage.cli.workdir;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -138,7 +139,7 @@ class DirectoryScanTest {
     void shouldObeyTheRepositoryAboveUnlessItExcludesTheDirectoryItself() throws Exception {
         git("init", "-q", "--template=");
         write(".git/info/exclude", "*.log");
-        Files.writeString(root.resolve(".gitignore"), ".env\r\n/build\r\n", StandardCharsets.UTF_16);
+        write(".gitignore", "\uFEFF.env\r\n/build\r\n");
         for (var path : List.of("app/.env", "app/a.log", "app/main", "build/main")) {
             write(path, "");
         }
@@ -151,10 +152,6 @@ class DirectoryScanTest {
     @CsvSource(delimiter = '|', textBlock = """
             UTF-8          | UTF-16LE       | secret.txt;
             UTF-8          | x-UTF-16LE-BOM | secret.txt;
-            x-UTF-16LE-BOM | UTF-8          | secret.txt;
-            x-UTF-16LE-BOM | UTF-8          | secrets.txt;
-            x-UTF-16LE-BOM | UTF-8          | secret.txt
-            UTF-16         | UTF-8          | résumé.txt;
             UTF-8          | ISO-8859-1     | résumé.txt;
             UTF-8          | UTF-8          | secret.txt\\t;
             UTF-8          | UTF-8          | secret.txt\u00A0 ;
@@ -177,12 +174,21 @@ class DirectoryScanTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"x-UTF-16LE-BOM", "UTF-16", "UTF-16LE", "UTF-32"})
+    void shouldRejectAnIgnoreFileThatIsNotUtf8(Charset charset) throws IOException {
+        Files.writeString(root.resolve(".gitignore"), "# private\nsecret.txt\n", charset);
+
+        assertThatThrownBy(() -> files(root))
+                .isInstanceOfSatisfying(FailedException.class, e -> assertThat(e.why()).contains("Line 1", "UTF-8"));
+    }
+
     @Test
     void shouldAcceptWideNamesAndFlawsWithoutEffect() throws IOException {
         write("main", "");
         write("secret.txt", "");
         Files.writeString(root.resolve(".gitignore"), "# café\n*.log\t\n", StandardCharsets.ISO_8859_1);
-        Files.writeString(root.resolve(".moorignore"), "数据\nданные\n.*\nsecret.txt\n", StandardCharsets.UTF_16);
+        write(".moorignore", "数据\nданные\n.*\nsecret.txt\n");
 
         assertThat(files(root)).containsExactly("main");
     }
@@ -195,8 +201,7 @@ class DirectoryScanTest {
         assertThat(files(root)).isEmpty();
 
         write(".gitignore", ".*");
-        write(".git/info/exclude", "");
-        Files.writeString(root.resolve(".git/info/exclude"), "secret.txt\n", StandardCharsets.UTF_16);
+        write(".git/info/exclude", "*.log\rsecret.txt\r");
         assertThatThrownBy(() -> files(root)).hasMessageContaining("info/exclude");
     }
 

@@ -1,5 +1,13 @@
 package io.moorage.codec.text;
 
+import org.apache.commons.io.input.BOMInputStream;
+import org.apache.commons.io.IOUtils;
+import org.apache.commons.io.Charsets;
+import org.apache.commons.io.ByteOrderMark;
+import java.nio.charset.CodingErrorAction;
+import java.io.Reader;
+import java.io.InputStreamReader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -18,13 +26,6 @@ public final class UserText {
     public static final int BYTES_MAX = 128 << 20;
 
     private static final String MARK = "\uFEFF";
-
-    /** UTF-32 comes first, because its little-endian mark starts with that of UTF-16. */
-    private static final List<Charset> MARKED = List.of(
-            Charset.forName("UTF-32LE"),
-            Charset.forName("UTF-32BE"),
-            StandardCharsets.UTF_16LE,
-            StandardCharsets.UTF_16BE);
 
     /** A line without surrounding whitespace, numbered from 1. */
     public record Line(int number, String text) {}
@@ -48,33 +49,31 @@ public final class UserText {
         if (bytes.length > BYTES_MAX) {
             throw new IOException("The file is larger than %d MB.".formatted(BYTES_MAX >> 20));
         }
-        var charset = charset(bytes);
-        var decoded = new String(bytes, charset);
-        // Strict decoding needs twice the memory, so it runs only if a byte may have been replaced.
-        if (decoded.contains("\uFFFD")) {
-            var valid = CharBuffer.allocate(decoded.length());
-            if (charset.newDecoder().decode(ByteBuffer.wrap(bytes), valid, true).isError()) {
-                var start = withoutNul(normalize(valid.flip().toString()));
-                throw errorAt(
-                        start, start.length(), "the text is not valid %s; save the file as UTF-8".formatted(charset));
-            }
-        }
-        return withoutNul(normalize(decoded));
-    }
-
-    /** Returns the encoding that the byte order mark names, or else UTF-8. */
-    public static Charset charset(byte[] start) {
-        return MARKED.stream()
-                .filter(marked -> startsWith(start, MARK.getBytes(marked)))
-                .findFirst()
-                .orElse(StandardCharsets.UTF_8);
-    }
-
-    private static String withoutNul(String text) {
+        // Bytes that cannot be decoded become NUL, so one search finds the position of either error.
+        var text = normalize(IOUtils.toString(reader(new ByteArrayInputStream(bytes), "\0")));
         if (text.indexOf('\0') >= 0) {
-            throw errorAt(text, text.indexOf('\0'), "found a NUL character; save the file as UTF-8 text");
+            throw errorAt(text, text.indexOf('\0'), "the text is not valid UTF-8 or has a NUL character; save the file as UTF-8");
         }
         return text;
+    }
+
+    /** Like {@link #read(Path)}, for text that is only searched: bytes that cannot be decoded become U+FFFD. */
+    public static String decode(byte[] bytes) throws IOException {
+        return normalize(IOUtils.toString(reader(new ByteArrayInputStream(bytes))));
+    }
+
+    /** Returns the text after the byte order mark. Bytes that cannot be decoded become U+FFFD. */
+    public static Reader reader(InputStream in) throws IOException {
+        return reader(in, "\uFFFD");
+    }
+
+    private static Reader reader(InputStream in, String replacement) throws IOException {
+        var marked = BOMInputStream.builder()
+                .setInputStream(in)
+                .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE, ByteOrderMark.UTF_32LE, ByteOrderMark.UTF_32BE)
+                .get();
+        var decoder = Charsets.toCharset(marked.getBOMCharsetName(), StandardCharsets.UTF_8).newDecoder();
+        return new InputStreamReader(marked, decoder.onMalformedInput(CodingErrorAction.REPLACE).replaceWith(replacement));
     }
 
     /** Returns decoded text with LF line endings and without byte order marks. */
@@ -117,10 +116,6 @@ public final class UserText {
 
     private static boolean isSpace(char c) {
         return Character.isWhitespace(c) || Character.isSpaceChar(c) || c == '\u200B';
-    }
-
-    private static boolean startsWith(byte[] bytes, byte[] prefix) {
-        return bytes.length >= prefix.length && Arrays.equals(bytes, 0, prefix.length, prefix, 0, prefix.length);
     }
 
     private static InvalidTextException errorAt(String text, int offset, String cause) {

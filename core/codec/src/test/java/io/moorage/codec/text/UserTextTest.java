@@ -24,6 +24,11 @@ class UserTextTest {
         assertThatThrownBy(() -> read("ab", "UTF-16LE")).hasMessageContaining("save the file as UTF-8");
     }
 
+    @Test
+    void shouldKeepAReplacementCharacterThatTheFileHas() throws IOException {
+        assertThat(read("a\uFFFD", "UTF-8")).isEqualTo("a\uFFFD");
+    }
+
     private static String read(String text, String charset) throws IOException {
         return UserText.read(new ByteArrayInputStream(text.getBytes(Charset.forName(charset))));
     }

@@ -1,5 +1,6 @@
 package io.moorage.master.certificates;
 
+import io.moorage.trust.Pem;
 import java.io.IOException;
 import java.io.StringReader;
 import java.security.GeneralSecurityException;
@@ -40,9 +41,7 @@ record PemBundle(CertificateChain chain, PrivateKey key) {
     static PemBundle parse(String text) throws InvalidException {
         var certificates = new ArrayList<X509Certificate>();
         var keys = new ArrayList<PrivateKeyInfo>();
-        // A file may lack its final newline or begin with a byte order mark. The parser would skip the block after it.
-        var separated = text.replace("\uFEFF", "").replace("-----BEGIN ", "\n-----BEGIN ");
-        try (var parser = new PEMParser(new StringReader(separated))) {
+        try (var parser = new PEMParser(new StringReader(Pem.separate(text)))) {
             for (var part = parser.readObject(); part != null; part = parser.readObject()) {
                 if (part instanceof X509CertificateHolder certificate) {
                     certificates.add(new JcaX509CertificateConverter().getCertificate(certificate));

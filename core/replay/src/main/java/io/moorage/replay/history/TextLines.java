@@ -1,5 +1,6 @@
 package io.moorage.replay.history;
 
+import java.util.Locale;
 import io.moorage.codec.text.UserText;
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
@@ -15,7 +16,7 @@ import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 
 /**
- * The lines of a history or trace, which may be gzipped and have a byte order mark. A small gzip file can expand to
+ * The lines of a history or trace, which is gzipped if its name ends with {@code .gz}. A small gzip file can expand to
  * gigabytes, so reading fails with an {@link IOException} as soon as the text exceeds a limit.
  */
 public final class TextLines implements Closeable {
@@ -58,29 +59,17 @@ public final class TextLines implements Closeable {
     }
 
     public static TextLines open(Path file, long charsMax) throws IOException {
-        var raw = new BufferedInputStream(Files.newInputStream(file));
+        var raw = Files.newInputStream(file);
         try {
-            var start = peek(raw);
-            boolean gzipped = start.length > 1 && start[0] == 0x1f && start[1] == (byte) 0x8b;
-            var in = gzipped ? new BufferedInputStream(new GZIPInputStream(raw)) : raw;
-            return new TextLines(
-                    new InputStreamReader(in, UserText.charset(peek(in))),
-                    charsMax,
-                    Runtime.getRuntime().maxMemory());
+            var in = file.toString().toLowerCase(Locale.ROOT).endsWith(".gz") ? new GZIPInputStream(raw) : raw;
+            return new TextLines(UserText.reader(in), charsMax, Runtime.getRuntime().maxMemory());
         } catch (IOException e) {
             raw.close();
             throw e;
         }
     }
 
-    private static byte[] peek(InputStream in) throws IOException {
-        in.mark(4);
-        var start = in.readNBytes(4);
-        in.reset();
-        return start;
-    }
-
-    /** Returns the next line, without its ending and without byte order marks. */
+    /** Returns the next line, without its ending. */
     public Optional<String> next() throws IOException {
         var line = reader.readLine();
         if (line != null && ++number > LINES_MAX) {
@@ -92,7 +81,7 @@ public final class TextLines implements Closeable {
                     "its records exceed Java's memory limit of %d MiB; raise it, such as with MOOR_JAVA_OPTS=-Xmx8g"
                             .formatted(heapBytes >> 20));
         }
-        return Optional.ofNullable(line).map(text -> text.replace("\uFEFF", ""));
+        return Optional.ofNullable(line);
     }
 
     /** Returns the number of the line that was read last, from 1. */

@@ -1,5 +1,8 @@
 package io.moorage.replay.trace;
 
+import org.apache.commons.csv.CSVParser;
+import org.apache.commons.csv.CSVFormat;
+import java.io.UncheckedIOException;
 import io.moorage.cli.client.FailedException;
 import io.moorage.replay.history.TextLines;
 import java.io.IOException;
@@ -14,125 +17,90 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/**
- * A reader of CSV files that have a header. It detects gzip, a byte order mark, the separator and decimal commas, and skips
- * empty lines and any title above the header.
- */
+/** A reader of comma-separated files that start with a header. It skips empty rows. */
 public final class TraceTable {
     static final int CHARS_MAX = 256 << 20;
     static final int ROWS_MAX = 5_000_000;
 
-    private static final int TITLE_LINES_MAX = 1000;
-    private static final int HEADER_LINES_MAX = 20;
-    private static final Pattern NUMBER = Pattern.compile("\\+?(\\d+\\.?\\d*|\\.\\d+)([eE][-+]?\\d+)?");
-    private static final Pattern GROUPED = Pattern.compile("[1-9]\\d{0,2}([.,]\\d{3}){1,4}");
-    private static final Pattern SPACES = Pattern.compile("\\s+");
-    private static final int QUOTED_CHARS_MAX = 40;
+    /** Empty lines stay records, so that the parser's line number is where the next record starts. */
+    private static final CSVFormat FORMAT = CSVFormat.RFC4180.builder().setIgnoreSurroundingSpaces(true).get();
 
-    /** The names of the columns in lower case, and the reader of the records below them. */
-    private record Header(List<String> names, CsvRecords records) {}
+    private static final Pattern TOTAL = Pattern.compile("(?i)(grand |sub)?(total|sum)s?:?");
+    private static final Pattern NUMBER = Pattern.compile("\\+?(\\d+\\.?\\d*|\\.\\d+)([eE][-+]?\\d+)?");
+    private static final int QUOTED_CHARS_MAX = 40;
 
     private TraceTable() {}
 
     /** Returns the rows, of which there is at least one. The required {@code columns} hold numbers. */
     public static List<Row> read(Path file, String... columns) {
-        var required = List.of(columns);
-        try (var lines = TextLines.open(file, CHARS_MAX)) {
-            var header = header(file, lines, required);
-            var rows = rows(file, lines, header);
-            if (hasDecimalCommas(rows, required, header.records().separator())) {
-                rows.replaceAll(row -> new Row(file, row.line(), row.header(), row.cells(), true));
-            }
-            Totals.find(rows, required).ifPresent(row -> {
-                throw invalid(
-                        file, "Line %d is a row of totals, which is not a part of a trace.".formatted(row.line()));
-            });
-            return rows;
-        } catch (IOException e) {
-            throw unreadable(file, e);
-        }
-    }
-
-    /** Returns the names of all columns of a file that has the given one. */
-    static List<String> columns(Path file, String column) {
-        try (var lines = TextLines.open(file, CHARS_MAX)) {
-            return header(file, lines, List.of(column)).names();
-        } catch (IOException e) {
-            throw unreadable(file, e);
-        }
-    }
-
-    /** A title may have a stray quote, so each line also counts as the start of a record. */
-    private static Header header(Path file, TextLines lines, List<String> columns) throws IOException {
-        var candidates = new ArrayList<CsvRecords>();
-        for (var line = lines.next(); line.isPresent() && lines.number() <= TITLE_LINES_MAX; line = lines.next()) {
-            candidates.removeIf(open -> open.firstLine() + HEADER_LINES_MAX <= lines.number());
-            ",;\t|".chars().forEach(separator -> candidates.add(new CsvRecords((char) separator)));
-            var text = line.get().toLowerCase(Locale.ROOT);
-            for (var records : List.copyOf(candidates)) {
-                try {
-                    var names = records.add(text, lines.number());
-                    if (names.filter(found -> found.containsAll(columns)).isPresent()) {
-                        return new Header(distinct(file, names.get(), columns), records);
-                    }
-                    names.ifPresent(title -> candidates.remove(records));
-                } catch (IOException strayQuote) {
-                    candidates.remove(records);
-                }
-            }
-        }
-        throw invalid(
-                file,
-                "It has no header with the columns %s in its first %d lines."
-                        .formatted(String.join(", ", columns), TITLE_LINES_MAX));
-    }
-
-    private static List<String> distinct(Path file, List<String> header, List<String> columns) {
-        for (var column : columns) {
-            if (header.indexOf(column) != header.lastIndexOf(column)) {
-                throw invalid(file, "The header has two columns '%s'.".formatted(column));
-            }
-        }
-        return header;
-    }
-
-    private static List<Row> rows(Path file, TextLines lines, Header header) throws IOException {
         var rows = new ArrayList<Row>();
-        var records = header.records();
-        for (var line = lines.next(); line.isPresent(); line = lines.next()) {
-            var cells = records.add(line.get(), lines.number()).orElse(List.of());
-            if (cells.stream().allMatch(String::isEmpty)) {
-                continue;
+        List<String> header = List.of();
+        long line = 1;
+        try (var parser = CSVParser.parse(text(file), FORMAT)) {
+            for (var record : parser) {
+                var cells = record.stream().map(cell -> cell.replace('\u00a0', ' ').strip()).toList();
+                if (cells.stream().anyMatch(cell -> !cell.isEmpty())) {
+                    if (header.isEmpty()) {
+                        header = header(file, line, cells, List.of(columns));
+                    } else {
+                        rows.add(checked(new Row(file, (int) line, header, cells), rows.size()));
+                    }
+                }
+                line = parser.getCurrentLineNumber() + 1;
             }
-            if (cells.stream().skip(header.names().size()).anyMatch(cell -> !cell.isEmpty())) {
-                throw invalid(
-                        file, "Line %d has more values than the header has columns.".formatted(records.firstLine()));
-            }
-            if (rows.size() == ROWS_MAX) {
-                throw invalid(file, "It has more than the limit of %d rows.".formatted(ROWS_MAX));
-            }
-            rows.add(new Row(file, records.firstLine(), header.names(), cells, false));
+        } catch (UncheckedIOException strayQuote) {
+            throw invalid(file, "Line %d has a quote that is not closed right before a comma or the end of a line.".formatted(line));
+        } catch (IOException e) {
+            throw unreadable(file, e);
         }
-        records.end();
         if (rows.isEmpty()) {
-            throw invalid(file, "It has no rows below the header.");
+            throw invalid(file, "It has no rows below a header.");
         }
         return rows;
     }
 
-    /** A number such as 1,500 decides only beside semicolons, which spreadsheets write where the comma is decimal. */
-    private static boolean hasDecimalCommas(List<Row> rows, List<String> columns, char separator) {
-        var grouped = GROUPED.asMatchPredicate();
-        return anyNumber(rows, columns, ",", number -> separator == ';' || !grouped.test(number))
-                && !anyNumber(rows, columns, ".", grouped.negate());
+    private static String text(Path file) throws IOException {
+        var text = new StringBuilder();
+        try (var lines = TextLines.open(file, CHARS_MAX)) {
+            for (var line = lines.next(); line.isPresent(); line = lines.next()) {
+                text.append(line.get()).append('\n');
+            }
+        }
+        return text.toString();
     }
 
-    private static boolean anyNumber(List<Row> rows, List<String> columns, String mark, Predicate<String> test) {
-        return rows.stream()
-                .flatMap(row -> columns.stream().map(row::cell))
-                .filter(cell -> cell.contains(mark))
-                .flatMap(SPACES::splitAsStream)
-                .anyMatch(number -> number.contains(mark) && test.test(number));
+    /** Returns the names of the columns in lower case. */
+    private static List<String> header(Path file, long line, List<String> cells, List<String> required) {
+        var names = cells.stream().map(name -> name.toLowerCase(Locale.ROOT)).toList();
+        for (var column : required) {
+            if (!names.contains(column)) {
+                throw invalid(
+                        file,
+                        "Line %d has no column '%s'; got '%s'. The file must be UTF-8, have commas between its values, and start with a header, not a title."
+                                .formatted(line, column, quote(String.join(",", cells))));
+            }
+            if (names.indexOf(column) != names.lastIndexOf(column)) {
+                throw invalid(file, "The header has two columns '%s'.".formatted(column));
+            }
+        }
+        return names;
+    }
+
+    private static Row checked(Row row, int rowsAbove) {
+        if (row.cells().stream().skip(row.header().size()).anyMatch(cell -> !cell.isEmpty())) {
+            throw invalid(row.file(), "Line %d has more values than the header has columns.".formatted(row.line()));
+        }
+        if (TOTAL.matcher(row.cells().getFirst()).matches()) {
+            throw invalid(row.file(), "Line %d is a row of totals. Delete it, or rename it if it is a task.".formatted(row.line()));
+        }
+        if (rowsAbove == ROWS_MAX) {
+            throw invalid(row.file(), "It has more than the limit of %d rows.".formatted(ROWS_MAX));
+        }
+        return row;
+    }
+
+    private static String quote(String text) {
+        return text.substring(0, Math.min(text.length(), QUOTED_CHARS_MAX)).replaceAll("\\p{Cntrl}", " ");
     }
 
     static FailedException unreadable(Path file, IOException cause) {
@@ -150,7 +118,7 @@ public final class TraceTable {
     }
 
     /** One record, whose accessors reject a value with its line and column. */
-    public record Row(Path file, int line, List<String> header, List<String> cells, boolean decimalComma) {
+    public record Row(Path file, int line, List<String> header, List<String> cells) {
         public double number(String column, double min, double max) {
             return parse(column, cell(column), min, max);
         }
@@ -172,31 +140,20 @@ public final class TraceTable {
             return index < cells.size() ? cells.get(index) : "";
         }
 
-        /** Returns NaN unless the text is a number in the file's spelling. */
-        double value(String text) {
-            var number = text.replace(',', '.');
-            return text.length() <= QUOTED_CHARS_MAX
-                            && !text.contains(decimalComma ? "." : ",")
-                            && NUMBER.matcher(number).matches()
-                    ? Double.parseDouble(number)
-                    : Double.NaN;
-        }
-
         private double parse(String column, String text, double min, double max) {
-            double value = value(text);
+            double value = text.length() <= QUOTED_CHARS_MAX && NUMBER.matcher(text).matches() ? Double.parseDouble(text) : Double.NaN;
             if (value >= min && value <= max) {
                 return value;
             }
             throw invalid(
                     file,
-                    "Line %d: '%s' must be a number from %s to %s, with a decimal %s and no grouping; got '%s'."
+                    "Line %d: '%s' must be a number from %s to %s, with a decimal point and no grouping; got '%s'."
                             .formatted(
                                     line,
                                     column,
                                     plain(min),
                                     plain(max),
-                                    decimalComma ? "comma" : "point",
-                                    text.substring(0, Math.min(text.length(), QUOTED_CHARS_MAX))));
+                                    quote(text)));
         }
 
         private static String plain(double number) {

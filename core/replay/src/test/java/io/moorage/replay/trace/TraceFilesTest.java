@@ -38,11 +38,8 @@ class TraceFilesTest {
     @ValueSource(
             strings = {
                 BATCH,
-                "\"Title\nid,\"my\nnote\",submit,seconds,cpus,used_cpus\n\"b\r\n\r\nc,1\",,60,30,16,3.5\nplot 5\" wide,\"x\" y,0,10,2,2",
-                "id,submit,seconds,cpus,used_cpus\nsum,60,30,16,3.5\nTotal,0,10,2,2",
-                "id;submit;seconds;cpus;used_cpus\nv1.2;60;30,0;16;3,500\na,b;0;10;2;2",
-                "submit,seconds,cpus,used_cpus\n60,30,16,\"3,5\"\n0,10,2,2",
-                "\ufeffTitle\r\n\r\n Submit ;Seconds;CPUs;used_cpus;;\r\n\"60\";3e1;16;3.5;;\r\n;;;\r\n0;10;2;2.0\r\n",
+                "id,\"my\nnote\",submit,seconds,cpus,used_cpus\n\"b\r\n\r\nc,1\",,60,30,16,3.5\nplot 5\" wide,x,0,10,2,2",
+                "\ufeff\r\n Submit ,Seconds,CPUs,used_cpus,,\r\n\"60\",3e1,16,3.5,,\r\n,,,\r\n0,10,2,2.0\r\n",
                 "used_cpus,cpus,id,seconds,submit\n3.5,16,\"a,\"\"b\"\"\",30,60\n2,2,,10,0"
             })
     void shouldReadTheSameWorkloadFromEachSpelling(String batch) throws IOException {
@@ -65,9 +62,11 @@ class TraceFilesTest {
                 "Total,,40,, | Line 4 is a row of totals",
                 "sum,30,40,18,5.5 | Line 4 is a row of totals",
                 "c,0,\"1,500\",1,1 | with a decimal point and no grouping; got '1,500'",
-                "\"c,0,10,1,1 | a quote in line 4 is not closed",
-                "`\"c,0,10,1,1\n\"d\",0,10,1,1` | a quote in line 4 is not closed",
+                "\"c,0,10,1,1 | Line 4 has a quote that is not closed",
+                "`\"c,0,10,1,1\n\"d\",0,10,1,1` | Line 4 has a quote that is not closed",
                 "`\"c\nd\",0,10,1,1\ne,x,10,1,1` | Line 6: 'submit'",
+                "c,0,10,1,\"0,5\" | with a decimal point and no grouping; got '0,5'",
+                "`\n\nc,x,10,1,1` | Line 6: 'submit'",
                 "c,0,10,1,0,5 | Line 4 has more values"
             })
     void shouldNameTheLineOfAnInvalidValue(String row, String message) {
@@ -80,12 +79,13 @@ class TraceFilesTest {
     @ValueSource(
             strings = {
                 "submit;seconds;cpus;used_cpus\n0;1.500;1;0,5",
-                "submit\tseconds\tcpus\tused_cpus\n0\t1,500\t1\t1"
+                "submit\tseconds\tcpus\tused_cpus\n0\t1,500\t1\t1",
+                "Jobs of May\n" + BATCH
             })
-    void shouldRejectANumberThatMayBeGrouped(String batch) {
+    void shouldRejectOtherSeparatorsAndTitles(String batch) {
         assertThatThrownBy(() -> read(batch))
                 .isInstanceOfSatisfying(
-                        FailedException.class, e -> assertThat(e.why()).contains("'seconds'", "no grouping"));
+                        FailedException.class, e -> assertThat(e.why()).contains("Line 1 has no column 'submit'", "commas", "title"));
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.moorage.server.master;
 
+import io.moorage.codec.text.UserText;
+import io.moorage.trust.Pem;
 import io.moorage.cli.client.FailedException;
 import io.moorage.master.acme.AcmeConfig;
 import java.io.IOException;
@@ -64,10 +66,10 @@ final class AcmeOptions {
 
     private static List<X509Certificate> read(Path file) {
         var cause = "it has no certificate";
-        try (var in = Files.newInputStream(file)) {
-            var found = CertificateFactory.getInstance("X.509").generateCertificates(in);
+        try {
+            var found = Pem.certificates(UserText.decode(Files.readAllBytes(file)));
             if (!found.isEmpty()) {
-                return found.stream().map(X509Certificate.class::cast).toList();
+                return found;
             }
         } catch (IOException | CertificateException e) {
             cause = e.toString();

@@ -1,5 +1,6 @@
 package io.moorage.server.master;
 
+import io.moorage.trust.Pem;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.UserFile;
 import io.moorage.cli.command.Ttl;
@@ -127,12 +128,11 @@ final class OidcOptions {
 
     private static List<X509Certificate> certificates(String pem) {
         try {
-            var found = CertificateFactory.getInstance("X.509")
-                    .generateCertificates(new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8)));
+            var found = Pem.certificates(pem);
             if (found.isEmpty()) {
                 throw new CertificateException();
             }
-            return found.stream().map(X509Certificate.class::cast).toList();
+            return found;
         } catch (CertificateException e) {
             throw new InvalidTextException(1, "expected certificates in PEM format");
         }

@@ -82,6 +82,9 @@ final class SqlScript {
             List<Statement> statements, int line, StringBuilder collected, Map<String, String> variables) {
         var text = SET_START.matcher(collected.toString().strip()).replaceFirst("");
         collected.setLength(0);
+        if (text.contains("\uFFFD") || text.contains("\0")) {
+            throw new IllegalArgumentException("Line %d: the statement is not valid UTF-8. Save the file as UTF-8.".formatted(line));
+        }
         if (!text.isEmpty()) {
             statements.add(new Statement(line, VARIABLE.matcher(text).replaceAll(match -> {
                 var value = variables.get(match.group(1));

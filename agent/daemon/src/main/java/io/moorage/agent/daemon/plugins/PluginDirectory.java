@@ -1,5 +1,6 @@
 package io.moorage.agent.daemon.plugins;
 
+import io.moorage.codec.text.UserText;
 import io.moorage.codec.DiskFiles;
 import io.moorage.hosting.PluginFolder;
 import io.moorage.hosting.PluginRefusedException;
@@ -122,7 +123,7 @@ public final class PluginDirectory {
             if (Files.size(file) > SETTINGS_BYTES_MAX) {
                 throw new PluginRefusedException("'%s' is larger than %d bytes.".formatted(file, SETTINGS_BYTES_MAX));
             }
-            properties.load(new StringReader(Files.readString(file).replaceFirst("^\\x{FEFF}", "")));
+            properties.load(new StringReader(UserText.read(file)));
         } catch (IOException | IllegalArgumentException e) {
             throw new PluginRefusedException("Cannot read '%s': %s".formatted(file, e), e);
         }

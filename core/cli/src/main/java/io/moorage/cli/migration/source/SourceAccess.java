@@ -1,5 +1,7 @@
 package io.moorage.cli.migration.source;
 
+import io.moorage.codec.text.UserText;
+import io.moorage.trust.Pem;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Surroundings;
 import java.io.IOException;
@@ -82,10 +84,10 @@ public final class SourceAccess {
     }
 
     private static SSLContext trust(Path file) {
-        try (var in = Files.newInputStream(file)) {
+        try {
             var store = KeyStore.getInstance(KeyStore.getDefaultType());
             store.load(null, null);
-            for (var certificate : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
+            for (var certificate : Pem.certificates(UserText.decode(Files.readAllBytes(file)))) {
                 store.setCertificateEntry("ca" + store.size(), certificate);
             }
             if (store.size() == 0) {

@@ -54,8 +54,7 @@ final class DefinitionFiles {
     }
 
     static String text(Path file) throws IOException {
-        var bytes = Files.readAllBytes(file);
-        return UserText.normalize(new String(bytes, UserText.charset(bytes)));
+        return UserText.decode(Files.readAllBytes(file));
     }
 
     private void visit(Path directory) throws IOException {

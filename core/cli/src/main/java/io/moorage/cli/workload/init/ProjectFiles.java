@@ -29,8 +29,7 @@ record ProjectFiles(Path directory) {
             if (!has(path) || Files.size(directory.resolve(path)) > FILE_BYTES_MAX) {
                 return Optional.empty();
             }
-            var bytes = Files.readAllBytes(directory.resolve(path));
-            return Optional.of(UserText.normalize(new String(bytes, UserText.charset(bytes))));
+            return Optional.of(UserText.decode(Files.readAllBytes(directory.resolve(path))));
         } catch (IOException e) {
             throw unreadable(e);
         }

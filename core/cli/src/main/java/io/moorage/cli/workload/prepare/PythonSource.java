@@ -1,5 +1,6 @@
 package io.moorage.cli.workload.prepare;
 
+import io.moorage.codec.text.UserText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -205,9 +206,7 @@ record PythonSource(
 
     /** PowerShell writes the output of {@code pip freeze} in UTF-16. */
     static String text(Path file) throws IOException {
-        var content = content(file);
-        boolean wide = content.length > 0 && Byte.toUnsignedInt(content[0]) >= 0xFE;
-        return new String(content, wide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8).replace("\uFEFF", "");
+        return UserText.decode(content(file));
     }
 
     static String relative(Path root, Path file) {
