@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * @param capabilities the optional features that the agent supports
  * @param runtimes the state of the agent's runtimes; one that is not listed is assumed to be available
  * @param plugins the state of the agent's plugins
- * @param units the resources that plugins divide into units, by name; since 0.3
+ * @param units the resources that plugins divide into units, by name
  */
 @Experimental
 public record AgentInfo(
@@ -54,32 +54,6 @@ public record AgentInfo(
                 : Collections.unmodifiableSortedSet(new TreeSet<>(capabilities));
     }
 
-    /** Creates an agent that describes no units. */
-    public AgentInfo(
-            String hostname,
-            String ip,
-            int port,
-            Resources resources,
-            SortedMap<String, Value> attributes,
-            String version,
-            Optional<FaultDomain> domain,
-            SortedSet<String> capabilities,
-            List<RuntimeStatus> runtimes,
-            List<AgentPluginStatus> plugins) {
-        this(
-                hostname,
-                ip,
-                port,
-                resources,
-                attributes,
-                version,
-                domain,
-                capabilities,
-                runtimes,
-                plugins,
-                Collections.emptySortedMap());
-    }
-
     /** Creates an agent that advertises no runtimes. */
     public AgentInfo(
             String hostname,
@@ -90,19 +64,7 @@ public record AgentInfo(
             String version,
             Optional<FaultDomain> domain,
             SortedSet<String> capabilities) {
-        this(hostname, ip, port, resources, attributes, version, domain, capabilities, List.of(), List.of());
-    }
-
-    /** Creates an agent that advertises no capabilities. */
-    public AgentInfo(
-            String hostname,
-            String ip,
-            int port,
-            Resources resources,
-            SortedMap<String, Value> attributes,
-            String version,
-            Optional<FaultDomain> domain) {
-        this(hostname, ip, port, resources, attributes, version, domain, Collections.emptySortedSet());
+        this(hostname, ip, port, resources, attributes, version, domain, capabilities, List.of(), List.of(), Collections.emptySortedMap());
     }
 
     /** Creates a description without a fault domain. */
@@ -113,7 +75,7 @@ public record AgentInfo(
             Resources resources,
             SortedMap<String, Value> attributes,
             String version) {
-        this(hostname, ip, port, resources, attributes, version, Optional.empty());
+        this(hostname, ip, port, resources, attributes, version, Optional.empty(), Collections.emptySortedSet());
     }
 
     /** Returns whether the agent has any GPUs, reserved or not. */

@@ -16,7 +16,7 @@ public record AgentPluginStatus(
         String id, String version, String sha256, String provides, boolean loaded, String reason) {
     public static final int TEXT_LENGTH_MAX = 1024;
 
-    /** How {@link #provides} begins the entry of a {@code PortFilter}; since 0.4. */
+    /** How {@link #provides} begins the entry of a {@code PortFilter}. */
     public static final String PORT_FILTER = "port filter";
 
     public AgentPluginStatus {

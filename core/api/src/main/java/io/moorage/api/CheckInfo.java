@@ -10,9 +10,9 @@ import java.util.Optional;
  * @param delay the time before the first attempt
  * @param reportBodyUntil if not empty, the results of an HTTP check include the body, up to the first response with one of
  *     these statuses. Each new body causes a status update.
- * @param quickStart see {@link #withQuickStart}; since 0.5
- * @param failureThreshold see {@link #withFailureThreshold}; since 0.5
- * @param startInterval see {@link #withStartInterval}; since 0.5
+ * @param quickStart see {@link #withQuickStart}
+ * @param failureThreshold see {@link #withFailureThreshold}
+ * @param startInterval see {@link #withStartInterval}
  */
 @Experimental
 public record CheckInfo(
@@ -49,17 +49,7 @@ public record CheckInfo(
 
     /** Creates a check that reports no body. */
     public CheckInfo(HealthCheck.Probe probe, Duration delay, Duration interval, Duration timeout) {
-        this(probe, delay, interval, timeout, List.of());
-    }
-
-    /** Creates a check that reports every change and has no quick start. */
-    public CheckInfo(
-            HealthCheck.Probe probe,
-            Duration delay,
-            Duration interval,
-            Duration timeout,
-            List<Integer> reportBodyUntil) {
-        this(probe, delay, interval, timeout, reportBodyUntil, false, Optional.empty(), Optional.empty());
+        this(probe, delay, interval, timeout, List.of(), false, Optional.empty(), Optional.empty());
     }
 
     /**

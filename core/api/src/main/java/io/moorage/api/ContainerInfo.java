@@ -9,10 +9,10 @@ import java.util.Optional;
  * @param image the Docker image; empty for a process task that has volumes or networks
  * @param networks the named networks to join; if there are any, {@code network} is ignored
  * @param mesosImage whether the image belongs to a container of type MESOS. Docker then runs it with the entry point,
- *     working directory and user that Mesos' own containerizer would choose. Since 0.3.
+ *     working directory and user that Mesos' own containerizer would choose.
  * @param imageUser present for a tenant's confined container that runs as a user of its image, which may be root: that
  *     user's name or IDs, or an empty string for the image's default. The parameter {@code user} then holds the role's
- *     user, which stands for the tenant on the host. The container must have its own network. Since 0.5.
+ *     user, which stands for the tenant on the host. The container must have its own network.
  */
 @Stable
 public record ContainerInfo(
@@ -35,45 +35,6 @@ public record ContainerInfo(
         imageUser = imageUser == null ? Optional.empty() : imageUser;
     }
 
-    /** Creates settings without an {@link #imageUser}. */
-    @Experimental
-    public ContainerInfo(
-            String image,
-            Network network,
-            List<PortMapping> portMappings,
-            List<Volume> volumes,
-            List<Parameter> parameters,
-            boolean forcePullImage,
-            boolean privileged,
-            List<NamedNetwork> networks,
-            Boolean mesosImage) {
-        this(
-                image,
-                network,
-                portMappings,
-                volumes,
-                parameters,
-                forcePullImage,
-                privileged,
-                networks,
-                mesosImage,
-                Optional.empty());
-    }
-
-    /** Creates the settings of a process or of a container of type DOCKER. */
-    @Experimental
-    public ContainerInfo(
-            String image,
-            Network network,
-            List<PortMapping> portMappings,
-            List<Volume> volumes,
-            List<Parameter> parameters,
-            boolean forcePullImage,
-            boolean privileged,
-            List<NamedNetwork> networks) {
-        this(image, network, portMappings, volumes, parameters, forcePullImage, privileged, networks, false);
-    }
-
     /** Creates settings without named networks. */
     public ContainerInfo(
             String image,
@@ -83,14 +44,14 @@ public record ContainerInfo(
             List<Parameter> parameters,
             boolean forcePullImage,
             boolean privileged) {
-        this(image, network, portMappings, volumes, parameters, forcePullImage, privileged, List.of());
+        this(image, network, portMappings, volumes, parameters, forcePullImage, privileged, List.of(), false, Optional.empty());
     }
 
     /** Returns the settings of a process task. Port mappings need a named network. */
     @Experimental
     public static ContainerInfo process(
             List<Volume> volumes, List<NamedNetwork> networks, List<PortMapping> portMappings) {
-        return new ContainerInfo("", Network.HOST, portMappings, volumes, List.of(), false, false, networks);
+        return new ContainerInfo("", Network.HOST, portMappings, volumes, List.of(), false, false, networks, false, Optional.empty());
     }
 
     /** Returns a copy that joins the given networks. */
@@ -187,7 +148,7 @@ public record ContainerInfo(
     /**
      * A directory mounted in the container.
      *
-     * @param temporary present if the mount is not a path of the host. It needs an image. Since 0.5.
+     * @param temporary present if the mount is not a path of the host. It needs an image.
      */
     public record Volume(
             String hostPath,

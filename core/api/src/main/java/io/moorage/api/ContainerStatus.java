@@ -11,8 +11,8 @@ import java.util.Optional;
  * @param pid the ID of the container's first process, or 0 if there is none or the runtime does not report it
  * @param parent the container of the built-in executor, for a member of a task group
  * @param staleFiles the paths of files, and the {@link SecretReference#label labels} of secrets, that have {@link
- *     ConfigFile.Restart} and have changed since the container started; since 0.3
- * @param restarts present once a sidecar that {@linkplain TaskInfo#restartsAlone restarts alone} has exited; since 0.5
+ *     ConfigFile.Restart} and have changed since the container started
+ * @param restarts present once a sidecar that {@linkplain TaskInfo#restartsAlone restarts alone} has exited
  * @param start only in the update that reports the start, and only if it is not empty; since 0.6
  */
 @Experimental
@@ -45,17 +45,6 @@ public record ContainerStatus(
         staleFiles = staleFiles == null ? List.of() : List.copyOf(staleFiles);
     }
 
-    /** Creates the status of a container without a report of its start. */
-    public ContainerStatus(
-            ContainerId containerId,
-            String ip,
-            long pid,
-            Optional<ContainerId> parent,
-            List<String> staleFiles,
-            Optional<Restarts> restarts) {
-        this(containerId, ip, pid, parent, staleFiles, restarts, Optional.empty());
-    }
-
     /**
      * Returns a copy with the given report.
      *
@@ -72,19 +61,8 @@ public record ContainerStatus(
                 Optional.of(report).filter(any -> !report.equals(StartReport.NONE)));
     }
 
-    /** Creates the status of a container without restarts. */
-    public ContainerStatus(
-            ContainerId containerId, String ip, long pid, Optional<ContainerId> parent, List<String> staleFiles) {
-        this(containerId, ip, pid, parent, staleFiles, Optional.empty());
-    }
-
-    /** Creates the status of a container without stale files. */
-    public ContainerStatus(ContainerId containerId, String ip, long pid, Optional<ContainerId> parent) {
-        this(containerId, ip, pid, parent, List.of());
-    }
-
     /** Creates the status of a container without a parent. */
     public ContainerStatus(ContainerId containerId, String ip, long pid) {
-        this(containerId, ip, pid, Optional.empty());
+        this(containerId, ip, pid, Optional.empty(), List.of(), Optional.empty(), Optional.empty());
     }
 }

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * @param executable whether to make the file executable; executable files are never extracted
  * @param extract whether to unpack the contents next to the file if it has an archive extension
  * @param outputFile the path in the sandbox, or empty to use the last segment of the URI
- * @param cache whether the agent may keep the file for other tasks of the same role and user; since 0.3
+ * @param cache whether the agent may keep the file for other tasks of the same role and user
  */
 @Stable
 public record FetchUri(String value, boolean executable, boolean extract, Optional<String> outputFile, Boolean cache) {

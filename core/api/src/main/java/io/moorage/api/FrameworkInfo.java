@@ -62,30 +62,6 @@ public record FrameworkInfo(
         }
     }
 
-    /** Creates a description with no principal and the default profile. */
-    @Experimental
-    public FrameworkInfo(
-            String name,
-            String user,
-            List<Role> roles,
-            Duration failoverTimeout,
-            Set<FrameworkCapability> capabilities,
-            String hostname,
-            String webuiUrl,
-            Map<Role, OfferTerms> offerTerms) {
-        this(
-                name,
-                user,
-                roles,
-                failoverTimeout,
-                capabilities,
-                hostname,
-                webuiUrl,
-                offerTerms,
-                Optional.empty(),
-                FrameworkProfile.NONE);
-    }
-
     /** Creates a description with no offer terms, no principal and the default profile. */
     public FrameworkInfo(
             String name,
@@ -95,7 +71,7 @@ public record FrameworkInfo(
             Set<FrameworkCapability> capabilities,
             String hostname,
             String webuiUrl) {
-        this(name, user, roles, failoverTimeout, capabilities, hostname, webuiUrl, Map.of());
+        this(name, user, roles, failoverTimeout, capabilities, hostname, webuiUrl, Map.of(), Optional.empty(), FrameworkProfile.NONE);
     }
 
     /** Returns the offer terms of the role, or {@link OfferTerms#NONE} if it has none. */

@@ -12,8 +12,8 @@ import java.util.Optional;
  * @param maxConsecutiveFailures the number of consecutive failures after which the agent kills the task; 0 means never
  * @param ipv6 whether a probe of a host port connects to {@code ::1} instead of {@code 127.0.0.1}
  * @param ignoreHttp1xx whether an attempt that receives only a status from 100 to 199 counts as neither success nor failure
- * @param quickStart see {@link #withQuickStart}; since 0.5
- * @param startInterval see {@link #withStartInterval}; since 0.5
+ * @param quickStart see {@link #withQuickStart}
+ * @param startInterval see {@link #withStartInterval}
  */
 @Experimental
 public record HealthCheck(
@@ -39,29 +39,6 @@ public record HealthCheck(
         startInterval = startInterval == null ? Optional.empty() : startInterval;
     }
 
-    /** Creates a check without a quick start. */
-    public HealthCheck(
-            Probe probe,
-            Duration delay,
-            Duration interval,
-            Duration timeout,
-            Duration gracePeriod,
-            int maxConsecutiveFailures,
-            Boolean ipv6,
-            Boolean ignoreHttp1xx) {
-        this(
-                probe,
-                delay,
-                interval,
-                timeout,
-                gracePeriod,
-                maxConsecutiveFailures,
-                ipv6,
-                ignoreHttp1xx,
-                false,
-                Optional.empty());
-    }
-
     /** Creates a check that uses IPv4 and counts every attempt. */
     public HealthCheck(
             Probe probe,
@@ -70,7 +47,7 @@ public record HealthCheck(
             Duration timeout,
             Duration gracePeriod,
             int maxConsecutiveFailures) {
-        this(probe, delay, interval, timeout, gracePeriod, maxConsecutiveFailures, false, false);
+        this(probe, delay, interval, timeout, gracePeriod, maxConsecutiveFailures, false, false, false, Optional.empty());
     }
 
     /**

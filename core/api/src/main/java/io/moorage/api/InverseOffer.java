@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param drainDeadline present if the agent is being drained. Accepting postpones the kills until this time, or until the
  *     framework has no tasks left on the agent.
  * @param awaitMachineUntil present if a node pool is starting a machine for the framework, or has yet to decide that. A
- *     replacement that finds no agent is worth waiting for until this time, which later inverse offers extend. Since 0.4.
+ *     replacement that finds no agent is worth waiting for until this time, which later inverse offers extend.
  */
 @Experimental
 public record InverseOffer(
@@ -26,20 +26,5 @@ public record InverseOffer(
     public InverseOffer {
         drainDeadline = drainDeadline == null ? Optional.empty() : drainDeadline;
         awaitMachineUntil = awaitMachineUntil == null ? Optional.empty() : awaitMachineUntil;
-    }
-
-    /** Creates an inverse offer for which no machine is expected. */
-    public InverseOffer(
-            OfferId id,
-            FrameworkId frameworkId,
-            AgentId agentId,
-            Unavailability unavailability,
-            Optional<Instant> drainDeadline) {
-        this(id, frameworkId, agentId, unavailability, drainDeadline, Optional.empty());
-    }
-
-    /** Creates an inverse offer for scheduled maintenance. */
-    public InverseOffer(OfferId id, FrameworkId frameworkId, AgentId agentId, Unavailability unavailability) {
-        this(id, frameworkId, agentId, unavailability, Optional.empty());
     }
 }

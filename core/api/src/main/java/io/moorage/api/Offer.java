@@ -15,10 +15,10 @@ import java.util.TreeMap;
  * @param agentResources all resources of the agent, whether free or not, if the master reports them
  * @param quotaLimits the lowest quota limit of each resource among the role and its ancestors, whether used or not
  * @param heldFor the ID of the {@link io.moorage.api.demand.Demand} for which the master set these resources aside. Launch only that
- *     workload on the offer, or decline it; since 0.3
- * @param devices what is free on the agent's devices, which a task must fit as well as the resources; since 0.3
- * @param volumeSupport whether the agent can hold named volumes; since 0.5
- * @param cachedModels the {@link ModelSource#cacheId} of each of the role's models that the agent has; since 0.5
+ *     workload on the offer, or decline it
+ * @param devices what is free on the agent's devices, which a task must fit as well as the resources
+ * @param volumeSupport whether the agent can hold named volumes
+ * @param cachedModels the {@link ModelSource#cacheId} of each of the role's models that the agent has
  */
 @Stable
 public record Offer(
@@ -65,181 +65,6 @@ public record Offer(
         executorIds = executorIds == null ? List.of() : List.copyOf(executorIds);
     }
 
-    /** Creates an offer of an agent that cannot hold named volumes. */
-    @Experimental
-    public Offer(
-            OfferId id,
-            FrameworkId frameworkId,
-            AgentId agentId,
-            String hostname,
-            String ip,
-            Role role,
-            Resources resources,
-            SortedMap<String, Value> attributes,
-            Optional<FaultDomain> domain,
-            Optional<Unavailability> unavailability,
-            List<String> missingRuntimes,
-            List<ExecutorId> executorIds,
-            Optional<Resources> agentResources,
-            SortedMap<String, Value.Scalar> quotaLimits,
-            Optional<String> heldFor,
-            Devices devices) {
-        this(
-                id,
-                frameworkId,
-                agentId,
-                hostname,
-                ip,
-                role,
-                resources,
-                attributes,
-                domain,
-                unavailability,
-                missingRuntimes,
-                executorIds,
-                agentResources,
-                quotaLimits,
-                heldFor,
-                devices,
-                VolumeSupport.NONE,
-                List.of());
-    }
-
-    /** Creates an offer of an agent without devices. */
-    @Experimental
-    public Offer(
-            OfferId id,
-            FrameworkId frameworkId,
-            AgentId agentId,
-            String hostname,
-            String ip,
-            Role role,
-            Resources resources,
-            SortedMap<String, Value> attributes,
-            Optional<FaultDomain> domain,
-            Optional<Unavailability> unavailability,
-            List<String> missingRuntimes,
-            List<ExecutorId> executorIds,
-            Optional<Resources> agentResources,
-            SortedMap<String, Value.Scalar> quotaLimits,
-            Optional<String> heldFor) {
-        this(
-                id,
-                frameworkId,
-                agentId,
-                hostname,
-                ip,
-                role,
-                resources,
-                attributes,
-                domain,
-                unavailability,
-                missingRuntimes,
-                executorIds,
-                agentResources,
-                quotaLimits,
-                heldFor,
-                Devices.NONE);
-    }
-
-    /** Creates an offer that any workload may use. */
-    @Experimental
-    public Offer(
-            OfferId id,
-            FrameworkId frameworkId,
-            AgentId agentId,
-            String hostname,
-            String ip,
-            Role role,
-            Resources resources,
-            SortedMap<String, Value> attributes,
-            Optional<FaultDomain> domain,
-            Optional<Unavailability> unavailability,
-            List<String> missingRuntimes,
-            List<ExecutorId> executorIds,
-            Optional<Resources> agentResources,
-            SortedMap<String, Value.Scalar> quotaLimits) {
-        this(
-                id,
-                frameworkId,
-                agentId,
-                hostname,
-                ip,
-                role,
-                resources,
-                attributes,
-                domain,
-                unavailability,
-                missingRuntimes,
-                executorIds,
-                agentResources,
-                quotaLimits,
-                Optional.empty());
-    }
-
-    /** Creates an offer to a role without quota limits. */
-    @Experimental
-    public Offer(
-            OfferId id,
-            FrameworkId frameworkId,
-            AgentId agentId,
-            String hostname,
-            String ip,
-            Role role,
-            Resources resources,
-            SortedMap<String, Value> attributes,
-            Optional<FaultDomain> domain,
-            Optional<Unavailability> unavailability,
-            List<String> missingRuntimes,
-            List<ExecutorId> executorIds,
-            Optional<Resources> agentResources) {
-        this(
-                id,
-                frameworkId,
-                agentId,
-                hostname,
-                ip,
-                role,
-                resources,
-                attributes,
-                domain,
-                unavailability,
-                missingRuntimes,
-                executorIds,
-                agentResources,
-                Collections.emptySortedMap());
-    }
-
-    /** Creates an offer of an agent that runs no executor of the framework. */
-    @Experimental
-    public Offer(
-            OfferId id,
-            FrameworkId frameworkId,
-            AgentId agentId,
-            String hostname,
-            String ip,
-            Role role,
-            Resources resources,
-            SortedMap<String, Value> attributes,
-            Optional<FaultDomain> domain,
-            Optional<Unavailability> unavailability,
-            List<String> missingRuntimes) {
-        this(
-                id,
-                frameworkId,
-                agentId,
-                hostname,
-                ip,
-                role,
-                resources,
-                attributes,
-                domain,
-                unavailability,
-                missingRuntimes,
-                List.of(),
-                Optional.empty());
-    }
-
     /** Creates an offer of an agent that has every runtime. */
     @Experimental
     public Offer(
@@ -253,7 +78,7 @@ public record Offer(
             SortedMap<String, Value> attributes,
             Optional<FaultDomain> domain,
             Optional<Unavailability> unavailability) {
-        this(id, frameworkId, agentId, hostname, ip, role, resources, attributes, domain, unavailability, List.of());
+        this(id, frameworkId, agentId, hostname, ip, role, resources, attributes, domain, unavailability, List.of(), List.of(), Optional.empty(), Collections.emptySortedMap(), Optional.empty(), Devices.NONE, VolumeSupport.NONE, List.of());
     }
 
     /** Creates an offer with no fault domain and no scheduled maintenance. */

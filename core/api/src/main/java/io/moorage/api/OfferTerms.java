@@ -9,8 +9,7 @@ import java.util.Optional;
  * @param slice the offer size, or empty for all free resources of an agent
  * @param minAllocatable the minimum offer size, or empty for the master's configured minimum
  * @param holding whether the same resources may be offered to other frameworks concurrently
- * @param revocable the revocable resources to offer in addition, or empty to follow the capability REVOCABLE_RESOURCES;
- *     since 0.3
+ * @param revocable the revocable resources to offer in addition, or empty to follow the capability REVOCABLE_RESOURCES
  */
 @Experimental
 public record OfferTerms(
@@ -20,7 +19,7 @@ public record OfferTerms(
         Holding holding,
         Optional<Revocable> revocable) {
     public static final OfferTerms NONE =
-            new OfferTerms(OfferConstraints.NONE, Optional.empty(), Optional.empty(), Holding.EXCLUSIVE);
+            new OfferTerms(OfferConstraints.NONE, Optional.empty(), Optional.empty(), Holding.EXCLUSIVE, Optional.empty());
 
     /** The policy for offering resources that are already in an outstanding offer. */
     public enum Holding {
@@ -42,15 +41,6 @@ public record OfferTerms(
         IDLE,
         /** As {@link #IDLE}, while only revocable tasks wait. The master preempts no task for such a framework. */
         IDLE_ONLY
-    }
-
-    /** Creates terms that leave revocable resources to the framework's capabilities. */
-    public OfferTerms(
-            OfferConstraints constraints,
-            Optional<OfferSlice> slice,
-            Optional<MinAllocatable> minAllocatable,
-            Holding holding) {
-        this(constraints, slice, minAllocatable, holding, Optional.empty());
     }
 
     public OfferTerms {

@@ -15,19 +15,19 @@ public record RuntimeStatus(String name, boolean available, String warning) {
     public static final String PROCESS = "process";
     public static final String DOCKER = "docker";
 
-    /** Not a runtime, but listed as missing in an offer whose role needs the protection of services; since 0.4. */
+    /** Not a runtime, but listed as missing in an offer whose role needs the protection of services. */
     public static final String FIREWALL = "firewall";
 
-    /** Not a runtime, but listed as missing in the offers of an agent that cannot install Python environments; since 0.5. */
+    /** Not a runtime, but listed as missing in the offers of an agent that cannot install Python environments. */
     public static final String PYTHON = "python";
 
-    /** Not a runtime, but needed by an image build, which takes Docker or Buildah; since 0.5. */
+    /** Not a runtime, but needed by an image build, which takes Docker or Buildah. */
     public static final String BUILDS = "image-builds";
 
-    /** Not a runtime, but listed as missing in the offers of an agent that cannot run Buildah as a role's user; since 0.5. */
+    /** Not a runtime, but listed as missing in the offers of an agent that cannot run Buildah as a role's user. */
     public static final String BUILDAH = "buildah";
 
-    /** The names above that are missing unless the agent has a capability of the same name; since 0.5. */
+    /** The names above that are missing unless the agent has a capability of the same name. */
     public static final List<String> CAPABILITIES = List.of(PYTHON, BUILDAH);
 
     /** The length to which warnings are truncated. */

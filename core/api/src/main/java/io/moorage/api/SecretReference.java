@@ -6,8 +6,8 @@ import java.util.Optional;
  * The name of a secret, and of one entry if the secret has several.
  *
  * @param inline the value of a Mesos secret of type VALUE, which the master encrypts on receipt; plugins leave it empty
- * @param onChange if present, a running task follows the secret, and this happens when the value changes; since 0.3
- * @param token if present, this names no stored secret, but the directory of a {@link TaskToken}; since 0.5
+ * @param onChange if present, a running task follows the secret, and this happens when the value changes
+ * @param token if present, this names no stored secret, but the directory of a {@link TaskToken}
  */
 @Experimental
 public record SecretReference(
@@ -16,10 +16,10 @@ public record SecretReference(
         Optional<Blob> inline,
         Optional<ConfigFile.OnChange> onChange,
         Optional<TokenScope> token) {
-    /** The task label that, if it is {@code true}, has the master create missing secrets with random values; since 0.4. */
+    /** The task label that, if it is {@code true}, has the master create missing secrets with random values. */
     public static final String GENERATE_LABEL = "moorage.generate-secrets";
 
-    /** The start of the names of the secrets that {@link #GENERATE_LABEL} creates; since 0.4. */
+    /** The start of the names of the secrets that {@link #GENERATE_LABEL} creates. */
     public static final String GENERATED_PREFIX = "generated/";
 
     public SecretReference {
@@ -27,21 +27,12 @@ public record SecretReference(
         token = token == null ? Optional.empty() : token;
     }
 
-    public SecretReference(
-            String name, Optional<String> key, Optional<Blob> inline, Optional<ConfigFile.OnChange> onChange) {
-        this(name, key, inline, onChange, Optional.empty());
-    }
-
-    public SecretReference(String name, Optional<String> key, Optional<Blob> inline) {
-        this(name, key, inline, Optional.empty());
-    }
-
     public SecretReference(String name, Optional<String> key) {
-        this(name, key, Optional.empty());
+        this(name, key, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     public static SecretReference ofInline(Blob value) {
-        return new SecretReference("inline", Optional.empty(), Optional.of(value));
+        return new SecretReference("inline", Optional.empty(), Optional.of(value), Optional.empty(), Optional.empty());
     }
 
     /** Returns the size of the inline value, or 0. */

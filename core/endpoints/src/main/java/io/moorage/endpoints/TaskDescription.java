@@ -1,5 +1,6 @@
 package io.moorage.endpoints;
 
+import java.util.List;
 import static io.moorage.wire.Message.newMessage;
 
 import io.moorage.api.CheckInfo;
@@ -141,8 +142,7 @@ public final class TaskDescription {
                     out,
                     "container_status",
                     status.container()
-                            .map(container -> ContainerMessages.write(new ContainerStatus(
-                                    container.containerId(), container.ip(), 0, container.parent()))));
+                            .map(container -> ContainerMessages.write(new ContainerStatus(container.containerId(), container.ip(), 0, container.parent(), List.of(), Optional.empty(), Optional.empty()))));
             if (StatusMessages.healthy(status).isPresent()) {
                 out.flag("healthy", status.healthy().get());
             }

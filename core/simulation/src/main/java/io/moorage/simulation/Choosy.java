@@ -1,5 +1,7 @@
 package io.moorage.simulation;
 
+import io.moorage.api.FrameworkProfile;
+import java.util.Optional;
 import io.moorage.api.FrameworkCapability;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.OfferConstraints;
@@ -89,15 +91,7 @@ record Choosy(KeepRunning keeper, Set<FrameworkCapability> capabilities, List<Of
 
     private FrameworkInfo info(OfferTerms terms) {
         var plain = keeper.describe().framework();
-        return new FrameworkInfo(
-                plain.name(),
-                plain.user(),
-                plain.roles(),
-                plain.failoverTimeout(),
-                capabilities,
-                plain.hostname(),
-                plain.webuiUrl(),
-                Map.of(keeper.role(), terms));
+        return new FrameworkInfo(plain.name(), plain.user(), plain.roles(), plain.failoverTimeout(), capabilities, plain.hostname(), plain.webuiUrl(), Map.of(keeper.role(), terms), Optional.empty(), FrameworkProfile.NONE);
     }
 
     @Override

@@ -119,7 +119,7 @@ class ProtectionWorldsTest {
     }
 
     private static void apply(SimCluster cluster, Optional<ServiceProtection> setting) {
-        var policy = new LaunchPolicy(Map.of(), Optional.empty(), false, List.of(), Map.of(), setting);
+        var policy = new LaunchPolicy(Map.of(), Optional.empty(), false, List.of(), Map.of(), setting, List.of());
         cluster.master()
                 .operate(
                         ticket -> new Command.ChangeRules(ticket, Map.of(), Optional.of(policy), Optional.empty()),

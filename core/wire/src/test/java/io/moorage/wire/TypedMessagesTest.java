@@ -1,5 +1,8 @@
 package io.moorage.wire;
 
+import io.moorage.api.VolumeSupport;
+import io.moorage.api.Devices;
+import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -75,22 +78,9 @@ class TypedMessagesTest {
     }
 
     private static Offer offer(Message recorded, Role role) throws WireException {
-        return new Offer(
-                new OfferId(value(recorded, "id")),
-                new FrameworkId(value(recorded, "framework_id")),
-                new AgentId(value(recorded, "agent_id")),
-                recorded.text("hostname").orElseThrow(),
-                "127.0.0.1",
-                role,
-                ResourceMessages.read(recorded.messages("resources")),
-                new TreeMap<>(),
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                recorded.messages("executor_ids").stream()
+        return new Offer(new OfferId(value(recorded, "id")), new FrameworkId(value(recorded, "framework_id")), new AgentId(value(recorded, "agent_id")), recorded.text("hostname").orElseThrow(), "127.0.0.1", role, ResourceMessages.read(recorded.messages("resources")), new TreeMap<>(), Optional.empty(), Optional.empty(), List.of(), recorded.messages("executor_ids").stream()
                         .map(id -> new ExecutorId(id.text("value").orElseThrow()))
-                        .toList(),
-                Optional.empty());
+                        .toList(), Optional.empty(), Collections.emptySortedMap(), Optional.empty(), Devices.NONE, VolumeSupport.NONE, List.of());
     }
 
     private static String value(Message message, String field) {

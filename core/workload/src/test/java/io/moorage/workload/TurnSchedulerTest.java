@@ -1,5 +1,6 @@
 package io.moorage.workload;
 
+import io.moorage.workload.offer.PlacementNeeds;
 import static io.moorage.workload.Deliveries.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -40,14 +41,7 @@ class TurnSchedulerTest {
         @Override
         protected Optional<JsonNode> waiting(Turn turn, String id) {
             return id.equals("shop/web")
-                    ? Optional.of(new WaitingWork(
-                                    id,
-                                    Optional.empty(),
-                                    2,
-                                    RoleClaim.DEFAULT,
-                                    new Sizes(1, 64, 0),
-                                    Optional.empty(),
-                                    List.of())
+                    ? Optional.of(new WaitingWork(id, Optional.empty(), 2, RoleClaim.DEFAULT, new Sizes(1, 64, 0), Optional.empty(), List.of(), List.of(), PlacementNeeds.NONE)
                             .toJson())
                     : Optional.empty();
         }

@@ -102,7 +102,7 @@ class ImageUserRulesTest {
     void shouldUseTheTeamsUserWhereThePolicyOrTheAclsDoNotAllowRoot() {
         var unlisted = team("blue", Map.of());
         var withoutRoot =
-                new Requester(Optional.empty(), TEAM.roles(), TEAM.policy(), new UserAcl(false, Map.of(), true));
+                new Requester(Optional.empty(), TEAM.roles(), TEAM.policy(), new UserAcl(false, Map.of(), true, false));
         var stored =
                 "'image':'i','user':'image@%d'".formatted(RoleUser.id(TEAM_USER).orElseThrow());
 

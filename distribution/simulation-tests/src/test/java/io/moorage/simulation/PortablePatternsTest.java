@@ -1,5 +1,8 @@
 package io.moorage.simulation;
 
+import io.moorage.workload.spec.TaskOptions;
+import java.util.Collections;
+import io.moorage.workload.spec.MachineChoice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.OfferConstraints;
@@ -86,18 +89,7 @@ class PortablePatternsTest {
     private static AgentConditions conditions(String regex) {
         var plain = TaskSpec.ofShell("run", new Sizes(1, 0, 0), Role.DEFAULT);
         var like = new Constraint("rack", Constraint.Operator.LIKE, Optional.of(regex), false);
-        var spec = new TaskSpec(
-                plain.command(),
-                plain.env(),
-                plain.fetch(),
-                plain.user(),
-                plain.executor(),
-                plain.container(),
-                plain.network(),
-                plain.sizes(),
-                plain.claim(),
-                List.of(like),
-                plain.secrets());
+        var spec = new TaskSpec(plain.command(), plain.env(), plain.fetch(), plain.user(), plain.executor(), plain.container(), plain.network(), plain.sizes(), plain.claim(), List.of(like), plain.secrets(), Collections.emptySortedMap(), MachineChoice.DEFAULT, TaskOptions.NONE);
         return new AgentConditions(spec, 1, List.of());
     }
 

@@ -26,7 +26,7 @@ class SharedNamesTest {
     }
 
     private static Requester blue(IdPrefix reserved) {
-        return Requester.of(List.of(BLUE), new LaunchPolicy(Map.of(), Optional.empty(), false, List.of(reserved)));
+        return Requester.of(List.of(BLUE), new LaunchPolicy(Map.of(), Optional.empty(), false, List.of(reserved), Map.of(), Optional.empty(), List.of()));
     }
 
     private int put(String id, String fields) {

@@ -193,7 +193,7 @@ final class ReconciliationTest {
         var seen = new ArrayList<MachineTemplate>();
         pools.host.capacity().respondWith(templates -> {
             seen.addAll(templates);
-            return new CapacitySurvey(true, List.of(), List.of());
+            return new CapacitySurvey(true, List.of(), List.of(), Map.of());
         });
         pools.start("'max': 1, 'attributes': {'version': '1.10'}");
         assertThat(seen.getLast().agent().attributes()).containsEntry("version", new Value.Text("1.10"));

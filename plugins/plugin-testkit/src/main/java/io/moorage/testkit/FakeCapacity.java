@@ -1,5 +1,6 @@
 package io.moorage.testkit;
 
+import java.util.Map;
 import io.moorage.api.demand.Demand;
 import io.moorage.api.machine.CapacitySurvey;
 import io.moorage.api.machine.KeptAgent;
@@ -16,7 +17,7 @@ import java.util.function.Function;
 public final class FakeCapacity {
     private final List<SchedulerCall.RetireAgent> retirements = new ArrayList<>();
     private Function<List<MachineTemplate>, CapacitySurvey> surveys =
-            asked -> new CapacitySurvey(true, List.of(), List.of());
+            asked -> new CapacitySurvey(true, List.of(), List.of(), Map.of());
     private List<SupplyNote> notes = List.of();
     private List<Demand> everyAgent = List.of();
     private Optional<List<KeptAgent>> kept = Optional.empty();

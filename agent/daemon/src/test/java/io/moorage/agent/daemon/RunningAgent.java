@@ -1,5 +1,7 @@
 package io.moorage.agent.daemon;
 
+import java.util.Collections;
+import io.moorage.api.TaskLimits;
 import io.moorage.agent.daemon.http.HostView;
 import io.moorage.agent.engine.AgentImage;
 import io.moorage.agent.engine.ExecutorTimeouts;
@@ -92,17 +94,7 @@ final class RunningAgent implements AutoCloseable {
     ContainerConfig launch(
             FrameworkId framework, String id, Map<String, String> labels, Optional<DiscoveryInfo> discovery)
             throws Exception {
-        var task = new TaskInfo(
-                new TaskId(id),
-                id,
-                FakeMaster.AGENT,
-                Resources.of(0.1, 32, 0),
-                CommandInfo.shell("sleep 1000", Map.of()),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                new TreeMap<>(labels),
-                discovery);
+        var task = new TaskInfo(new TaskId(id), id, FakeMaster.AGENT, Resources.of(0.1, 32, 0), CommandInfo.shell("sleep 1000", Map.of()), Optional.empty(), Optional.empty(), Optional.empty(), new TreeMap<>(labels), discovery, Optional.empty(), Optional.empty(), TaskLimits.NONE, Optional.empty(), Blob.EMPTY, List.of(), Collections.emptySortedMap(), List.of(), List.of(), Optional.empty(), Collections.emptySortedMap(), Optional.empty(), Optional.empty(), Collections.emptySortedMap(), Collections.emptySortedMap(), Optional.empty(), false, List.of(), Optional.empty(), List.of());
         return launch(framework, List.of(task));
     }
 

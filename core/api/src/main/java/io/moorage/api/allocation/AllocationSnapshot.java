@@ -20,8 +20,7 @@ import java.util.TreeMap;
  * @param total the total resources of all agents, by name
  * @param excluded the names of resources excluded from fair-share calculations
  * @param frameworkOffersMax the maximum number of outstanding offers per framework, across all its roles
- * @param typical the sizes of the running tasks that use GPUs or other units, most frequent first and at most {@link #TYPICAL_MAX};
- *     since 0.3
+ * @param typical the sizes of the running tasks that use GPUs or other units, most frequent first and at most {@link #TYPICAL_MAX}
  */
 @Stable
 public record AllocationSnapshot(

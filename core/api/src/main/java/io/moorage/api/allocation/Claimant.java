@@ -30,7 +30,7 @@ import java.util.TreeMap;
  * @param capabilities the framework's capabilities; revocable and shared resources require REVOCABLE_RESOURCES and
  *     SHARED_RESOURCES respectively
  * @param waiting the shapes of the first {@link #WAITING_MAX} demands that the framework has reported for the role, in their order,
- *     without revocable ones; since 0.3
+ *     without revocable ones
  */
 @Stable
 public record Claimant(

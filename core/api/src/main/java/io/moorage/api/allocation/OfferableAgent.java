@@ -15,7 +15,7 @@ import java.util.List;
  * @param free the resources not held by tasks or outstanding offers; never empty
  * @param barred the claimants excluded from this agent by allocation rules or their own offer constraints
  * @param refused the resources that claimants have declined on this agent
- * @param devices what the agent's tasks leave of its devices; since 0.3
+ * @param devices what the agent's tasks leave of its devices
  */
 @Stable
 public record OfferableAgent(

@@ -22,7 +22,7 @@ import java.util.Optional;
  * @param since when the tasks became ready or one of them last started; in the future during a backoff
  * @param timeLimit the time after which a started task is certain to be stopped, which lets it use held resources
  * @param replaces terminated tasks whose resources the master may be holding; see {@link SharingLabels#HOLD_SECONDS}
- * @param spanRegions whether tasks that start together may be in several regions; since 0.5
+ * @param spanRegions whether tasks that start together may be in several regions
  */
 @Experimental
 public record Demand(

@@ -114,11 +114,11 @@ public record ServiceAddresses(String name, Role role, List<Role> visibleTo, Lis
      * @param stablePorts the ports at which clients reach it under the service's name, wherever the instances run
      * @param addresses in an order that depends only on the addresses
      * @param ingressVariables empty unless ingresses may reach the port when services are protected. The first of these
-     *     variables that an instance has is its host port; since 0.4
+     *     variables that an instance has is its host port
      * @param otherPorts whether the addresses also lead to the instances' undeclared ports. The instances must be
-     *     bridged containers. Beyond loopback, they need their image's user, and services must be protected; since 0.5
-     * @param queue see {@link #withQueue}; since 0.5
-     * @param hostsByRegion see {@link #preferringRegions}; since 0.5
+     *     bridged containers. Beyond loopback, they need their image's user, and services must be protected
+     * @param queue see {@link #withQueue}
+     * @param hostsByRegion see {@link #preferringRegions}
      */
     public record Port(
             String name,
@@ -132,35 +132,10 @@ public record ServiceAddresses(String name, Role role, List<Role> visibleTo, Lis
             Optional<ConnectionQueue> queue,
 
             Map<String, List<String>> hostsByRegion) {
-        /** Creates a port whose callers use all addresses alike. */
-        public Port(
-                String name,
-                List<Integer> stablePorts,
-                List<Address> addresses,
-                List<String> ingressVariables,
-                Boolean otherPorts,
-                Optional<ConnectionQueue> queue) {
-            this(name, stablePorts, addresses, ingressVariables, otherPorts, queue, Map.of());
-        }
-
-        /** Creates a port that refuses connections while it has no address. */
-        public Port(
-                String name,
-                List<Integer> stablePorts,
-                List<Address> addresses,
-                List<String> ingressVariables,
-                Boolean otherPorts) {
-            this(name, stablePorts, addresses, ingressVariables, otherPorts, Optional.empty());
-        }
-
-        /** Creates a port that leads to no other ports. */
-        public Port(String name, List<Integer> stablePorts, List<Address> addresses, List<String> ingressVariables) {
-            this(name, stablePorts, addresses, ingressVariables, false);
-        }
 
         /** Creates a port that is not published to ingresses. */
         public Port(String name, List<Integer> stablePorts, List<Address> addresses) {
-            this(name, stablePorts, addresses, List.of());
+            this(name, stablePorts, addresses, List.of(), false, Optional.empty(), Map.of());
         }
 
         public Port {

@@ -8,7 +8,7 @@ import io.moorage.api.Stable;
  * @param stateDirectory the absolute path of an existing directory that belongs to the extension's plugin. It survives
  *     agent restarts, host reboots and plugin upgrades
  * @param dataDirectory the absolute path of the agent's data directory, for an isolator that hides it from tasks
- * @param agentIp the address at which the agent publishes the ports of tasks; since 0.3
+ * @param agentIp the address at which the agent publishes the ports of tasks
  */
 @Stable
 public record ExtensionContext(String stateDirectory, String dataDirectory, String agentIp) {

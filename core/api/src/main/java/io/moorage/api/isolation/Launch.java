@@ -18,12 +18,12 @@ import java.util.TreeMap;
  *
  * @param limits the limits derived from the container's resources and tightened by earlier extensions
  * @param uid the user that a process task switches to after the exec prefixes; empty if it keeps the agent's user.
- *     Since 0.3 also the user of a Docker task, from its parameter {@code user} or its image; empty if the image lacks
+ *     Also the user of a Docker task, from its parameter {@code user} or its image; empty if the image lacks
  *     that name
  * @param assignments the IDs of the container's resource units, by resource name
  * @param mounts the task's host volumes, its other volumes at absolute paths, and the mounts that earlier extensions
  *     added
- * @param gid the primary group of that user; since 0.3
+ * @param gid the primary group of that user
  */
 @Stable
 public record Launch(

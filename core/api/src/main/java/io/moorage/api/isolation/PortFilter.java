@@ -25,13 +25,13 @@ public interface PortFilter extends Isolator {
 
     /**
      * The name of a Docker network and of its bridge, on which containers cannot reach each other. A filter moves a bridged
-     * container there with the Docker option {@code network}, and the agent creates the network. Since 0.5.
+     * container there with the Docker option {@code network}, and the agent creates the network.
      */
     String TENANT_BRIDGE = "moorage0";
 
     /**
      * The upper half of the socket mark of a forwarded connection to a port that a container has not declared. The lower
-     * half is that port, and the connection's destination is another host port of the container. Since 0.5.
+     * half is that port, and the connection's destination is another host port of the container.
      */
     int OTHER_PORT_MARK = 0x4d00_0000;
 
@@ -62,7 +62,7 @@ public interface PortFilter extends Isolator {
      * @param users the IDs of the users who may connect to every port
      * @param publishedPorts the host ports to which ingresses may connect
      * @param ingressAddresses IPv4 addresses and networks
-     * @param metricsPorts the host ports to which the monitoring users and addresses may connect; since 0.5
+     * @param metricsPorts the host ports to which the monitoring users and addresses may connect
      */
     @Experimental
     record Access(
@@ -73,14 +73,6 @@ public interface PortFilter extends Isolator {
             List<Integer> metricsPorts,
             List<Integer> monitoringUsers,
             List<String> monitoringAddresses) {
-        /** Creates an access that admits no monitoring. */
-        public Access(
-                List<Integer> users,
-                List<Integer> publishedPorts,
-                List<Integer> ingressUsers,
-                List<String> ingressAddresses) {
-            this(users, publishedPorts, ingressUsers, ingressAddresses, List.of(), List.of(), List.of());
-        }
 
         public Access {
             metricsPorts = List.copyOf(metricsPorts);

@@ -13,7 +13,7 @@ import java.util.Map;
  *     wrong, so do not act on them
  * @param shortages in the order in which the master would serve them
  * @param agents all rented agents that are not marked gone
- * @param overhead what the workloads of every agent would take of each template, by its ID; since 0.4
+ * @param overhead what the workloads of every agent would take of each template, by its ID
  */
 @Experimental
 public record CapacitySurvey(
@@ -26,10 +26,5 @@ public record CapacitySurvey(
         shortages = List.copyOf(shortages);
         agents = List.copyOf(agents);
         overhead = overhead == null ? Map.of() : Map.copyOf(overhead);
-    }
-
-    /** Creates a survey without overhead. */
-    public CapacitySurvey(boolean complete, List<Shortage> shortages, List<RentedAgent> agents) {
-        this(complete, shortages, agents, Map.of());
     }
 }

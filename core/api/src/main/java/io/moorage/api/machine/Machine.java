@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  *
  * @param id the ID that the cluster chose and never reuses: up to 63 lower-case letters, digits and inner hyphens
  * @param providerId the provider's own name for the machine, which is only shown; empty if it is not known yet
- * @param reason why the provider has ended or stopped the machine, which is shown to operators; empty if unknown. Since 0.4.
+ * @param reason why the provider has ended or stopped the machine, which is shown to operators; empty if unknown.
  */
 @Stable
 public record Machine(String id, String providerId, State state, String reason) {

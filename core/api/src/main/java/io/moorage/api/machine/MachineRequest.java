@@ -14,7 +14,7 @@ import java.util.List;
  *     {@code --master=} in a cluster without a secret. Each flag is one argument. The provider adds those that depend on the host,
  *     such as {@code --ip} and {@code --data}
  * @param installScript commands for {@code sh -e}, run as root, that install Moorage from the masters as {@code /usr/local/bin/moor}. They
- *     contain the token. Empty if the masters have no cluster secret or run from a source checkout; since 0.5
+ *     contain the token. Empty if the masters have no cluster secret or run from a source checkout
  * @see StartupScript
  */
 @Stable

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  * @param id unique within the resource and stable across restarts; 1 to 256 characters, no commas or control characters
  * @param problem why the unit is unhealthy. An unhealthy unit is not given to new tasks
  * @param device the device that the unit is part of, for {@link io.moorage.api.UnitPolicy#ONE_DEVICE}; in the format of an
- *     ID; since 0.3
+ *     ID
  */
 @Stable
 public record ResourceUnit(String id, Optional<String> problem, String device) {

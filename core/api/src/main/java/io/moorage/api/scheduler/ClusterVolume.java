@@ -40,19 +40,6 @@ public record ClusterVolume(
         writers = Objects.requireNonNullElse(writers, VolumeWriters.NONE);
     }
 
-    /** Describes a volume that nothing claims or writes to. */
-    public ClusterVolume(
-            String id,
-            Role role,
-            String name,
-            State state,
-            Optional<Holder> holder,
-            long sizeMib,
-            VolumeSettings settings,
-            List<Event> events) {
-        this(id, role, name, state, holder, sizeMib, settings, events, VolumeWriters.NONE);
-    }
-
     /** Whether tasks can mount the volume. */
     @Experimental
     public enum State {

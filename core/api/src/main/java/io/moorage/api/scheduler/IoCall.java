@@ -101,7 +101,7 @@ public sealed interface IoCall {
      *
      * @param id any text; the result repeats it
      * @param timeout the limit for the whole exchange
-     * @param webhook present for a notification, which is a JSON POST whose response has only a status; since 0.4
+     * @param webhook present for a notification, which is a JSON POST whose response has only a status
      */
     @TypeName("SendHttp")
     record SendHttp(
@@ -115,7 +115,7 @@ public sealed interface IoCall {
             @Experimental Optional<WebhookGrant> webhook)
             implements IoCall {
 
-        /** The key of {@link Start#config} whose value lists the plugin's {@code --allow-http} patterns, separated by spaces; since 0.4. */
+        /** The key of {@link Start#config} whose value lists the plugin's {@code --allow-http} patterns, separated by spaces. */
         public static final String ALLOWED_CONFIG_KEY = "allowed_http";
         /** The unfinished requests of one plugin. */
         public static final int IN_FLIGHT_MAX = 128;

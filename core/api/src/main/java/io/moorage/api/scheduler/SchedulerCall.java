@@ -282,7 +282,7 @@ public sealed interface SchedulerCall {
      * Takes a rented agent out of the cluster. It is ignored for any other agent, and repeating it is safe. The next survey shows the result.
      *
      * @param maxGracePeriod limits the kill grace period of each task
-     * @param timeToMove how long plugins may move their tasks before the kills begin; since 0.4
+     * @param timeToMove how long plugins may move their tasks before the kills begin
      */
     @Experimental
     @TypeName("RetireAgent")

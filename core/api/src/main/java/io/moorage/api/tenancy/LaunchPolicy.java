@@ -15,10 +15,10 @@ import java.util.TreeMap;
  * @param roles each entry also covers the descendants that have no entry of their own
  * @param fallback the rules of all other roles; if empty, only confined callers are restricted there
  * @param enforceStored whether workloads that predate this policy lose their exemption
- * @param idPrefixes the reserved names; since 0.3
- * @param notifyUrls the {@link UrlPattern}s that a role and its descendants may notify, or all roles under {@code *}; since 0.4
- * @param serviceProtection present if only those who may see a tenant's service can connect to it; since 0.4
- * @param imageUsers the roles that may run as their image's user, with their descendants, or {@code *} for all; since 0.5
+ * @param idPrefixes the reserved names
+ * @param notifyUrls the {@link UrlPattern}s that a role and its descendants may notify, or all roles under {@code *}
+ * @param serviceProtection present if only those who may see a tenant's service can connect to it
+ * @param imageUsers the roles that may run as their image's user, with their descendants, or {@code *} for all
  */
 @Experimental
 public record LaunchPolicy(
@@ -42,39 +42,9 @@ public record LaunchPolicy(
         imageUsers = imageUsers == null ? List.of() : List.copyOf(imageUsers);
     }
 
-    /** Creates a policy under which a role's user replaces the image's. */
-    public LaunchPolicy(
-            Map<Role, LaunchRules> roles,
-            Optional<LaunchRules> fallback,
-            boolean enforceStored,
-            List<IdPrefix> idPrefixes,
-            Map<Role, List<String>> notifyUrls,
-            Optional<ServiceProtection> serviceProtection) {
-        this(roles, fallback, enforceStored, idPrefixes, notifyUrls, serviceProtection, List.of());
-    }
-
-    /** Creates a policy that leaves the ports of services open. */
-    public LaunchPolicy(
-            Map<Role, LaunchRules> roles,
-            Optional<LaunchRules> fallback,
-            boolean enforceStored,
-            List<IdPrefix> idPrefixes,
-            Map<Role, List<String>> notifyUrls) {
-        this(roles, fallback, enforceStored, idPrefixes, notifyUrls, Optional.empty());
-    }
-
-    /** Creates a policy that allows no notifications. */
-    public LaunchPolicy(
-            Map<Role, LaunchRules> roles,
-            Optional<LaunchRules> fallback,
-            boolean enforceStored,
-            List<IdPrefix> idPrefixes) {
-        this(roles, fallback, enforceStored, idPrefixes, Map.of());
-    }
-
     /** Creates a policy that reserves no names. */
     public LaunchPolicy(Map<Role, LaunchRules> roles, Optional<LaunchRules> fallback, boolean enforceStored) {
-        this(roles, fallback, enforceStored, List.of());
+        this(roles, fallback, enforceStored, List.of(), Map.of(), Optional.empty(), List.of());
     }
 
     /** Returns an error message if a workload in the role may not have the ID. */

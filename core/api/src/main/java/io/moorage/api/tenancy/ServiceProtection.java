@@ -12,8 +12,8 @@ import java.util.stream.Stream;
  *
  * @param ingressRoles the top-level roles whose tasks may connect to published ports
  * @param ingressAddresses the IPv4 networks from which programs other than tasks may connect to them
- * @param monitoringRoles the top-level roles whose tasks may connect to {@linkplain #isMetricsPort metrics ports}; since 0.5
- * @param monitoringAddresses the IPv4 networks from which programs other than tasks may connect to them; since 0.5
+ * @param monitoringRoles the top-level roles whose tasks may connect to {@linkplain #isMetricsPort metrics ports}
+ * @param monitoringAddresses the IPv4 networks from which programs other than tasks may connect to them
  */
 @Experimental
 public record ServiceProtection(

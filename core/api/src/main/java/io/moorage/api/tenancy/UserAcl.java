@@ -9,20 +9,16 @@ import java.util.Optional;
  *
  * @param root false under {@code --no-root-submissions}
  * @param others whether {@code run_tasks} allows the users that are not in {@code named}
- * @param taskTokensDenied whether the ACLs would allow a task's token more than the caller; since 0.5
+ * @param taskTokensDenied whether the ACLs would allow a task's token more than the caller
  */
 @Experimental
 public record UserAcl(boolean root, Map<String, Boolean> named, boolean others, Boolean taskTokensDenied) {
 
-    public static final UserAcl ANY = new UserAcl(true, Map.of(), true);
+    public static final UserAcl ANY = new UserAcl(true, Map.of(), true, false);
 
     public UserAcl {
         named = Map.copyOf(named);
         taskTokensDenied = Boolean.TRUE.equals(taskTokensDenied);
-    }
-
-    public UserAcl(boolean root, Map<String, Boolean> named, boolean others) {
-        this(root, named, others, false);
     }
 
     Optional<String> violation(ProcessAccess process) {

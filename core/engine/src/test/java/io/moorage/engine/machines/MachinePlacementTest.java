@@ -1,5 +1,6 @@
 package io.moorage.engine.machines;
 
+import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.AgentId;
@@ -73,7 +74,7 @@ class MachinePlacementTest {
         var plain = Surveyor.machine(4);
         var domain = Optional.of(new FaultDomain(region, "a"));
         return new MachineTemplate(
-                region, new AgentInfo("new", plain.ip(), 0, plain.resources(), plain.attributes(), "0", domain));
+                region, new AgentInfo("new", plain.ip(), 0, plain.resources(), plain.attributes(), "0", domain, Collections.emptySortedSet()));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.moorage.engine.turn;
 
+import io.moorage.api.FrameworkProfile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Blob;
@@ -91,8 +92,7 @@ class LeadershipTest {
         // given
         var owner = new FakeFramework(scene, "owner").in("web").subscribe();
         framework.stop();
-        var info = new FrameworkInfo(
-                "x".repeat(2_000_000), "", List.of(new Role("web")), Duration.ZERO, Set.of(), "", "", Map.of());
+        var info = new FrameworkInfo("x".repeat(2_000_000), "", List.of(new Role("web")), Duration.ZERO, Set.of(), "", "", Map.of(), Optional.empty(), FrameworkProfile.NONE);
         var puts = IntStream.range(0, 3).mapToObj(i -> value("k" + i, 1_000_000));
         scene.holdCommits();
         var before = scene.state();

@@ -144,7 +144,7 @@ public record Acls(boolean permissive, Map<Action, List<Rule>> rules, Set<Role> 
     /** Returns the decisions of {@code run_tasks} for one caller, in a form that plugins can apply. */
     UserAcl users(Caller caller, boolean taskTokensDenied) {
         if (caller.owner()) {
-            return new UserAcl(root, Map.of(), true);
+            return new UserAcl(root, Map.of(), true, false);
         }
         var named = rules.getOrDefault(Action.RUN_TASK, List.of()).stream()
                 .flatMap(rule -> rule.objects().values().stream())

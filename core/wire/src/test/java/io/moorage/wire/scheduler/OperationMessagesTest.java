@@ -1,5 +1,6 @@
 package io.moorage.wire.scheduler;
 
+import io.moorage.api.FrameworkProfile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.FrameworkInfo;
@@ -45,7 +46,7 @@ class OperationMessagesTest {
                         accept.getBytes(StandardCharsets.UTF_8),
                         Schema.mesosV1().message("scheduler.Call.Accept"));
         var framework =
-                new FrameworkInfo("f", "ann", List.of(new Role("r")), Duration.ZERO, Set.of(), "", "", Map.of());
+                new FrameworkInfo("f", "ann", List.of(new Role("r")), Duration.ZERO, Set.of(), "", "", Map.of(), Optional.empty(), FrameworkProfile.NONE);
         return OperationMessages.accept(call, "f", framework, new AllButRoot());
     }
 

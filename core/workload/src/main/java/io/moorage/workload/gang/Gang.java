@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param priority higher values are placed first; ties go to the gang that was submitted first
  * @param members the members in rank order
  * @param running the {@link Assignment#location} of each active task by component, which constraints count too
- * @param region the region to which the gang is bound, because its workload already runs there; since 0.3
+ * @param region the region to which the gang is bound, because its workload already runs there
  */
 @Stable
 public record Gang(

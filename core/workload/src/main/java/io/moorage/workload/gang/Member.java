@@ -33,19 +33,8 @@ public record Member(
         excludedAgents = Map.copyOf(excludedAgents);
     }
 
-    @Experimental
-    public Member(
-            String component,
-            int index,
-            TaskSpec spec,
-            int ports,
-            List<Integer> preferredPorts,
-            Optional<VolumeRequest> volumes) {
-        this(component, index, spec, ports, preferredPorts, volumes, Map.of());
-    }
-
     public Member(String component, int index, TaskSpec spec, int ports) {
-        this(component, index, spec, ports, List.of(), Optional.empty());
+        this(component, index, spec, ports, List.of(), Optional.empty(), Map.of());
     }
 
     /** Returns a copy that is bound to volumes, whose key is {@code WORKLOAD/COMPONENT-INDEX}. */
@@ -58,7 +47,7 @@ public record Member(
                 preferredPorts,
                 wanted.isEmpty()
                         ? Optional.empty()
-                        : Optional.of(new VolumeRequest(workload + "/" + name(), spec.claim(), wanted)),
+                        : Optional.of(new VolumeRequest(workload + "/" + name(), spec.claim(), wanted, false)),
                 excludedAgents);
     }
 

@@ -34,17 +34,6 @@ public record NamedMount(
         writer = Objects.requireNonNullElse(writer, Optional.empty());
     }
 
-    /** Creates a mount that leaves the setting {@code writers} alone, and whose writer is the task's workload. */
-    public NamedMount(
-            String name,
-            String path,
-            boolean readOnly,
-            boolean perInstance,
-            long sizeMib,
-            Optional<VolumeSettings> settings) {
-        this(name, path, readOnly, perInstance, sizeMib, settings, Optional.empty(), Optional.empty());
-    }
-
     /**
      * Returns a copy with another writer.
      *
@@ -62,7 +51,7 @@ public record NamedMount(
     }
 
     public static NamedMount of(VolumeMount mount) {
-        return new NamedMount(mount.name(), mount.path(), mount.readOnly(), false, mount.sizeMib(), mount.settings())
+        return new NamedMount(mount.name(), mount.path(), mount.readOnly(), false, mount.sizeMib(), mount.settings(), Optional.empty(), Optional.empty())
                 .withWriter(mount.writer());
     }
 

@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param message the cause; may be empty
  * @param failedTask the task whose log explains a failure
- * @param outage present while the workload does less than it should, whatever its condition; since 0.5
+ * @param outage present while the workload does less than it should, whatever its condition
  */
 @Experimental
 public record Observation(Condition condition, String message, Optional<TaskId> failedTask, Optional<Outage> outage) {

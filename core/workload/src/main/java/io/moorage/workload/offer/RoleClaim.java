@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  *
  * @param role the role whose offers the workload uses
  * @param reserved whether the workload uses resources reserved for that role or its ancestors
- * @param revocable whether the workload's tasks hold revocable resources, and so can be evicted; since 0.3
+ * @param revocable whether the workload's tasks hold revocable resources, and so can be evicted
  */
 @Experimental
 public record RoleClaim(Role role, Reserved reserved, boolean revocable) {

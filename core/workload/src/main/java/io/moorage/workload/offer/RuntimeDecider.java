@@ -12,11 +12,7 @@ public final class RuntimeDecider<W> implements Decider<W> {
     private final Predicate<W> hasImage;
     private final Function<W, List<String>> runtimes;
 
-    public RuntimeDecider(Predicate<W> hasImage) {
-        this(hasImage, work -> List.of());
-    }
-
-    /** Creates a decider that also checks the other names of {@link RuntimeStatus} that the work needs. */
+    /** Creates a decider that checks the image and the names of {@link RuntimeStatus} that the work needs. */
     public RuntimeDecider(Predicate<W> hasImage, Function<W, List<String>> runtimes) {
         this.hasImage = hasImage;
         this.runtimes = runtimes;

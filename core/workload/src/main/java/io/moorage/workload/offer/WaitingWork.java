@@ -38,31 +38,6 @@ public record WaitingWork(
         secrets = List.copyOf(secrets);
     }
 
-    /** Creates the report of tasks that can run on any agent with enough resources. */
-    public WaitingWork(
-            String id,
-            Optional<FrameworkId> frameworkId,
-            int waiting,
-            RoleClaim claim,
-            Sizes wants,
-            Optional<OfferLedger> ledger,
-            List<String> sentences,
-            List<String> secrets) {
-        this(id, frameworkId, waiting, claim, wants, ledger, sentences, secrets, PlacementNeeds.NONE);
-    }
-
-    /** Creates the report of a workload without secrets. */
-    public WaitingWork(
-            String id,
-            Optional<FrameworkId> frameworkId,
-            int waiting,
-            RoleClaim claim,
-            Sizes wants,
-            Optional<OfferLedger> ledger,
-            List<String> sentences) {
-        this(id, frameworkId, waiting, claim, wants, ledger, sentences, List.of());
-    }
-
     /**
      * Returns the rejected agent that came closest to matching: the one that failed the latest check. Ties go to the
      * smallest shortfall, then to the most recent verdict.

@@ -151,15 +151,10 @@ public final class BuildField {
                 spec.sizes(),
                 spec.claim(),
                 spec.constraints(),
-                new SecretSpec(
-                        files.values().stream().distinct().collect(Collectors.toMap(name -> name, name -> name)),
-                        Map.of(),
-                        files,
-                        Optional.empty()),
+                new SecretSpec(files.values().stream().distinct().collect(Collectors.toMap(name -> name, name -> name)), Map.of(), files, Optional.empty(), Map.of()),
                 spec.files(),
                 spec.machines(),
-                new TaskOptions(
-                        List.of(ImageBuild.RESULT), options.notifications(), options.stopTimeout(), options.origin()));
+                new TaskOptions(List.of(ImageBuild.RESULT), options.notifications(), options.stopTimeout(), options.origin(), Optional.empty(), List.of(), Optional.empty(), List.of()));
     }
 
     private static FetchUri context(String bundleId) {

@@ -18,11 +18,11 @@ import java.util.Map;
  *
  * @param remoteRegions whether it may run in other regions; see {@link HomeRegion}
  * @param interruptible whether it may run on machines that their provider can take back
- * @param spanRegions whether the tasks of a gang or engine may be in several regions at once, which implies {@code remoteRegions}; since 0.5
+ * @param spanRegions whether the tasks of a gang or engine may be in several regions at once, which implies {@code remoteRegions}
  */
 @Experimental
 public record MachineChoice(boolean remoteRegions, boolean interruptible, boolean spanRegions) {
-    public static final MachineChoice DEFAULT = new MachineChoice(false, false);
+    public static final MachineChoice DEFAULT = new MachineChoice(false, false, false);
 
     public static final String REMOTE_REGIONS = "remoteRegions";
     public static final String INTERRUPTIBLE = "interruptible";
@@ -32,14 +32,9 @@ public record MachineChoice(boolean remoteRegions, boolean interruptible, boolea
         remoteRegions |= spanRegions;
     }
 
-    /** Creates a choice that keeps a gang in one region. */
-    public MachineChoice(boolean remoteRegions, boolean interruptible) {
-        this(remoteRegions, interruptible, false);
-    }
-
     /** Reads the fields {@code remoteRegions} and {@code interruptible} of a workload. */
     public static MachineChoice read(Cursor workload) {
-        return new MachineChoice(workload.bool(REMOTE_REGIONS, false), workload.bool(INTERRUPTIBLE, false));
+        return new MachineChoice(workload.bool(REMOTE_REGIONS, false), workload.bool(INTERRUPTIBLE, false), false);
     }
 
     /** Writes the fields that are set. */

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param env the alias, by variable
  * @param files the alias, by path
  * @param pull the alias of a Docker {@code config.json}
- * @param onChange the reaction to a new value, by the alias of each secret that running tasks follow; since 0.3
+ * @param onChange the reaction to a new value, by the alias of each secret that running tasks follow
  */
 @Experimental
 public record SecretSpec(
@@ -30,19 +30,13 @@ public record SecretSpec(
         Map<String, String> files,
         Optional<String> pull,
         Map<String, ConfigFile.OnChange> onChange) {
-    public static final SecretSpec NONE = new SecretSpec(Map.of(), Map.of(), Map.of(), Optional.empty());
+    public static final SecretSpec NONE = new SecretSpec(Map.of(), Map.of(), Map.of(), Optional.empty(), Map.of());
 
     public SecretSpec {
         sources = Map.copyOf(sources);
         env = Map.copyOf(env);
         files = Map.copyOf(files);
         onChange = Map.copyOf(onChange);
-    }
-
-    /** Creates secrets that running tasks do not follow. */
-    public SecretSpec(
-            Map<String, String> sources, Map<String, String> env, Map<String, String> files, Optional<String> pull) {
-        this(sources, env, files, pull, Map.of());
     }
 
     /** Returns the sorted names of the secrets that tasks need. */
@@ -70,10 +64,6 @@ public record SecretSpec(
     }
 
     SecretReference reference(String alias) {
-        return new SecretReference(
-                Objects.requireNonNull(sources.get(alias), alias),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.ofNullable(onChange.get(alias)));
+        return new SecretReference(Objects.requireNonNull(sources.get(alias), alias), Optional.empty(), Optional.empty(), Optional.ofNullable(onChange.get(alias)), Optional.empty());
     }
 }

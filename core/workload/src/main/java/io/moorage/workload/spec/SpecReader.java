@@ -1,5 +1,6 @@
 package io.moorage.workload.spec;
 
+import java.util.Collections;
 import static io.moorage.workload.json.Cursor.NAME_LENGTH_MAX;
 import static io.moorage.workload.json.Cursor.VALUE_LENGTH_MAX;
 
@@ -47,18 +48,7 @@ public abstract class SpecReader {
         var container = container(workload);
         boolean hasImage = container.filter(given -> !given.image().isEmpty()).isPresent();
         var executor = executor(workload);
-        var spec = new TaskSpec(
-                        command(workload),
-                        env(workload),
-                        fetch(workload),
-                        user(workload),
-                        executor,
-                        container,
-                        network(workload),
-                        new Sizes(sizes.cpus(), sizes.mem(), sizes.disk(), otherResources(workload)),
-                        claim(workload),
-                        ConstraintReader.read(workload),
-                        new SecretReader(workload).read(hasImage, executor.isPresent(), replacesStaleTasks()))
+        var spec = new TaskSpec(command(workload), env(workload), fetch(workload), user(workload), executor, container, network(workload), new Sizes(sizes.cpus(), sizes.mem(), sizes.disk(), otherResources(workload)), claim(workload), ConstraintReader.read(workload), new SecretReader(workload).read(hasImage, executor.isPresent(), replacesStaleTasks()), Collections.emptySortedMap(), MachineChoice.DEFAULT, TaskOptions.NONE)
                 .withMachines(machines(workload))
                 .withOptions(options(workload, executor.isPresent())
                         .withPython(readsPython() ? PythonSpec.read(workload, hasImage) : Optional.empty()));
@@ -119,9 +109,7 @@ public abstract class SpecReader {
 
     private TaskOptions options(Cursor workload, boolean customExecutor) {
         var supported = supportedOptions();
-        return new TaskOptions(
-                supported.contains(TaskOptions.Field.OUTPUTS) ? outputs(workload, customExecutor) : List.of(),
-                supported.contains(TaskOptions.Field.NOTIFY) ? NotifySpec.read(workload) : Optional.empty());
+        return new TaskOptions(supported.contains(TaskOptions.Field.OUTPUTS) ? outputs(workload, customExecutor) : List.of(), supported.contains(TaskOptions.Field.NOTIFY) ? NotifySpec.read(workload) : Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), List.of(), Optional.empty(), List.of());
     }
 
     /**

@@ -17,12 +17,12 @@ import java.util.Optional;
  *
  * @param outputs the files and directories in the sandbox that the agent archives when the command exits
  * @param notifications the field {@code notify}, which the framework passes to its {@code Notifier}
- * @param stopTimeout the time between SIGTERM and SIGKILL; empty for the agent's default. Since 0.5.
- * @param origin present if the definition is in the format {@code moorage: 1}. Since 0.5.
- * @param token the scope of each task's token. Since 0.5.
- * @param mounts the named volumes. Since 0.5.
- * @param python the Python environment. Since 0.5.
- * @param models the models, sorted by path. Since 0.5.
+ * @param stopTimeout the time between SIGTERM and SIGKILL; empty for the agent's default.
+ * @param origin present if the definition is in the format {@code moorage: 1}.
+ * @param token the scope of each task's token.
+ * @param mounts the named volumes.
+ * @param python the Python environment.
+ * @param models the models, sorted by path.
  */
 @Experimental
 public record TaskOptions(
@@ -34,7 +34,7 @@ public record TaskOptions(
         List<NamedMount> mounts,
         Optional<PythonSpec> python,
         List<ModelSpec> models) {
-    public static final TaskOptions NONE = new TaskOptions(List.of(), Optional.empty());
+    public static final TaskOptions NONE = new TaskOptions(List.of(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), List.of(), Optional.empty(), List.of());
 
     private static final Duration AGENT_STOP_TIMEOUT = Duration.ofSeconds(3);
 
@@ -53,20 +53,6 @@ public record TaskOptions(
         mounts = mounts == null ? List.of() : List.copyOf(mounts);
         python = Objects.requireNonNullElse(python, Optional.empty());
         models = models == null ? List.of() : List.copyOf(models);
-    }
-
-    /** Creates options without a token, named volumes, a Python environment or models. */
-    public TaskOptions(
-            List<String> outputs,
-            Optional<NotifySpec> notifications,
-            Optional<Duration> stopTimeout,
-            Optional<Origin> origin) {
-        this(outputs, notifications, stopTimeout, origin, Optional.empty(), List.of(), Optional.empty(), List.of());
-    }
-
-    /** Creates the options of a definition in the older syntax. */
-    public TaskOptions(List<String> outputs, Optional<NotifySpec> notifications) {
-        this(outputs, notifications, Optional.empty(), Optional.empty());
     }
 
     /** Returns a copy without the options that do not affect tasks, so that a change of those restarts none. */

@@ -27,9 +27,9 @@ import java.util.stream.Stream;
  * {@link TaskCandidate} places it and {@link TaskBuilder} turns it into tasks.
  *
  * @param user empty for the user of the agent or image
- * @param files the configuration files by path; since 0.3
- * @param machines the opt-ins to remote and interruptible machines; since 0.3
- * @param options the optional fields that all kinds share; since 0.4
+ * @param files the configuration files by path
+ * @param machines the opt-ins to remote and interruptible machines
+ * @param options the optional fields that all kinds share
  */
 @Stable
 public record TaskSpec(
@@ -56,83 +56,9 @@ public record TaskSpec(
                 : Collections.unmodifiableSortedMap(new TreeMap<>(files));
     }
 
-    /** Creates a specification without options. */
-    @Experimental
-    public TaskSpec(
-            TaskCommand command,
-            Map<String, String> env,
-            List<FetchUri> fetch,
-            Optional<String> user,
-            Optional<ExecutorSpec> executor,
-            Optional<ContainerSpec> container,
-            NetworkSpec network,
-            Sizes sizes,
-            RoleClaim claim,
-            List<Constraint> constraints,
-            SecretSpec secrets,
-            SortedMap<String, ConfigFile> files,
-            MachineChoice machines) {
-        this(
-                command,
-                env,
-                fetch,
-                user,
-                executor,
-                container,
-                network,
-                sizes,
-                claim,
-                constraints,
-                secrets,
-                files,
-                machines,
-                TaskOptions.NONE);
-    }
-
-    /** Creates a specification without configuration files or opt-ins. */
-    @Experimental
-    public TaskSpec(
-            TaskCommand command,
-            Map<String, String> env,
-            List<FetchUri> fetch,
-            Optional<String> user,
-            Optional<ExecutorSpec> executor,
-            Optional<ContainerSpec> container,
-            NetworkSpec network,
-            Sizes sizes,
-            RoleClaim claim,
-            List<Constraint> constraints,
-            SecretSpec secrets) {
-        this(
-                command,
-                env,
-                fetch,
-                user,
-                executor,
-                container,
-                network,
-                sizes,
-                claim,
-                constraints,
-                secrets,
-                Collections.emptySortedMap(),
-                MachineChoice.DEFAULT);
-    }
-
     /** Describes a shell command that runs as a process on the host's network. */
     public static TaskSpec ofShell(String line, Sizes sizes, Role role) {
-        return new TaskSpec(
-                TaskCommand.ofShell(line),
-                Map.of(),
-                List.of(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                NetworkSpec.HOST,
-                sizes,
-                RoleClaim.of(role),
-                List.of(),
-                SecretSpec.NONE);
+        return new TaskSpec(TaskCommand.ofShell(line), Map.of(), List.of(), Optional.empty(), Optional.empty(), Optional.empty(), NetworkSpec.HOST, sizes, RoleClaim.of(role), List.of(), SecretSpec.NONE, Collections.emptySortedMap(), MachineChoice.DEFAULT, TaskOptions.NONE);
     }
 
     TaskSpec withFiles(SortedMap<String, ConfigFile> others) {

@@ -10,7 +10,7 @@ import java.util.List;
  *
  * @param key the instance's name, which is the same for each of its tasks and unique in the framework
  * @param claim the claim of its tasks, whose role cannot be {@code *}; see {@link PersistentVolumes#roleFor}
- * @param resizable whether a launch resizes existing volumes whose size differs; since 0.3
+ * @param resizable whether a launch resizes existing volumes whose size differs
  */
 @Experimental
 public record VolumeRequest(String key, RoleClaim claim, List<VolumeSpec> volumes, boolean resizable) {
@@ -24,11 +24,6 @@ public record VolumeRequest(String key, RoleClaim claim, List<VolumeSpec> volume
             throw new IllegalArgumentException(
                     "Instance '%s' has persistent volumes, so it cannot be revocable.".formatted(key));
         }
-    }
-
-    /** Describes volumes whose size cannot change. */
-    public VolumeRequest(String key, RoleClaim claim, List<VolumeSpec> volumes) {
-        this(key, claim, volumes, false);
     }
 
     /** Returns whether volumes that were created from these specifications can serve this request. */

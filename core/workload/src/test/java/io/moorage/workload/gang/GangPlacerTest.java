@@ -1,5 +1,8 @@
 package io.moorage.workload.gang;
 
+import io.moorage.api.VolumeSupport;
+import io.moorage.api.Devices;
+import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -178,19 +181,6 @@ class GangPlacerTest {
     /** Offers a part of an agent with 4 CPUs. */
     private Offer agent(String name, double cpus) {
         var ports = Resources.of(Map.of(Resources.PORTS, Ranges.of(31_000, 31_999)));
-        return new Offer(
-                new OfferId("o" + offers++),
-                new FrameworkId("f"),
-                new AgentId(name),
-                name,
-                name + ".ip",
-                Role.DEFAULT,
-                ports.plus(Resources.of(cpus, 0, 0)),
-                new TreeMap<>(),
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                List.of(),
-                Optional.of(ports.plus(Resources.of(4, 0, 0))));
+        return new Offer(new OfferId("o" + offers++), new FrameworkId("f"), new AgentId(name), name, name + ".ip", Role.DEFAULT, ports.plus(Resources.of(cpus, 0, 0)), new TreeMap<>(), Optional.empty(), Optional.empty(), List.of(), List.of(), Optional.of(ports.plus(Resources.of(4, 0, 0))), Collections.emptySortedMap(), Optional.empty(), Devices.NONE, VolumeSupport.NONE, List.of());
     }
 }

@@ -1,5 +1,7 @@
 package io.moorage.workload.offer;
 
+import io.moorage.api.VolumeSupport;
+import io.moorage.api.Devices;
 import io.moorage.api.AgentId;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.FrameworkId;
@@ -68,22 +70,7 @@ public final class Agents {
     }
 
     public static Offer heldFor(String demandId, Offer offer) {
-        return new Offer(
-                offer.id(),
-                offer.frameworkId(),
-                offer.agentId(),
-                offer.hostname(),
-                offer.ip(),
-                offer.role(),
-                offer.resources(),
-                offer.attributes(),
-                offer.domain(),
-                offer.unavailability(),
-                offer.missingRuntimes(),
-                offer.executorIds(),
-                offer.agentResources(),
-                offer.quotaLimits(),
-                Optional.of(demandId));
+        return new Offer(offer.id(), offer.frameworkId(), offer.agentId(), offer.hostname(), offer.ip(), offer.role(), offer.resources(), offer.attributes(), offer.domain(), offer.unavailability(), offer.missingRuntimes(), offer.executorIds(), offer.agentResources(), offer.quotaLimits(), Optional.of(demandId), Devices.NONE, VolumeSupport.NONE, List.of());
     }
 
     static Offer withModels(Offer offer, String... ids) {

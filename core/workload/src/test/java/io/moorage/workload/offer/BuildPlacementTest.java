@@ -1,5 +1,9 @@
 package io.moorage.workload.offer;
 
+import io.moorage.api.VolumeSupport;
+import io.moorage.api.Devices;
+import java.util.Collections;
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Offer;
@@ -28,18 +32,7 @@ class BuildPlacementTest {
                 .put("user", user);
         var spec = TaskFields.read(BundledFields.job().read(job), name -> false);
         var any = Agents.offer("o", "a", 1);
-        var offer = new Offer(
-                any.id(),
-                any.frameworkId(),
-                any.agentId(),
-                any.hostname(),
-                any.ip(),
-                any.role(),
-                any.resources(),
-                any.attributes(),
-                any.domain(),
-                any.unavailability(),
-                List.of(missing.split(" ")));
+        var offer = new Offer(any.id(), any.frameworkId(), any.agentId(), any.hostname(), any.ip(), any.role(), any.resources(), any.attributes(), any.domain(), any.unavailability(), List.of(missing.split(" ")), List.of(), Optional.empty(), Collections.emptySortedMap(), Optional.empty(), Devices.NONE, VolumeSupport.NONE, List.of());
 
         var verdict = new RuntimeDecider<TaskSpec>(work -> false, TaskSpec::runtimes).decide(spec, Agents.agent(offer));
 

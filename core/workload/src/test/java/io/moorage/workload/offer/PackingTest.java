@@ -1,5 +1,7 @@
 package io.moorage.workload.offer;
 
+import io.moorage.api.VolumeSupport;
+import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.AgentId;
@@ -105,20 +107,7 @@ class PackingTest implements Placement<String, String, Sizes> {
     }
 
     private static Offer offer(String agent, double freeCpus, String zone) {
-        return new Offer(
-                new OfferId(agent),
-                new FrameworkId("f"),
-                new AgentId(agent),
-                agent,
-                "10.0.0.1",
-                Role.DEFAULT,
-                Resources.of(freeCpus, freeCpus * 1024, 0),
-                new TreeMap<>(),
-                Optional.of(zone).filter(name -> !name.isEmpty()).map(name -> new FaultDomain("eu", name)),
-                Optional.empty(),
-                List.of(),
-                List.of(),
-                Optional.of(MACHINE));
+        return new Offer(new OfferId(agent), new FrameworkId("f"), new AgentId(agent), agent, "10.0.0.1", Role.DEFAULT, Resources.of(freeCpus, freeCpus * 1024, 0), new TreeMap<>(), Optional.of(zone).filter(name -> !name.isEmpty()).map(name -> new FaultDomain("eu", name)), Optional.empty(), List.of(), List.of(), Optional.of(MACHINE), Collections.emptySortedMap(), Optional.empty(), Devices.NONE, VolumeSupport.NONE, List.of());
     }
 
     private void play(int workloads, int tasksEach, Offer... offers) {

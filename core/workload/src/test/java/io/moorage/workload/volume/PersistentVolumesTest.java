@@ -154,7 +154,7 @@ class PersistentVolumesTest {
     }
 
     private static VolumeRequest request(VolumeSpec volume) {
-        return new VolumeRequest("db", RoleClaim.of(ROLE), List.of(volume));
+        return new VolumeRequest("db", RoleClaim.of(ROLE), List.of(volume), false);
     }
 
     private Offer offer(String agent) {

@@ -244,7 +244,7 @@ class FirewallTest extends IsolatorContract {
 
     private static final class FakeRules implements PortFilter.Rules {
         PortFilter.Access access =
-                new PortFilter.Access(List.of(7), List.of(31_000), List.of(8), List.of("10.0.0.0/8"));
+                new PortFilter.Access(List.of(7), List.of(31_000), List.of(8), List.of("10.0.0.0/8"), List.of(), List.of(), List.of());
         boolean complete = true;
         boolean enabled = true;
 

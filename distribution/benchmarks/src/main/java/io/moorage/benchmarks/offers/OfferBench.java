@@ -1,5 +1,6 @@
 package io.moorage.benchmarks.offers;
 
+import io.moorage.api.FrameworkProfile;
 import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.ClusterId;
@@ -151,15 +152,7 @@ final class OfferBench {
     }
 
     void subscribe(int number, Role role) {
-        var info = new FrameworkInfo(
-                "framework" + number,
-                "",
-                List.of(role),
-                Duration.ofDays(1),
-                Set.of(FrameworkCapability.PARTITION_AWARE),
-                "",
-                "",
-                terms(number, role));
+        var info = new FrameworkInfo("framework" + number, "", List.of(role), Duration.ofDays(1), Set.of(FrameworkCapability.PARTITION_AWARE), "", "", terms(number, role), Optional.empty(), FrameworkProfile.NONE);
         submit(new Command.SubscribePlugin(new PluginId("p" + number), new Incarnation(EPOCH, number), info));
     }
 

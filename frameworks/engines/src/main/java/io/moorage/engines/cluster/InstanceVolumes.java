@@ -42,7 +42,7 @@ record InstanceVolumes(Clusters clusters, Cluster cluster, Turn turn) {
                 usual.after(),
                 usual.lease(),
                 component.scaling().scalable());
-        return Optional.of(new NamedMount(name, "data", false, true, component.volumeMib(), Optional.of(settings)));
+        return Optional.of(new NamedMount(name, "data", false, true, component.volumeMib(), Optional.of(settings), Optional.empty(), Optional.empty()));
     }
 
     /** Starts to adopt the persistent volumes that no task uses. */

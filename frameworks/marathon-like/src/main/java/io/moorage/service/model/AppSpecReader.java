@@ -39,7 +39,7 @@ final class AppSpecReader extends SpecReader {
     /** An app reaches remote regions through its constraints, as in Marathon. */
     @Override
     protected MachineChoice machines(Cursor app) {
-        return new MachineChoice(false, app.bool(MachineChoice.INTERRUPTIBLE, false));
+        return new MachineChoice(false, app.bool(MachineChoice.INTERRUPTIBLE, false), false);
     }
 
     @Override

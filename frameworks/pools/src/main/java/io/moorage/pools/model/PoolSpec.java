@@ -1,5 +1,6 @@
 package io.moorage.pools.model;
 
+import java.util.Collections;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.Resources;
@@ -101,14 +102,7 @@ public record PoolSpec(
         var values = new TreeMap<String, Value>();
         agentAttributes(type, "new").forEach((name, text) -> values.put(name, new Value.Text(text)));
         var resources = type.machineType().resources().with(Resources.PORTS, DEFAULT_PORTS);
-        var agent = new AgentInfo(
-                        idPrefix(type) + "new",
-                        "0.0.0.0",
-                        0,
-                        resources,
-                        values,
-                        "",
-                        domain)
+        var agent = new AgentInfo(idPrefix(type) + "new", "0.0.0.0", 0, resources, values, "", domain, Collections.emptySortedSet())
                 .withRuntimes(RUNTIMES.stream()
                         .map(name -> new RuntimeStatus(name, runtimes.contains(name), ""))
                         .toList());

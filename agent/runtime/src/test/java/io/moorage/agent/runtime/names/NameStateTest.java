@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.names;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.agent.runtime.discovery.AddressBook;
@@ -203,7 +204,7 @@ class NameStateTest {
 
     @Test
     void shouldOpenTheOtherPortsOfAPublicServiceOnlyToItsTeamAndNamedRoles() throws IOException {
-        var ports = List.of(new ServiceAddresses.Port("", List.of(80), List.of(), List.of(), true));
+        var ports = List.of(new ServiceAddresses.Port("", List.of(80), List.of(), List.of(), true, Optional.empty(), Map.of()));
         var counts = new ArrayList<Integer>();
         for (var service : List.of(
                 new ServiceAddresses("/web", RED, List.of(Role.DEFAULT), ports),

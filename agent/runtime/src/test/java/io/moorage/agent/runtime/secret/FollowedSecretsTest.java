@@ -49,7 +49,7 @@ class FollowedSecretsTest {
     private ContainerConfig config;
 
     private static SecretReference followed(String name, ConfigFile.OnChange onChange) {
-        return new SecretReference(name, Optional.empty(), Optional.empty(), Optional.of(onChange));
+        return new SecretReference(name, Optional.empty(), Optional.empty(), Optional.of(onChange), Optional.empty());
     }
 
     @BeforeEach
