@@ -1,6 +1,5 @@
 package io.moorage.trust;
 
-import io.moorage.codec.text.UserText;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
@@ -94,7 +93,10 @@ public record CertificateFiles(Path certificate, Path key) {
     private static List<Object> blocks(Path file) throws IOException {
         var blocks = new ArrayList<Object>();
         try (var in = Files.newInputStream(file)) {
-            var text = Pem.separate(UserText.decode(in.readNBytes(FILE_BYTES_MAX)));
+            var text = Pem.separate(new String(in.readNBytes(FILE_BYTES_MAX), StandardCharsets.UTF_8));
+            if (text.contains("\0")) {
+                throw new IllegalArgumentException("it is not UTF-8 text");
+            }
             var parser = new PEMParser(new StringReader(text));
             for (var block = parser.readObject(); block != null; block = parser.readObject()) {
                 blocks.add(block);

@@ -1,6 +1,6 @@
 package io.moorage.trust;
 
-import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -48,14 +48,14 @@ class OperatorCertificateTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"UTF-8, true", "UTF-8, false", "UTF-16LE, true"})
-    void shouldReadEveryBlockOfJoinedFiles(Charset charset, boolean finalNewline) throws Exception {
+    @CsvSource({"true", "false"})
+    void shouldReadEveryBlockOfJoinedFiles(boolean finalNewline) throws Exception {
         // given
         var files = generate("own", EC);
         var first = Files.readString(files.certificate());
         var second = Files.readString(generate("other", EC).certificate());
         var start = "\uFEFF" + (finalNewline ? first : first.strip()) + "\uFEFF";
-        var both = Files.writeString(dir.resolve("both.pem"), start + Files.readString(files.key()), charset);
+        var both = Files.writeString(dir.resolve("both.pem"), start + Files.readString(files.key()));
 
         // when
         var certificate = load(new CertificateFiles(both, both));
@@ -63,6 +63,14 @@ class OperatorCertificateTest {
         // then
         assertThat(chain(certificate)[0]).isEqualTo(Certificates.parse(first));
         assertThat(Pem.certificates(start + second)).containsExactly(Certificates.parse(first), Certificates.parse(second));
+    }
+
+    @Test
+    void shouldNameTheEncodingOfAFileInUtf16() throws Exception {
+        var files = generate("own", EC);
+        Files.writeString(files.certificate(), Files.readString(files.certificate()), StandardCharsets.UTF_16);
+
+        assertThatThrownBy(() -> load(files)).hasMessageContaining("not UTF-8");
     }
 
     @Test
