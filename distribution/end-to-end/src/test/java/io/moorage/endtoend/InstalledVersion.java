@@ -4,36 +4,52 @@ import io.moorage.testing.ReleaseBuild;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 
 /** Chooses the version that {@code moor} starts on the hosts of a test. Running processes keep theirs. */
 final class InstalledVersion {
-    private final Path link;
-    private final Path current;
-    private final Path release;
+    /** Runs the release with the start-up caches of its build. */
+    private static final String LAUNCHER = """
+            #!/bin/sh
+            mkdir -p ~/.moor && ln -sfT '%1$s/home/.moor/cache' ~/.moor/cache
+            MOOR_NO_CACHE= exec '%1$s/moor' "$@"
+            """;
 
-    /** Takes the directory in which {@code moorage} is this version's build, and selects the previous release. */
+    private final Path directory;
+    private final Path build;
+
+    /** Takes the directory with the hosts' homes, in which {@code moorage} is this version, and selects the previous release. */
     InstalledVersion(Path directory) throws IOException, InterruptedException {
-        link = directory.resolve("moorage");
-        current = Files.move(link, directory.resolve("current"));
-        release = ReleaseBuild.directory();
+        this.directory = directory;
+        build = ReleaseBuild.directory().toRealPath();
+        Files.move(directory.resolve("moorage"), directory.resolve("current"));
+        var launcher = Files.createDirectory(directory.resolve("release")).resolve("moor");
+        Files.writeString(launcher, LAUNCHER.formatted(build));
+        Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwxr-xr-x"));
         selectRelease();
     }
 
     void selectRelease() throws IOException {
-        select(release);
+        select("release");
     }
 
     void selectCurrent() throws IOException {
-        select(current);
+        select("current");
     }
 
-    /** Returns whether a server has loaded the code of the release. */
+    /** Returns whether a server runs the code of the release. */
     boolean isRelease(long pid) throws IOException {
-        return Files.readString(Path.of("/proc/" + pid, "cmdline")).contains(release.toRealPath() + "/");
+        return Files.readString(Path.of("/proc/" + pid, "cmdline")).contains(build + "/moor.jar");
     }
 
-    private void select(Path installation) throws IOException {
-        Files.deleteIfExists(link);
-        Files.createSymbolicLink(link, installation);
+    private void select(String installation) throws IOException {
+        try (var homes = Files.newDirectoryStream(directory, Files::isDirectory)) {
+            for (var home : homes) {
+                Files.deleteIfExists(home.resolve(".moor/cache"));
+            }
+        }
+        Files.deleteIfExists(directory.resolve(".moor/cache"));
+        Files.deleteIfExists(directory.resolve("moorage"));
+        Files.createSymbolicLink(directory.resolve("moorage"), Path.of(installation));
     }
 }
