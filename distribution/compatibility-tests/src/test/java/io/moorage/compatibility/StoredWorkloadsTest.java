@@ -50,6 +50,8 @@ class StoredWorkloadsTest {
             Files.copy(lost.resolve("secret"), home.resolve("master/secret"));
             cluster.startMasterWithoutItsAgent(CURRENT);
             assertServesWorkloads(cluster, Release.SECOND);
+            var report = Trees.JSON.readTree(cluster.client(CURRENT, "restore", "--status", "-o", "json"));
+            cluster.client(CURRENT, "restore", "--confirm", report.required("code").asText());
 
             cluster.send("DELETE", "/v2/apps/shop/db?force=true", "");
 
