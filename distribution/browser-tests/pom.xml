@@ -32,6 +32,13 @@
     <!-- Not on the class path: the tests run their zips, and this only builds them first. -->
     <dependency>
       <groupId>io.moorage</groupId>
+      <artifactId>moorage-launcher</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
       <artifactId>moorage-service</artifactId>
       <version>${project.version}</version>
       <type>pom</type>

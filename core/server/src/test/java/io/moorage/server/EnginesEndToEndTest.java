@@ -1,5 +1,7 @@
 package io.moorage.server;
 
+import io.moorage.testing.SharedCluster;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,18 +18,10 @@ import org.junit.jupiter.api.Test;
 /** Runs small templates, and with them the supervisor script, on a real master and agent. */
 @Tag("system")
 class EnginesEndToEndTest {
-    private static LocalCluster up;
+    @RegisterExtension
+    static final SharedCluster SHARED = new SharedCluster();
 
-    @BeforeAll
-    static void start() throws IOException {
-        up = new LocalCluster("engines");
-        up.start("--resources=cpus:4");
-    }
-
-    @AfterAll
-    static void stop() throws IOException {
-        up.close();
-    }
+    private final LocalCluster up = SHARED.cluster();
 
     @Test
     void shouldInstallOnceAndRunTheStopHookWhileTheEngineLives() throws IOException {
@@ -68,7 +62,7 @@ class EnginesEndToEndTest {
                   head:
                     monitor: echo demand 1; until [ -e $OUT/added ]; do sleep 0.1; done; echo demand 0; exec sleep 600
                   worker:
-                    {scalable: true, count: 0, max: 1, demandFrom: head, cpus: 2.5,
+                    {scalable: true, count: 0, max: 1, demandFrom: head, cpus: 5,
                      monitor: touch $OUT/added; echo idle; exec sleep 600,
                      stop: sleep 0.2; grep -q sleeping /proc/$(cat pid)/status && touch $OUT/drained}
                 """.formatted(up.home()));
@@ -76,7 +70,7 @@ class EnginesEndToEndTest {
         Await.until("the worker", () -> Files.exists(up.home().resolve("added")));
 
         // when
-        var newcomer = run("newcomer", "components: {head: {cpus: 2.5, command: exec sleep 600}}", "role: other");
+        var newcomer = run("newcomer", "components: {head: {cpus: 5, command: exec sleep 600}}", "role: other");
 
         // then
         assertThat(newcomer.exitCode()).as(newcomer.errors()).isZero();
@@ -119,7 +113,7 @@ class EnginesEndToEndTest {
         }
     }
 
-    private static void shell(String command) throws Exception {
+    private void shell(String command) throws Exception {
         var process = new ProcessBuilder("sh", "-ec", command)
                 .directory(up.home().toFile())
                 .redirectErrorStream(true)
@@ -128,7 +122,7 @@ class EnginesEndToEndTest {
         assertThat(process.waitFor()).as(output).isZero();
     }
 
-    private static Terminal.Result run(String id, String template, String... fields) throws IOException {
+    private Terminal.Result run(String id, String template, String... fields) throws IOException {
         var file = Files.writeString(
                 up.home().resolve(id + ".yaml"),
                 "kind: engine\nid: %s\n%s\ntemplate:\n  cpus: 0.1\n%s"

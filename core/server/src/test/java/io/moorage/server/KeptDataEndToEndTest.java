@@ -1,5 +1,6 @@
 package io.moorage.server;
 
+import io.moorage.cli.Terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -53,7 +54,7 @@ class KeptDataEndToEndTest {
         if (registry != null) {
             registry.destroyForcibly();
             var volumes = Pattern.compile("docker volume rm .*")
-                    .matcher(up.run("down", "--purge", "--data", up.data().toString()));
+                    .matcher(Terminal.at(up).succeed("down", "--purge", "--data", up.data().toString()));
             shell(volumes.find() ? volumes.group() : "echo 'The volumes were not named.'; false");
             shell("docker images -q %s | sort -u | xargs docker rmi -f".formatted(repository));
             up.close();
@@ -64,20 +65,20 @@ class KeptDataEndToEndTest {
     void shouldKeepAnImagesVolumeAndDigestThroughUpdatesAndNameTheDataAfterARemoval() throws Exception {
         push("db", "one");
         deploy("1");
-        assertThat(up.run("describe", "/db"))
+        assertThat(Terminal.at(up).succeed("describe", "/db"))
                 .contains(repository + ":db@sha256:", "/data: only on each instance's agent");
 
         push("db", "two");
-        up.run("restart", "/db");
+        Terminal.at(up).succeed("restart", "/db");
         awaitFile("/db", "/data/starts", "one one");
         deploy("2");
         awaitFile("/db", "/data/starts", "one one two");
         up.kill();
         up.startAgain();
-        up.run("rollback", "/db");
+        Terminal.at(up).succeed("rollback", "/db");
         awaitFile("/db", "/data/starts", "one one two one");
 
-        var volume = Pattern.compile("'(moorage-data-\\w+)'").matcher(up.run("rm", "/db"));
+        var volume = Pattern.compile("'(moorage-data-\\w+)'").matcher(Terminal.at(up).succeed("rm", "/db"));
         assertThat(volume.find()).isTrue();
         up.await(
                 "the data is reported",
@@ -87,7 +88,7 @@ class KeptDataEndToEndTest {
                         .contains(volume.group(1)));
         deploy("1");
         awaitFile("/db", "/data/starts", "two");
-        assertThat(up.run("describe", "/db")).contains("Service '/db' has left data on agent", volume.group(1));
+        assertThat(Terminal.at(up).succeed("describe", "/db")).contains("Service '/db' has left data on agent", volume.group(1));
     }
 
     @Test
@@ -101,16 +102,16 @@ class KeptDataEndToEndTest {
                     command: [sh, -c, 'cat /www/page >>/www/seen; %s']
                     volumes: ['./www:/www']
                 """.formatted(repository, RUN));
-        assertThat(up.run("run", file.toString())).contains("stay on one agent");
+        assertThat(Terminal.at(up).succeed("run", file.toString())).contains("stay on one agent");
         awaitFile("/site/web", "/www/seen", "1");
 
-        up.run("restart", "/site/web");
+        Terminal.at(up).succeed("restart", "/site/web");
         awaitFile("/site/web", "/www/seen", "1 1");
         shell("echo 2 >site/www/page");
-        up.run("run", file.toString());
+        Terminal.at(up).succeed("run", file.toString());
 
         awaitFile("/site/web", "/www/seen", "1 1 2");
-        assertThat(up.run("rm", "/site/")).contains("Anything written to '/www' stays for a day");
+        assertThat(Terminal.at(up).succeed("rm", "/site/")).contains("Anything written to '/www' stays for a day");
     }
 
     private static void deploy(String version) throws IOException {
@@ -123,7 +124,7 @@ class KeptDataEndToEndTest {
                 env: {VERSION: '%s'}
                 command: 'echo $BUILD >>/data/starts; %s'
                 """.formatted(repository, version, RUN));
-        up.run("run", file.toString());
+        Terminal.at(up).succeed("run", file.toString());
     }
 
     private static void awaitFile(String service, String file, String words) throws IOException {
@@ -133,7 +134,7 @@ class KeptDataEndToEndTest {
                     && app.path("tasks").size() == 1
                     && app.path("tasksRunning").asInt() == 1;
         });
-        assertThat(up.run("exec", service, "--", "sh", "-c", "echo \"[$(xargs <%s)]\"".formatted(file)))
+        assertThat(Terminal.at(up).succeed("exec", service, "--", "sh", "-c", "echo \"[$(xargs <%s)]\"".formatted(file)))
                 .contains("[" + words + "]");
     }
 

@@ -1,5 +1,8 @@
 package io.moorage.server;
 
+import java.util.concurrent.atomic.AtomicInteger;
+import io.moorage.testing.SharedCluster;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -19,26 +22,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Arrays with {@code reuse} on a real master and agent. */
 @Tag("system")
 class ReuseEndToEndTest {
-    private LocalCluster cluster;
-    private Terminal terminal;
+    @RegisterExtension
+    static final SharedCluster SHARED = new SharedCluster();
 
-    @BeforeEach
-    void prepare() throws IOException {
-        cluster = new LocalCluster("marathon-like", "batch");
-        terminal = Terminal.at(cluster);
-    }
+    private static final AtomicInteger JOBS = new AtomicInteger();
 
-    @AfterEach
-    void stop() throws IOException {
-        cluster.close();
-    }
+    private final String job = SHARED.id("j" + JOBS.incrementAndGet());
 
     @Test
     void shouldLoseNoResultAndRepeatNoIndexWhenTheAgentAndTheMasterAreKilled() throws Exception {
-        cluster.startMasterAndAgent();
+        try (var cluster = new LocalCluster("marathon-like", "batch").startMasterAndAgent()) {
         cluster.await("batch runs", () -> cluster.api().get("/moorage/v1/batch").has("jobs"));
         var runs = Files.createFile(cluster.home().resolve("runs"));
-        submit("""
+        submit(cluster, """
                 array: 1000
                 concurrency: 3
                 command: echo $MOORAGE_INDEX >>%s; sleep 0.02; exit $((MOORAGE_INDEX %% 7))
@@ -51,16 +47,16 @@ class ReuseEndToEndTest {
             process.startAgain();
         }
 
-        assertThat(results())
+        assertThat(results(cluster))
                 .hasSize(1000)
                 .allSatisfy(result -> assertThat(result.path("exitCode").asInt(-1))
                         .isEqualTo(result.path("index").asInt() % 7));
         assertThat(Files.readAllLines(runs)).hasSize(1000).doesNotHaveDuplicates();
+        }
     }
 
     @Test
     void shouldKeepTheLogResultRetriesAndTimeLimitOfEachIndex() throws Exception {
-        cluster.start();
         checkIndexes("");
     }
 
@@ -71,13 +67,12 @@ class ReuseEndToEndTest {
         shell("mkdir bin && cp /bin/busybox bin && for p in sh mkdir sleep; do ln -s busybox bin/$p; done"
                 + " && tar c bin | docker import - " + image);
         try {
-            cluster.start("--runtime", "auto");
             checkIndexes("image: " + image);
             var size = "busybox df -m /dev/shm";
             var run = List.of("batch", "run", "--image", image, "--mem", "200", "--cpus", "0.1");
             for (var flags : List.of(List.of("--"), List.of("--shm-size", "100", "--"))) {
                 var words = Stream.of(run, flags, List.of("sh", "-c", size)).flatMap(List::stream);
-                assertThat(terminal.run(words.toArray(String[]::new)).output())
+                assertThat(Terminal.at(SHARED.cluster()).run(words.toArray(String[]::new)).output())
                         .containsPattern("shm +%d ".formatted(flags.size() == 1 ? 200 : 100));
             }
         } finally {
@@ -88,10 +83,10 @@ class ReuseEndToEndTest {
     @Test
     @Tag("root")
     void shouldBlameTheMemoryLimitOnTheIndexThatExceededIt() throws Exception {
-        cluster.start();
-        submit("concurrency: 1\ntasks: ['head -c 300m /dev/zero | tail -n 1 >/dev/null; exit 1', 'true', 'exit 143']");
+        var cluster = SHARED.cluster();
+        submit(cluster, "concurrency: 1\ntasks: ['head -c 300m /dev/zero | tail -n 1 >/dev/null; exit 1', 'true', 'exit 143']");
 
-        assertThat(results())
+        assertThat(results(cluster))
                 .map(result -> result.path("outcome").asText("ok"))
                 .containsExactly("out_of_memory", "ok", "exited");
     }
@@ -99,24 +94,27 @@ class ReuseEndToEndTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void shouldPrintTheErrorOfAnIndexThatTheReportDoesNotList(boolean reuse) throws Exception {
-        cluster.start();
+        var cluster = SHARED.cluster();
         var file = Files.writeString(cluster.home().resolve("j.yaml"), """
                 kind: batch
-                id: j
+                id: %s
+                role: %s
                 reuse: %s
                 array: 102
                 cpus: 0.1
                 mem: 32
                 command: test $MOORAGE_INDEX != 101 || { echo "no input $MOORAGE_INDEX" >&2; exit 1; }
-                """.formatted(reuse));
+                """.formatted(job, SHARED.role(), reuse));
 
-        var run = terminal.run("run", file.toString(), "--master", cluster.address());
+        var run = Terminal.at(cluster).run("run", file.toString(), "--master", cluster.address());
 
-        assertThat(run.errors()).contains("'batch:j' has failed", "Last lines of stderr", "no input 101");
+        assertThat(run.errors()).contains("'batch:%s' has failed".formatted(job), "Last lines of stderr", "no input 101");
     }
 
     private void checkIndexes(String fields) throws IOException {
-        submit("""
+        var cluster = SHARED.cluster();
+        var terminal = Terminal.at(cluster);
+        submit(cluster, """
                 concurrency: 1
                 timeoutSeconds: 8
                 retry: {attempts: 2, exitCodes: [75]}
@@ -128,7 +126,7 @@ class ReuseEndToEndTest {
                   case $WORD in cleanup) trap 'trap "" TERM; kill 0' EXIT; sleep 600 & ;; esac
                 """ + fields);
 
-        var results = results();
+        var results = results(cluster);
 
         assertThat(results)
                 .map(result -> result.path("outcome").asText("ok") + " " + result.path("tries"))
@@ -140,27 +138,27 @@ class ReuseEndToEndTest {
                         results.get(4).has("signal") ? "signalled 1" : "exited 1",
                         "ok 1");
         assertThat(results.get(1).path("taskId")).isEqualTo(results.get(0).path("taskId"));
-        assertThat(terminal.run("batch", "logs", "j", "1").output()).isEqualTo("it's $(a) `b`\n;\n");
-        assertThat(terminal.run("batch", "logs", "j", "2", "--stderr").output()).endsWith("try 2\n");
-        assertThat(terminal.run("batch", "outputs", "j", "2").output()).isEqualTo("result 2\n");
-        assertThat(terminal.run("logs", "j").output()).contains(".slot1[0] | plain\n");
-        assertThat(terminal.run("logs", "batch:j").output()).contains(".slot1[0] | plain\n");
+        assertThat(terminal.run("batch", "logs", job, "1").output()).isEqualTo("it's $(a) `b`\n;\n");
+        assertThat(terminal.run("batch", "logs", job, "2", "--stderr").output()).endsWith("try 2\n");
+        assertThat(terminal.run("batch", "outputs", job, "2").output()).isEqualTo("result 2\n");
+        assertThat(terminal.run("logs", job).output()).contains(".slot1[0] | plain\n");
+        assertThat(terminal.run("logs", "batch:" + job).output()).contains(".slot1[0] | plain\n");
     }
 
-    private void submit(String fields) throws IOException {
+    private void submit(LocalCluster cluster, String fields) throws IOException {
         var file = Files.writeString(
-                cluster.home().resolve("j.yaml"), "kind: batch\nid: j\nreuse: true\ncpus: 0.1\nmem: 32\n" + fields);
-        assertThat(terminal.run("run", file.toString(), "--detach", "--master", cluster.address())
+                cluster.home().resolve("j.yaml"), "kind: batch\nid: %s\nrole: %s\nreuse: true\ncpus: 0.1\nmem: 32\n%s".formatted(job, SHARED.role(), fields));
+        assertThat(Terminal.at(cluster).run("run", file.toString(), "--detach", "--master", cluster.address())
                         .errors())
                 .isEmpty();
     }
 
-    private List<JsonNode> results() {
+    private List<JsonNode> results(LocalCluster cluster) {
         cluster.await(
                 "the job has ended",
-                () -> cluster.api().get("/moorage/v1/batch/j").has("endedAt"));
+                () -> cluster.api().get("/moorage/v1/batch/" + job).has("endedAt"));
         return cluster.api()
-                .get("/moorage/v1/batch/j/results")
+                .get("/moorage/v1/batch/" + job + "/results")
                 .path("results")
                 .valueStream()
                 .toList();
@@ -168,7 +166,7 @@ class ReuseEndToEndTest {
 
     private void shell(String line) throws Exception {
         assertThat(new ProcessBuilder("sh", "-c", line)
-                        .directory(cluster.home().toFile())
+                        .directory(SHARED.cluster().home().toFile())
                         .start()
                         .waitFor())
                 .isZero();

@@ -1,5 +1,7 @@
 package io.moorage.server;
 
+import io.moorage.testing.SharedCluster;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -27,24 +29,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs definition files against a real master with all three frameworks. */
 @EnabledOnOs(OS.LINUX)
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("system")
 class RunEndToEndTest {
-    private final LocalCluster up;
+    @RegisterExtension
+    static final SharedCluster SHARED = new SharedCluster();
 
-    RunEndToEndTest() throws IOException {
-        up = new LocalCluster("marathon-like", "chronos-like", "batch");
-    }
-
-    @BeforeAll
-    void start() throws IOException {
-        up.start();
-    }
-
-    @AfterAll
-    void stop() throws IOException {
-        up.close();
-    }
+    private final LocalCluster up = SHARED.cluster();
 
     @ParameterizedTest
     @CsvSource(

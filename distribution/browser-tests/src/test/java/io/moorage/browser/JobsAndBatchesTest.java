@@ -1,5 +1,7 @@
 package io.moorage.browser;
 
+import io.moorage.testing.SharedCluster;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,9 +23,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** What a user does with cron jobs and batches on the page, and that the server did it. */
 @Tag("system")
 class JobsAndBatchesTest extends DetailPageTest {
+    @RegisterExtension
+    static final SharedCluster SHARED = new SharedCluster();
+
     @BeforeAll
     static void startUp() throws IOException {
-        start(List.of());
+        start(SHARED);
     }
 
     private static final String YEARLY = "\"schedule\":\"0 0 1 1 *\",\"retries\":0,\"cpus\":0.05,\"mem\":16,\"disk\":1";

@@ -1,5 +1,6 @@
 package io.moorage.browser;
 
+import io.moorage.testing.SharedCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 
-/** A page of a real browser that looks at a real {@code up}; one of either for all tests of a class. */
+/** A page of a real browser that looks at a real {@code up}. All classes of a JVM share the browser. */
 @Tag("browser")
 @Timeout(240)
 abstract class PageTest {
@@ -35,6 +36,7 @@ abstract class PageTest {
     static final String MARKUP = "<img src=x onerror='window.struck=1'><script>window.struck=1</script>";
 
     static LocalCluster up;
+    private static boolean shared;
     private static Chromium chromium;
     Page page;
 
@@ -44,7 +46,14 @@ abstract class PageTest {
         startWith(flags, frameworks.toArray(String[]::new));
     }
 
-    /** Does the same with all of the launcher's frameworks and node providers. */
+    /** Uses the cluster that the classes of this JVM share. */
+    static void start(SharedCluster cluster) throws IOException {
+        startBrowser();
+        shared = true;
+        up = cluster.cluster();
+    }
+
+    /** Like {@link #start(List, String...)}, with all of the launcher's frameworks and node providers. */
     static void startWithAllPlugins(List<String> flags) throws IOException {
         startWith(flags);
     }
@@ -59,7 +68,10 @@ abstract class PageTest {
         assumeTrue(executable.isPresent(), "Chromium is not installed (Debian and Ubuntu: apt-get install chromium).");
         assumeTrue(pageIsBuilt(), "The user interface was built without Node and npm; see core/ui/README.md.");
         PlaywrightAssertions.setDefaultAssertionTimeout(ASSERTION_MILLIS);
-        chromium = new Chromium(executable.get());
+        if (chromium == null) {
+            chromium = new Chromium(executable.get());
+            Runtime.getRuntime().addShutdownHook(new Thread(chromium::close));
+        }
     }
 
     /** The plain page has no file beside its index. */
@@ -72,11 +84,11 @@ abstract class PageTest {
 
     @AfterAll
     static void stop() throws Exception {
-        if (chromium != null) {
-            chromium.close();
-        }
-        if (up != null) {
-            up.close();
+        var own = shared ? null : up;
+        up = null;
+        shared = false;
+        if (own != null) {
+            own.close();
         }
     }
 

@@ -1,5 +1,7 @@
 package io.moorage.browser;
 
+import io.moorage.testing.SharedCluster;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,9 +19,12 @@ import org.junit.jupiter.api.Test;
 /** What a user does with services on the page, and that the server did it. */
 @Tag("system")
 class UserInterfaceTest extends DetailPageTest {
+    @RegisterExtension
+    static final SharedCluster SHARED = new SharedCluster();
+
     @BeforeAll
     static void startUp() throws IOException {
-        start(List.of());
+        start(SHARED);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.moorage.endtoend;
 
+import io.moorage.testing.Installations;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -52,16 +53,7 @@ final class AuthorShell implements AutoCloseable {
 
     /** Makes {@code ~/moorage} look like an unpacked archive, without the time that packing one takes. */
     void linkBuild() throws IOException {
-        linkBuild(home.resolve("moorage"));
-    }
-
-    static void linkBuild(Path directory) throws IOException {
-        var moorage = Files.createDirectories(directory);
-        Files.copy(ROOT.resolve("moor"), moorage.resolve("moor"));
-        Files.createSymbolicLink(moorage.resolve("libexec"), ROOT.resolve("distribution/launcher/scripts/libexec"));
-        for (var part : List.of("moor.jar", "lib", "plugins", "maven")) {
-            Files.createSymbolicLink(moorage.resolve(part), LAUNCHER.resolve(part));
-        }
+        Installations.link(home.resolve("moorage"));
     }
 
     Path home() {

@@ -18,14 +18,7 @@ final class BackgroundCommand implements AutoCloseable {
 
     BackgroundCommand(InProcessMoor moor, String command) {
         words = moor.words(command);
-        var surroundings = new Surroundings(
-                new PrintStream(out, true, StandardCharsets.UTF_8),
-                new PrintStream(err, true, StandardCharsets.UTF_8),
-                moor.environment(),
-                moor.home(),
-                InstantSource.system(),
-                List.of());
-        run = new FutureTask<>(() -> Moor.run(surroundings, words.toArray(String[]::new)));
+        run = new FutureTask<>(() -> moor.run(words, out, err));
         Thread.ofPlatform().daemon().start(run);
     }
 

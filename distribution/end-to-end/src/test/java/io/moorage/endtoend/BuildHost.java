@@ -22,9 +22,13 @@ final class BuildHost {
     private AutoCloseable cluster = () -> {};
 
     BuildHost(Path home) throws Exception {
-        var machine = new SingleDockerHost();
-        started.push(machine::stop);
-        host = machine.start(home);
+        TestHost.install(home);
+        var namespaces = new CabledHosts();
+        started.push(namespaces);
+        host = TestHost.of("host", CabledHosts.MASTER, namespaces.namespace("master"), home, home).with("MOOR_WATCH", "0s");
+        var docker = new HostDocker(host);
+        started.push(docker::stop);
+        docker.awaitReady();
         started.push(() -> Keepers.endBelow(home));
         host.output("mkdir app registries; cp $(command -v busybox) app/");
     }

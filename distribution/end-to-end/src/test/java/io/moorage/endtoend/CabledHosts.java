@@ -73,6 +73,15 @@ final class CabledHosts implements AutoCloseable {
         return own;
     }
 
+    /** Returns a shell in a host's namespace. Its home is below the directory, which needs {@link TestHost#install}. */
+    TestHost shell(String name, String host, String address, Path directory) throws IOException {
+        return TestHost.of(name, address, namespace(host), directory.resolve(name), directory);
+    }
+
+    Path namespace(String host) {
+        return NAMESPACES.resolve(own + host);
+    }
+
     /** What to put before a command line that is to run on that host. */
     List<String> on(String host) {
         return List.of("ip", "netns", "exec", own + host);

@@ -153,4 +153,11 @@ final class ClusterApi {
                                 })
                                 .findFirst());
     }
+
+    /** Deletes an app, pod or group, and waits until no deployment is left. */
+    void remove(String path) {
+        var response = send("DELETE", path + "?force=true", "");
+        assertThat(response.ok()).as(response.toString()).isTrue();
+        await("/v2/deployments", "none is left", deployments -> deployments.isEmpty());
+    }
 }

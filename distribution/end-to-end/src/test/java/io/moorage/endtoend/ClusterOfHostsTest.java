@@ -227,11 +227,6 @@ class ClusterOfHostsTest {
 
     /** A verb that needs no master, in this process. */
     private String moor(String... arguments) {
-        var out = new ByteArrayOutputStream();
-        var stream = new PrintStream(out, true, StandardCharsets.UTF_8);
-        int code =
-                Moor.run(new Surroundings(stream, stream, Map.of(), dir, InstantSource.system(), List.of()), arguments);
-        assertThat(code).as(out.toString(StandardCharsets.UTF_8)).isZero();
-        return out.toString(StandardCharsets.UTF_8);
+        return new InProcessMoor(dir, Map.of()).succeed(arguments);
     }
 }

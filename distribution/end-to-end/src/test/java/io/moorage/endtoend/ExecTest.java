@@ -199,12 +199,7 @@ class ExecTest {
     }
 
     private static String moor(String... arguments) {
-        var bytes = new ByteArrayOutputStream();
-        var out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
-        int code =
-                Moor.run(new Surroundings(out, out, environment, home, InstantSource.system(), List.of()), arguments);
-        assertThat(code).as(bytes.toString(StandardCharsets.UTF_8)).isZero();
-        return bytes.toString(StandardCharsets.UTF_8);
+        return new InProcessMoor(home, environment).succeed(arguments);
     }
 
     private static Process spawn(String script) throws IOException {

@@ -1,5 +1,7 @@
 package io.moorage.endtoend;
 
+import io.moorage.testing.SharedCluster;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.testing.LocalCluster;
@@ -17,6 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the keeper of process tasks is Linux' own")
 @Tag("system")
 class FetchedFilesTest {
+    @RegisterExtension
+    static final SharedCluster SHARED = new SharedCluster();
+
     @TempDir
     private Path directory;
 
@@ -31,7 +36,8 @@ class FetchedFilesTest {
                         .waitFor())
                 .isZero();
 
-        try (var cluster = LocalCluster.masterAndAgent("--runtime", "process")) {
+        var cluster = SHARED.cluster();
+
             // when
             cluster.services()
                     .create("{\"id\":\"/tool\",\"cmd\":\"sh tool/serve.sh\",\"cpus\":0.1,\"mem\":16,\"uris\":[\"%s\"]}"
@@ -59,7 +65,6 @@ class FetchedFilesTest {
                                     .at("/app/lastTaskFailure/message")
                                     .asText())
                             .filter(message -> message.contains("failed to fetch '/no/such/file'")));
-        }
     }
 
     private static String read(Path file) {

@@ -20,27 +20,11 @@ final class GuideShell {
 
     GuideShell(Path home) throws IOException, InterruptedException {
         this.home = home;
-        // A team's user must be able to reach its sandboxes.
-        Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("rwxr-xr-x"));
-        AuthorShell.linkBuild(home.resolve("moorage"));
+        TestHost.install(home);
         CabledHosts.run("cp", "-r", AuthorShell.ROOT + "/examples", home + "/moorage");
         network = new CabledHosts();
-        host = new TestHost(
-                "localhost",
-                "127.0.0.1",
-                Path.of("/run/netns", network.namespacePrefix() + "master"),
-                home,
-                Map.of(
-                        "PATH",
-                        home + "/moorage:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
-                        "MOOR_JAVA_HOME",
-                        System.getProperty("java.home"),
-                        "MOOR_JAVA_OPTS",
-                        "-Xmx512m -XX:TieredStopAtLevel=1",
-                        "MOOR_NO_CACHE",
-                        "1",
-                        "DOCKER_HOST",
-                        "unix://" + home.resolve("docker.sock")));
+        host = TestHost.of("localhost", "127.0.0.1", network.namespace("master"), home, home)
+                .with("PATH", home + "/moorage:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
     }
 
     TestHost host() {

@@ -25,18 +25,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("postgres")
 class ImageUsersTest {
     private static final String AS_POSTGRES = "/usr/bin/setpriv --reuid=999 --regid=999 --clear-groups";
-    private static final SingleDockerHost SITE = new SingleDockerHost();
-
+    
+    private static BuildHost site;
     private static TestHost host;
     private static TestHost team;
 
     @BeforeAll
     static void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path home) throws Exception {
-        host = SITE.start(home);
+        site = new BuildHost(home);
+        host = site.host;
         host.output(StockImages.nginx("nginx:test"));
         host.output(StockImages.postgres("postgres:test"));
         host.output("moor cluster init; echo '{\"protect_services\": {}}' >policy.json");
-        SITE.up(host, "--cluster-secret .moor/cluster.secret --launch-policy policy.json");
+        site.up("--cluster-secret .moor/cluster.secret --launch-policy policy.json");
         host.output("moor token create operator --save && moor plugin install firewall --data data");
         team = host.with(
                 "MOOR_TOKEN",
@@ -46,7 +47,7 @@ class ImageUsersTest {
 
     @AfterAll
     static void stop() throws Exception {
-        SITE.stop();
+        site.stop();
     }
 
     @ParameterizedTest

@@ -20,14 +20,7 @@ record ImportCommand(int exitCode, String output, String errors) {
     static ImportCommand run(Path home, String master, String... arguments) {
         var out = new ByteArrayOutputStream();
         var err = new ByteArrayOutputStream();
-        var surroundings = new Surroundings(
-                new PrintStream(out, true, StandardCharsets.UTF_8),
-                new PrintStream(err, true, StandardCharsets.UTF_8),
-                Map.of("MOOR_MASTER", master),
-                home,
-                InstantSource.system(),
-                List.of());
-        int code = Moor.run(surroundings, arguments);
+        int code = new InProcessMoor(home, Map.of("MOOR_MASTER", master)).run(List.of(arguments), out, err);
         return new ImportCommand(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 

@@ -1,5 +1,7 @@
 package io.moorage.endtoend;
 
+import io.moorage.testing.LocalCluster;
+import java.io.OutputStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.cli.Moor;
@@ -20,6 +22,11 @@ record InProcessMoor(Path home, Map<String, String> environment) {
 
     /** @param text standard output, followed by standard error if the command failed */
     record Output(int exitCode, String text) {}
+
+    /** Its {@code run} does not watch a service after the start. */
+    static InProcessMoor at(LocalCluster cluster) {
+        return new InProcessMoor(cluster.home(), Map.of("MOOR_MASTER", cluster.address(), "MOOR_WATCH", "0s"));
+    }
 
     /** Returns the output of a command that must succeed. */
     String output(String command) {
@@ -46,7 +53,23 @@ record InProcessMoor(Path home, Map<String, String> environment) {
     private Output run(String command, boolean withWarnings) {
         var out = new ByteArrayOutputStream();
         var err = new ByteArrayOutputStream();
-        int code = Moor.run(
+        int code = run(words(command), out, err);
+        return new Output(
+                code,
+                out.toString(StandardCharsets.UTF_8)
+                        + (code == 0 && !withWarnings ? "" : err.toString(StandardCharsets.UTF_8)));
+    }
+
+    /** Like {@link #outputAndWarnings}, for arguments that may have spaces. */
+    String succeed(String... arguments) {
+        var both = new ByteArrayOutputStream();
+        int code = run(List.of(arguments), both, both);
+        return succeeded(String.join(" ", arguments), new Output(code, both.toString(StandardCharsets.UTF_8)));
+    }
+
+    /** Writes to the streams while the command runs, and returns its exit code. */
+    int run(List<String> arguments, OutputStream out, OutputStream err) {
+        return Moor.run(
                 new Surroundings(
                         new PrintStream(out, true, StandardCharsets.UTF_8),
                         new PrintStream(err, true, StandardCharsets.UTF_8),
@@ -54,11 +77,7 @@ record InProcessMoor(Path home, Map<String, String> environment) {
                         home,
                         InstantSource.system(),
                         List.of()),
-                words(command).toArray(String[]::new));
-        return new Output(
-                code,
-                out.toString(StandardCharsets.UTF_8)
-                        + (code == 0 && !withWarnings ? "" : err.toString(StandardCharsets.UTF_8)));
+                arguments.toArray(String[]::new));
     }
 
     List<String> words(String line) {

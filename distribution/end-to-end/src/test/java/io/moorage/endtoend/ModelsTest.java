@@ -35,27 +35,9 @@ class ModelsTest {
     static void start() throws IOException {
         hub = new FakeModelHub();
         cluster = new LocalCluster();
-        Files.setAttribute(cluster.home(), "unix:mode", 0755);
-        AuthorShell.linkBuild(cluster.home().resolve("moorage"));
+        TestHost.install(cluster.home());
         cluster.startMasterAndAgent("--resources=cpus:4;mem:4096;disk:1024");
-        shell = new TestHost(
-                "client",
-                "127.0.0.1",
-                Path.of("/proc/self/ns/net"),
-                Files.createDirectory(cluster.home().resolve("client")),
-                Map.of(
-                        "PATH",
-                        cluster.home().resolve("moorage") + ":" + System.getenv("PATH"),
-                        "MOOR_JAVA_HOME",
-                        System.getProperty("java.home"),
-                        "MOOR_NO_CACHE",
-                        "1",
-                        "MOOR_MASTER",
-                        cluster.address(),
-                        "MOOR_WATCH",
-                        "0s",
-                        "HF_ENDPOINT",
-                        hub.url()));
+        shell = TestHost.clientOf(cluster, "client").with("HF_ENDPOINT", hub.url());
     }
 
     @AfterAll

@@ -26,8 +26,10 @@ final class MultiHostCluster {
     /** The proxy serves HTTP on port 8000 and DNS on port 8053 of this address. */
     static final String GATEWAY = CabledHosts.MASTER;
 
+    /** The start of a command that queries the proxy's DNS. */
+    static final String DIG = "dig @%s -p 8053 +short ".formatted(GATEWAY);
+
     private static final List<String> HOSTS = List.of("master1", "master2", "master3", "node1", "node2");
-    private static final String JAVA_OPTIONS = "-Xmx512m -XX:TieredStopAtLevel=1";
 
     private final Path directory;
     private final CabledHosts namespaces;
@@ -55,14 +57,12 @@ final class MultiHostCluster {
         var names = new ArrayList<>(HOSTS);
         IntStream.rangeClosed(1, spareHosts).forEach(number -> names.add("spare" + number));
         this.directory = directory;
-        // Tasks run as the team's user, who must be able to reach the sandboxes.
-        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
         Files.createDirectories(shared());
-        AuthorShell.linkBuild(directory.resolve("moorage"));
+        TestHost.install(directory);
         namespaces = new CabledHosts(names.toArray(String[]::new));
         network = new FaultNetwork(namespaces.namespacePrefix(), names);
         for (int i = 0; i < names.size(); i++) {
-            hosts.add(host(names.get(i), names.get(i), CabledHosts.address(i)).with("MOOR_NO_CACHE", "1"));
+            hosts.add(namespaces.shell(names.get(i), names.get(i), CabledHosts.address(i), directory));
         }
         operator = client("operator");
         team = client("team");
@@ -70,28 +70,10 @@ final class MultiHostCluster {
 
     /** Returns a new shell beside the proxy, without a token or trust in the cluster. */
     TestHost client(String name) throws IOException {
-        return host(name, FaultNetwork.ROUTER, GATEWAY)
+        return namespaces.shell(name, FaultNetwork.ROUTER, GATEWAY, directory)
                 .with("MOOR_MASTER", "https://" + endpoint(masters().getFirst()))
                 .with("MOOR_WATCH", "0s")
                 .with("EXAMPLES", AuthorShell.ROOT.resolve("examples").toString());
-    }
-
-    private TestHost host(String name, String namespace, String address) throws IOException {
-        var home = Files.createDirectories(directory.resolve(name));
-        return new TestHost(
-                name,
-                address,
-                Path.of("/run/netns", namespaces.namespacePrefix() + namespace),
-                home,
-                Map.of(
-                        "PATH",
-                        directory.resolve("moorage") + ":" + System.getenv("PATH"),
-                        "MOOR_JAVA_HOME",
-                        System.getProperty("java.home"),
-                        "MOOR_JAVA_OPTS",
-                        JAVA_OPTIONS,
-                        "DOCKER_HOST",
-                        "unix://" + home.resolve("docker.sock")));
     }
 
     /** Before the start, replaces the agents' flags and adds JVM options for every master, agent and the proxy. */
@@ -114,14 +96,7 @@ final class MultiHostCluster {
 
     /** Starts one master with the agents and the proxy, and then adds the other masters. */
     void start() throws IOException {
-        Runtime.getRuntime().addShutdownHook(stopAtExit);
-        for (var agent : agents()) {
-            engines.put(agent.name(), new HostDocker(agent));
-        }
-        operator.output("moor cluster init");
-        startMaster(masters().getFirst(), "");
-        joinAgents();
-        createTokens();
+        startWithOneMaster(masterFlags);
         startProxy();
         addMasters();
         operator.await("moor agents", "node1", "node2");
@@ -151,7 +126,7 @@ final class MultiHostCluster {
     }
 
     private void startServer(TestHost host, String command) throws IOException {
-        var configured = host.with("MOOR_JAVA_OPTS", JAVA_OPTIONS + " " + serverJavaOptions);
+        var configured = host.with("MOOR_JAVA_OPTS", TestHost.JAVA_OPTIONS + " " + serverJavaOptions);
         servers.put(host.name(), configured.start("moor", command));
         commands.put(host.name(), command);
     }

@@ -240,13 +240,7 @@ class NestedContainersTest {
     }
 
     private String exec(String task, String script) {
-        var bytes = new ByteArrayOutputStream();
-        var out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
-        var context = new Surroundings(
-                out, out, Map.of("MOOR_MASTER", cluster.url()), Path.of("target"), InstantSource.system(), List.of());
-        int code = Moor.run(context, "exec", task, "--", "sh", "-c", script);
-        assertThat(code).as(bytes.toString(StandardCharsets.UTF_8)).isZero();
-        return bytes.toString(StandardCharsets.UTF_8);
+        return InProcessMoor.at(cluster).succeed("exec", task, "--", "sh", "-c", script);
     }
 
     private static String child(String name, Object parent) {

@@ -1,5 +1,6 @@
 package io.moorage.endtoend;
 
+import io.moorage.testing.Installations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.testing.Keepers;
@@ -78,7 +79,7 @@ class PoolCheckTest {
     }
 
     private void createRelease() throws IOException {
-        AuthorShell.linkBuild(directory.resolve("linked"));
+        Installations.link(directory.resolve("linked"));
         office.with("JAVA_HOME", System.getProperty("java.home"))
                 .output("""
                 cp -RL ../linked ../release

@@ -21,8 +21,7 @@ final class PythonCluster implements AutoCloseable {
     final PythonIndex index = new PythonIndex(wheels);
 
     PythonCluster() throws IOException {
-        Files.setPosixFilePermissions(cluster.home(), PosixFilePermissions.fromString("rwxr-xr-x"));
-        AuthorShell.linkBuild(cluster.home().resolve("moorage"));
+        TestHost.install(cluster.home());
         cluster.withVariable("MOORAGE_UV", UV)
                 .withVariable("PATH", PATH)
                 .start("--runtime=process", "--resources=cpus:4;mem:4096;disk:1024");
@@ -33,28 +32,11 @@ final class PythonCluster implements AutoCloseable {
         var directory = Files.createDirectory(cluster.home().resolve(name));
         // The directory is also the shell's home, and has the files of its output.
         Files.writeString(directory.resolve(".moorignore"), "/.moor\n/output*\n");
-        return new TestHost(
-                name,
-                "127.0.0.1",
-                Path.of("/proc/self/ns/net"),
-                directory,
-                Map.of(
-                        "PATH",
-                        cluster.home().resolve("moorage") + ":" + PATH,
-                        "MOOR_JAVA_HOME",
-                        System.getProperty("java.home"),
-                        "MOOR_NO_CACHE",
-                        "1",
-                        "MOOR_MASTER",
-                        cluster.address(),
-                        "MOOR_WATCH",
-                        "0s",
-                        "PYTHONPATH",
-                        AuthorShell.ROOT.resolve("distribution/python/src").toString(),
-                        "PYTHONDONTWRITEBYTECODE",
-                        "1",
-                        "INDEX",
-                        index.address()));
+        return TestHost.clientOf(cluster, name)
+                .with("PATH", cluster.home().resolve("moorage") + ":" + PATH)
+                .with("PYTHONPATH", AuthorShell.ROOT.resolve("distribution/python/src").toString())
+                .with("PYTHONDONTWRITEBYTECODE", "1")
+                .with("INDEX", index.address());
     }
 
     /** Runs a program with the Python client. It has {@code run(command, **fields)}, which returns a job's output. */

@@ -50,6 +50,6 @@ class RunAlertsTest {
     private static void submit(LocalCluster cluster, String fields) throws IOException {
         var file = Files.writeString(
                 cluster.home().resolve("job.yaml"), "{moorage: 1, kind: job, cpus: 0.1, %s}".formatted(fields));
-        cluster.run("run", file.toString(), "--detach", "--master", cluster.address());
+        InProcessMoor.at(cluster).succeed("run", file.toString(), "--detach");
     }
 }

@@ -55,8 +55,8 @@ class ServiceNamesTest {
 
     @BeforeAll
     static void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path temporary) throws Exception {
-        directory = Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString("rwxr-xr-x"));
-        AuthorShell.linkBuild(directory.resolve("moorage"));
+        directory = temporary;
+        TestHost.install(directory);
         namespaces = new CabledHosts("node");
         master = host("master", MASTER);
         node = host("node", NODE);
@@ -84,27 +84,7 @@ class ServiceNamesTest {
     }
 
     private static TestHost host(String name, String address) throws IOException {
-        var home = Files.createDirectories(directory.resolve(name));
-        return new TestHost(
-                name,
-                address,
-                Path.of("/run/netns", namespaces.namespacePrefix() + name),
-                home,
-                Map.of(
-                        "PATH",
-                        directory.resolve("moorage") + ":" + System.getenv("PATH"),
-                        "MOOR_JAVA_HOME",
-                        System.getProperty("java.home"),
-                        "MOOR_JAVA_OPTS",
-                        "-Xmx512m -XX:TieredStopAtLevel=1",
-                        "MOOR_NO_CACHE",
-                        "1",
-                        "MOOR_MASTER",
-                        "http://" + MASTER + ":5050",
-                        "MOOR_WATCH",
-                        "0s",
-                        "DOCKER_HOST",
-                        "unix://" + home.resolve("docker.sock")));
+        return namespaces.shell(name, name, address, directory).with("MOOR_MASTER", "http://" + MASTER + ":5050").with("MOOR_WATCH", "0s");
     }
 
     @AfterAll

@@ -1,5 +1,8 @@
 package io.moorage.endtoend;
 
+import io.moorage.testing.LocalCluster;
+import java.nio.file.attribute.PosixFilePermissions;
+import io.moorage.testing.Installations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.testing.MoorProcess;
@@ -13,10 +16,41 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** A shell on one host of a {@link MultiHostCluster}: a network namespace, a home directory, and moor on the path. */
+/** A shell on one host: a network namespace, a home directory, and moor on the path. */
 record TestHost(String name, String address, Path namespace, Path home, Map<String, String> environment) {
+    static final String JAVA_OPTIONS = "-Xmx512m -XX:TieredStopAtLevel=1";
+
     /** The exit code of a script, and its standard output and error together. */
     record Result(int exitCode, String output) {}
+
+    /** Creates {@code moorage} in the directory that holds the homes of some hosts, and lets the users of tasks enter it. */
+    static void install(Path directory) throws IOException {
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Installations.linkWithCaches(directory.resolve("moorage"));
+    }
+
+    /** Returns a shell with the {@code moor} that {@link #install} has put in a directory, and a Docker socket of its own. */
+    static TestHost of(String name, String address, Path namespace, Path home, Path installed) throws IOException {
+        return new TestHost(
+                name,
+                address,
+                namespace,
+                Files.createDirectories(home),
+                Map.of(
+                        "PATH", installed.resolve("moorage") + ":" + System.getenv("PATH"),
+                        "MOOR_JAVA_HOME", System.getProperty("java.home"),
+                        "MOOR_JAVA_OPTS", JAVA_OPTIONS,
+                        "MOOR_NO_CACHE", "1",
+                        "DOCKER_HOST", "unix://" + home.resolve("docker.sock")));
+    }
+
+    /** Returns a shell beside a cluster on loopback, in whose home {@link #install} has run. */
+    static TestHost clientOf(LocalCluster cluster, String name) throws IOException {
+        return of(name, "127.0.0.1", Path.of("/proc/self/ns/net"), cluster.home().resolve(name), cluster.home())
+                .with("DOCKER_HOST", System.getenv().getOrDefault("DOCKER_HOST", "unix:///var/run/docker.sock"))
+                .with("MOOR_MASTER", cluster.address())
+                .with("MOOR_WATCH", "0s");
+    }
 
     TestHost with(String variable, String value) {
         var extended = new LinkedHashMap<>(environment);

@@ -27,9 +27,7 @@ final class ThreeSites {
 
     ThreeSites(Path directory) throws IOException, InterruptedException {
         this.directory = directory;
-        // Tasks run as a team's user, who must be able to reach the sandboxes.
-        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
-        AuthorShell.linkBuild(directory.resolve("moorage"));
+        TestHost.install(directory);
         namespaces = new CabledHosts("office-nat", "cloud-a-nat", "cloud-b-nat", "office", "cloud-a", "cloud-b");
         internet = shell("internet", FaultNetwork.ROUTER);
         office = shell("office", "office");
@@ -106,23 +104,7 @@ final class ThreeSites {
 
     /** Returns a shell with its own home directory. */
     TestHost shell(String name, String namespace) throws IOException {
-        var home = Files.createDirectories(directory.resolve(name));
-        return new TestHost(
-                name,
-                PRIVATE_ADDRESS,
-                Path.of("/run/netns", namespaces.namespacePrefix() + namespace),
-                home,
-                Map.of(
-                        "PATH",
-                        directory.resolve("moorage") + ":" + System.getenv("PATH"),
-                        "MOOR_NO_CACHE",
-                        "1",
-                        "MOOR_JAVA_HOME",
-                        System.getProperty("java.home"),
-                        "MOOR_JAVA_OPTS",
-                        "-Xmx512m -XX:TieredStopAtLevel=1",
-                        "DOCKER_HOST",
-                        "unix://" + home.resolve("docker.sock")));
+        return namespaces.shell(name, namespace, PRIVATE_ADDRESS, directory);
     }
 
     private TestHost router(TestHost host) throws IOException {

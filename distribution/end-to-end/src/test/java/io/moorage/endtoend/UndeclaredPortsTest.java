@@ -19,18 +19,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("docker")
 @Tag("hosts")
 class UndeclaredPortsTest {
-    private static final SingleDockerHost SITE = new SingleDockerHost();
-    private static final String SERVER =
+        private static final String SERVER =
             "image: %s, command: [sh, -c, 'httpd -p 80; httpd -p 127.0.0.1:1026 -h /www; httpd -f -p 1025 -h /www']"
                     .formatted(MultiHostCluster.IMAGE);
 
+    private static BuildHost site;
     private static TestHost host;
 
     @BeforeAll
     static void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path home) throws Exception {
-        host = SITE.start(home);
+        site = new BuildHost(home);
+        host = site.host;
         host.output(AuthorShell.ROOT.resolve("examples/build-web-image.sh").toString());
-        SITE.up(host, "--agents 2");
+        site.up("--agents 2");
         // One client is on the server's agent, and the other is not.
         run(
                 "client",
@@ -40,7 +41,7 @@ class UndeclaredPortsTest {
 
     @AfterAll
     static void stop() throws Exception {
-        SITE.stop();
+        site.stop();
     }
 
     @ParameterizedTest

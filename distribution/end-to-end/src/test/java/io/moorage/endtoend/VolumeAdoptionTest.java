@@ -1,5 +1,7 @@
 package io.moorage.endtoend;
 
+import io.moorage.testing.SharedCluster;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.testing.Await;
@@ -12,6 +14,9 @@ import org.junit.jupiter.api.Test;
 /** Volumes without a name, and the adoption of persistent volumes, with a real master, agent and command line. */
 @Tag("system")
 class VolumeAdoptionTest {
+    @RegisterExtension
+    static final SharedCluster SHARED = new SharedCluster();
+
     private static final String COMMAND = "echo x >> data/log; echo starts-$(wc -l < data/log); exec sleep 600";
     private static final String APP = """
     id: db
@@ -47,55 +52,52 @@ class VolumeAdoptionTest {
     volumes: {in: {name: shop.db--files-0, readOnly: true}}
     """;
 
+    private final InProcessMoor moor = InProcessMoor.at(SHARED.cluster());
+
     @Test
     void shouldKeepTheDataOfAnAppUntilAPurge() throws IOException {
-        try (var cluster = new LocalCluster("marathon-like").start()) {
-            run(cluster, APP);
-            awaitStarts(cluster, 1);
+            run(APP);
+            awaitStarts(1);
 
-            run(cluster, cluster.run("convert", "db"));
-            assertThat(cluster.run("describe", "db")).contains("moor volume adopt /db");
-            assertThat(cluster.run("volume", "adopt", "db", "--timeout", "60"))
+            run(moor.succeed("convert", "db"));
+            assertThat(moor.succeed("describe", "db")).contains("moor volume adopt /db");
+            assertThat(moor.succeed("volume", "adopt", "db", "--timeout", "60"))
                     .contains("db--data-0", "Adopted 1 volume");
-            awaitStarts(cluster, 2);
-            assertThat(cluster.run("volume", "list")).contains("db--data-0").doesNotContain("db_0");
+            awaitStarts(2);
+            assertThat(moor.succeed("volume", "list")).contains("db--data-0").doesNotContain("db_0");
 
-            assertThat(cluster.run("rm", "db")).contains("'db--data-0' stays");
-            assertThat(run(cluster, SERVICE)).doesNotContain("empty");
-            awaitStarts(cluster, 3);
+            assertThat(moor.succeed("rm", "db")).contains("'db--data-0' stays");
+            assertThat(run(SERVICE)).doesNotContain("empty");
+            awaitStarts(3);
 
-            // The output includes that of the earlier calls of a command.
-            assertThat(cluster.run("rm", "db", "--purge", "--yes"))
+            assertThat(moor.succeed("rm", "db", "--purge", "--yes"))
                     .contains("Destroyed volume 'db--data-0'")
-                    .containsOnlyOnce("stays");
-            run(cluster, SERVICE.replace("starts-", "again-"));
-            Await.until("an empty start", () -> cluster.run("logs", "db").contains("again-1"));
-            cluster.run("rm", "db");
-            assertThat(cluster.run("rm", "db", "--purge", "--yes"))
-                    .containsPattern("(?s)(Destroyed volume 'db--data-0'.*){2}");
-        }
+                    .doesNotContain("stays");
+            run(SERVICE.replace("starts-", "again-"));
+            Await.until("an empty start", () -> moor.succeed("logs", "db").contains("again-1"));
+            moor.succeed("rm", "db");
+            assertThat(moor.succeed("rm", "db", "--purge", "--yes"))
+                    .contains("Destroyed volume 'db--data-0'");
     }
 
     @Test
     void shouldShareOneNamedVolumeAmongContainers() throws IOException {
-        try (var cluster = new LocalCluster("marathon-like", "batch").start()) {
-            run(cluster, POD);
+            run(POD);
 
-            run(cluster, JOB);
+            run(JOB);
 
-            assertThat(cluster.run("logs", "read")).contains("written");
-        }
+            assertThat(moor.succeed("logs", "read")).contains("written");
     }
 
-    private static String run(LocalCluster cluster, String definition) throws IOException {
-        return cluster.run(
+    private String run(String definition) throws IOException {
+        return moor.succeed(
                 "run",
-                Files.writeString(cluster.home().resolve("workload.yaml"), definition)
+                Files.writeString(moor.home().resolve("workload.yaml"), definition)
                         .toString(),
                 "--force");
     }
 
-    private static void awaitStarts(LocalCluster cluster, int count) {
-        Await.until("start " + count, () -> cluster.run("logs", "db").contains("starts-" + count));
+    private void awaitStarts(int count) {
+        Await.until("start " + count, () -> moor.succeed("logs", "db").contains("starts-" + count));
     }
 }

@@ -20,8 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("docker")
 @Tag("hosts")
 class WakeByNameTest {
-    private static final SingleDockerHost SITE = new SingleDockerHost();
-    private static final String FLAGS = "--cluster-secret .moor/cluster.secret --launch-policy policy.json";
+        private static final String FLAGS = "--cluster-secret .moor/cluster.secret --launch-policy policy.json";
     private static final String NAME = "echo.shop.moorage";
     private static final String INSTANCES = "echo $(docker ps --no-trunc | grep -c 'nc -ll') instances";
     private static final String CLIENT = "$(docker ps --no-trunc | awk '/sleep 3600/ {print $1}')";
@@ -29,15 +28,17 @@ class WakeByNameTest {
     /** More than the seconds for which any kill waits for the agents. */
     private static final int TICKS = 15;
 
+    private static BuildHost site;
     private static TestHost host;
     private static TestHost team;
 
     @BeforeAll
     static void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path home) throws Exception {
-        host = SITE.start(home);
+        site = new BuildHost(home);
+        host = site.host;
         host.output(AuthorShell.ROOT.resolve("examples/build-web-image.sh").toString());
         host.output("moor cluster init; echo '{\"protect_services\": {}}' >policy.json");
-        SITE.up(host, FLAGS);
+        site.up(FLAGS);
         host.output("moor token create operator --save && moor plugin install firewall --data data");
         var token = host.output("moor team add shop 2>&1 | sed -n 's/.*--token //p'");
         team = host.with("MOOR_TOKEN", token.strip());
@@ -45,7 +46,7 @@ class WakeByNameTest {
 
     @AfterAll
     static void stop() throws Exception {
-        SITE.stop();
+        site.stop();
     }
 
     @Test
@@ -80,8 +81,8 @@ class WakeByNameTest {
 
         // then both connections last, also under a new master and agent
         awaitTicks();
-        host.output("kill -9 $(sed -n 's/^pid=//p' data/up.properties); rm moor.log");
-        SITE.up(host, FLAGS);
+        host.output("kill -9 $(sed -n 's/^pid=//p' data/up.properties)");
+        site.up(FLAGS);
         awaitTicks();
         assertThat(host.output(INSTANCES)).contains("2 instances");
 

@@ -1,5 +1,7 @@
 package io.moorage.endtoend;
 
+import io.moorage.testing.SharedCluster;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
@@ -29,6 +31,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class WorkdirTest {
+    @RegisterExtension
+    static final SharedCluster SHARED = new SharedCluster();
+
     private static LocalCluster cluster;
     private static InProcessMoor moor;
 
@@ -37,18 +42,13 @@ class WorkdirTest {
 
     @BeforeAll
     static void start() throws IOException {
-        cluster = new LocalCluster().start("--runtime", "process", "--resources", "cpus:8;mem:4096");
-        moor = new InProcessMoor(cluster.home(), Map.of("MOOR_MASTER", cluster.address(), "MOOR_WATCH", "0s"));
+        cluster = SHARED.cluster();
+        moor = InProcessMoor.at(cluster);
         // Its lease expires while the other tests run.
         var client = spawn("abandoned", "batch run --cpus 0.1 -i -- cat /etc/passwd -");
         cluster.await("the session has started", () -> client.output().contains("root:"));
         assertThat(moor.output("ps")).contains("run-");
         client.killHard();
-    }
-
-    @AfterAll
-    static void stop() throws IOException {
-        cluster.close();
     }
 
     @Test

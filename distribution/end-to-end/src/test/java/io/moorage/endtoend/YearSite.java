@@ -1,5 +1,6 @@
 package io.moorage.endtoend;
 
+import io.moorage.testing.Installations;
 import io.moorage.testing.Keepers;
 import io.moorage.testing.MoorProcess;
 import java.io.IOException;
@@ -38,7 +39,7 @@ final class YearSite {
     YearSite(Path directory) throws IOException, InterruptedException {
         this.directory = directory;
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
-        AuthorShell.linkBuild(directory.resolve("moorage"));
+        Installations.link(directory.resolve("moorage"));
         clock = new SteppedClock(directory.resolve("clock"));
         namespaces = new CabledHosts(NAMES.toArray(String[]::new));
         new FaultNetwork(namespaces.namespacePrefix(), NAMES).heal();
@@ -54,18 +55,12 @@ final class YearSite {
     }
 
     private TestHost host(String name, String namespace, String address) throws IOException {
-        var home = Files.createDirectories(directory.resolve(name));
-        var environment = new HashMap<>(clock.environment());
-        environment.put("PATH", directory.resolve("moorage") + ":" + System.getenv("PATH"));
-        environment.put("MOOR_JAVA_HOME", System.getProperty("java.home"));
-        environment.put("MOOR_JAVA_OPTS", "-Xmx512m -XX:TieredStopAtLevel=1");
-        environment.put("MOOR_NO_CACHE", "1");
-        environment.put("MOOR_WATCH", "0s");
-        environment.put("DOCKER_HOST", "unix://" + home.resolve("docker.sock"));
-        environment.put(
-                "FILES", Path.of("src/test/resources/year").toAbsolutePath().toString());
-        var host = new TestHost(
-                name, address, Path.of("/run/netns", namespaces.namespacePrefix() + namespace), home, environment);
+        var host = namespaces.shell(name, namespace, address, directory)
+                .with("MOOR_WATCH", "0s")
+                .with("FILES", Path.of("src/test/resources/year").toAbsolutePath().toString());
+        for (var variable : clock.environment().entrySet()) {
+            host = host.with(variable.getKey(), variable.getValue());
+        }
         Files.writeString(
                 directory.resolve(name + ".sh"),
                 "exec '%s' - \"$@\"%n".formatted(String.join("' '", host.command("exec \"$@\""))));

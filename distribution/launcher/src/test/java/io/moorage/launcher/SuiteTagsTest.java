@@ -52,6 +52,7 @@ class SuiteTagsTest {
         var suites = suites();
 
         assertThat(tags())
+                .filteredOn(tags -> !isBenchmark(tags.file()))
                 .filteredOn(tags -> tags.names().stream().anyMatch(suites::contains))
                 .allSatisfy(tags -> {
                     assertThat(tags.file().toString()).endsWith("Test.java");
@@ -77,7 +78,7 @@ class SuiteTagsTest {
 
         // MotoTest runs that class in a network namespace.
         assertThat(withTests)
-                .filteredOn(file -> !file.toString().endsWith("Test.java"))
+                .filteredOn(file -> !file.toString().endsWith("Test.java") && !isBenchmark(file))
                 .map(file -> file.getFileName().toString())
                 .containsExactly("Ec2Scenarios.java");
     }
@@ -114,6 +115,11 @@ class SuiteTagsTest {
                 .as("classes for document_readers in test-state.sh")
                 .isNotEmpty()
                 .isSubsetOf(listed);
+    }
+
+    /** A benchmark runs only by name. Its tags tell what to install. */
+    private static boolean isBenchmark(Path file) {
+        return file.toString().endsWith("Benchmark.java");
     }
 
     private static List<String> suites() throws IOException {

@@ -1,5 +1,7 @@
 package io.moorage.agent.runtime.docker;
 
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.Execution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.dockerjava.api.command.BuildImageResultCallback;
@@ -41,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a service writes to an image's volume or an upload, with a real engine. */
 @Tag("docker")
+@Execution(ExecutionMode.CONCURRENT)
 class KeptDataTest {
     private static final String LIST = "cd /data; grep -r . . | sort";
     private static final String UNTIL_STOPPED = "echo ready; while :; do sleep 0.1; done";
@@ -303,6 +306,7 @@ class KeptDataTest {
                         .formatted(TestEngine.IMAGE, initialFiles, owner));
         images.add(engine.streams()
                 .buildImageCmd(context.toFile())
+                .withNetworkMode("none")
                 .exec(new BuildImageResultCallback())
                 .awaitImageId());
         return images.getLast();

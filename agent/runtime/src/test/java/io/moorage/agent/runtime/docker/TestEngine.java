@@ -44,7 +44,7 @@ final class TestEngine {
     }
 
     /** Makes the image if the engine has none. */
-    static void image(DockerEngine engine) throws IOException, EngineUnavailableException {
+    static synchronized void image(DockerEngine engine) throws IOException, EngineUnavailableException {
         if (new Images(engine, PROBE, new RegistryCredentials(Map.of())).present(IMAGE)) {
             return;
         }

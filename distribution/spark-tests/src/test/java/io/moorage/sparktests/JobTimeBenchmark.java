@@ -17,9 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares Spark 4 on Moorage with Spark standalone. The default size only checks that the benchmark works. */
-@Tag("full")
 @Tag("spark")
-class JobTimeBenchmarkTest {
+class JobTimeBenchmark {
     private static final int PAIRS = Integer.parseInt(System.getenv().getOrDefault("SPARK_BENCH_PAIRS", "1"));
     private static final long ROWS = Long.parseLong(System.getenv().getOrDefault("SPARK_BENCH_ROWS", "100000"));
 

@@ -13,12 +13,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the mesh with WireGuard that is configured by hand between the same hosts. No delay hides their cost. It asserts no speed. */
-@Tag("full")
-@Tag("scenarios")
 @Tag("root")
 @Tag("wireguard")
 @Timeout(600)
-class MeshBenchmarkTest {
+class MeshBenchmark {
     private static final int ROUNDS = 25;
 
     @Test

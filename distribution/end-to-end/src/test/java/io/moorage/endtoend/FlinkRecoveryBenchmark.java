@@ -22,13 +22,12 @@ import org.junit.jupiter.api.io.TempDir;
  * Prints how long a Flink job writes nothing new after its JobManager is killed, with Moorage's high availability and with Flink's
  * ZooKeeper mode. The engines run one after another on a cluster with TLS. It asserts no time.
  */
-@Tag("full")
 @Tag("engines")
 @Tag("root")
 @Tag("docker")
 @Tag("hosts")
 @Timeout(value = 40, unit = TimeUnit.MINUTES)
-class FlinkRecoveryBenchmarkTest {
+class FlinkRecoveryBenchmark {
     private static final int ROUNDS = Integer.parseInt(System.getenv().getOrDefault("ENGINE_BENCH_PAIRS", "3"));
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)

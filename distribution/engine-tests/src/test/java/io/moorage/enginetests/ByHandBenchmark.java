@@ -20,10 +20,9 @@ import org.junit.jupiter.api.Test;
  * Compares each engine on Moorage with the same commands, files and readiness checks started from a shell. The default
  * of one pair only checks that the benchmark works.
  */
-@Tag("full")
 @Tag("engines")
 @Tag("root")
-class ByHandBenchmarkTest {
+class ByHandBenchmark {
     private static final int PAIRS = Integer.parseInt(System.getenv().getOrDefault("ENGINE_BENCH_PAIRS", "1"));
 
     private record Work(Example example, String client, String command, String result) {}
