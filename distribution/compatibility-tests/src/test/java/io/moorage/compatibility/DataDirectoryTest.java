@@ -128,6 +128,8 @@ class DataDirectoryTest {
         var clusters = type.getConstructor(Map.class).newInstance(state(release).entriesOf("engines"));
 
         assertThat(type.getMethod("all").invoke(clusters)).asInstanceOf(MAP).containsOnlyKeys("files");
+        var cluster = ((Map<?, ?>) type.getMethod("all").invoke(clusters)).values().iterator().next();
+        assertThat(cluster.getClass().getMethod("keepsOlderRecord").invoke(cluster)).isEqualTo(false);
     }
 
     @ParameterizedTest

@@ -86,10 +86,9 @@ class ComposeTest {
     }
 
     @Test
-    void shouldRunAJobBetweenServicesAndUploadALargeDirectoryAsRelease04Did() throws IOException {
+    void shouldRunAJobBetweenServicesAndUploadALargeDirectory() throws IOException {
         team.output("mkdir -p site/www; for n in {1..40}; do echo page $n > site/www/$n; done");
         Files.writeString(team.home().resolve("site/docker-compose.yml"), """
-                x-moorage: {defaults: 0.4}
                 x-busybox: &busybox {image: '%s', stop_grace_period: 0s}
                 services:
                   file_server:
@@ -106,28 +105,14 @@ class ComposeTest {
                     <<: *busybox
                     depends_on: {check: {condition: service_completed_successfully}}
                 """.formatted(MultiHostCluster.IMAGE));
-        // In the older syntax, a batch job's command needs /bin/sh.
-        cluster.agents()
-                .forEach(agent -> agent.output(
-                        "printf 'FROM %1$s\\nRUN [\"/bin/busybox\", \"ln\", \"-s\", \"busybox\", \"/bin/sh\"]' | DOCKER_BUILDKIT=0 docker build -q -t %1$s -"
-                                .formatted(MultiHostCluster.IMAGE)));
 
         var output = team.output(RUN + "site/docker-compose.yml");
 
         assertThat(output)
-                .containsSubsequence("Created /site/file-server", "Created site-check-", "Created /site/last");
+                .containsSubsequence("/site/file-server", "site-check-", "/site/last");
         team.await("moor exec /site/last -- /bin/busybox wget -qO- file_server:7000/40", "page 40");
-        assertThat(team.output("sed -i /^x-moorage/d site/docker-compose.yml; " + RUN + "site/docker-compose.yml"))
-                .contains("behavior of Moorage 0.4", "No changes to /site/file-server", "No changes to /site/last");
-    }
-
-    @Test
-    void shouldNameTheWayOutOfAForbiddenUser() {
-        var result = team.run(
-                "printf 'x-moorage: {defaults: 0.4}\\nservices: {web: {image: nginx, user: root}}' | moor run -");
-
-        assertThat(result.exitCode()).isNotZero();
-        assertThat(result.output()).contains("user 'root'", "Remove 'user'");
+        assertThat(team.output(RUN + "site/docker-compose.yml"))
+                .contains("/site/file-server is unchanged", "/site/last is unchanged");
     }
 
     private static List<String> databaseTasks() {

@@ -27,12 +27,8 @@ record ClusterReport(Clusters clusters, Controller controller, Cluster cluster, 
     private static final int STEP_SECONDS = 15;
 
     Workload build() {
-        ObjectNode definition = cluster.definition().deepCopy();
-        if (!cluster.inFormat()) {
-            definition.remove("kind");
-        }
         var report = new Workload(cluster.id(), cluster.role())
-                .definition(definition)
+                .definition(cluster.definition().<ObjectNode>deepCopy())
                 .portsProtected(cluster.protect());
         var instances = clusters.instances(cluster.id());
         instances.forEach(task -> addTask(report, task));
@@ -174,14 +170,6 @@ record ClusterReport(Clusters clusters, Controller controller, Cluster cluster, 
         return seconds(task) > 0 ? " (%d s)".formatted(seconds(task)) : "";
     }
 
-    /** In the format, a drain has other causes than a command that can be repeated. */
-    private String howToForce(Instance task) {
-        return cluster.inFormat()
-                ? "; 'moor restart %s --force' stops it now"
-                        .formatted(task.taskId().value())
-                : "; repeat the command with --force to stop it now";
-    }
-
     private Optional<String> activity(Instance task) {
         var name = task.launch().name();
         long seconds = seconds(task);
@@ -197,7 +185,10 @@ record ClusterReport(Clusters clusters, Controller controller, Cluster cluster, 
         return switch (task.goal()) {
             case DRAIN ->
                 Optional.of("Decommissioning " + name + elapsed
-                        + (seconds < 60 ? "" : howToForce(task))
+                        + (seconds < 60
+                                ? ""
+                                : "; 'moor restart %s --force' stops it now"
+                                        .formatted(task.taskId().value()))
                         + (seconds > 0 ? stopHint(task) : ""));
             case STOP -> Optional.of("Stopping " + name);
             case RUN ->

@@ -29,7 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The engines that are defined in the format {@code moorage: 1}. */
+/** Validates and stores the definitions of engines. */
 record EngineFormat(EngineKind kind, Clusters clusters) implements KindFormat {
     private static final String TEMPLATE = "template";
     private static final String HISTORY_ADDRESS = "mapreduce.jobhistory.address";
@@ -41,16 +41,43 @@ record EngineFormat(EngineKind kind, Clusters clusters) implements KindFormat {
 
     @Override
     public Prepared prepare(Change change, Values values) {
+        EngineKind.checkSize(values.json(), "fetch");
+        return prepare(change, values, false);
+    }
+
+    /** Prepares the conversion of a definition in the older syntax, or rejects it. */
+    Prepared prepareImport(Change change, EngineImport older) {
+        var converted = clusters.find(change.id())
+                .filter(cluster -> cluster.phase() == Cluster.Phase.ACTIVE)
+                .flatMap(cluster -> older.convertFor(cluster)
+                        .filter(found ->
+                                templateToKeep(cluster, found.definition()).isPresent()))
+                .orElseGet(older::convert);
+        if (!converted.lost().isEmpty()) {
+            throw new RejectedException(
+                    422,
+                    "Cannot convert '%s' to the format 'moorage: 1': %s Change that setting."
+                            .formatted(change.id(), converted.lost().getFirst()));
+        }
+        var problems = new Problems(Dialect.NATIVE);
+        var values = BundledFields.engine().read(converted.definition(), problems);
+        return Optional.of(values)
+                .filter(Values::isValid)
+                .map(valid -> prepare(change, valid, true))
+                .filter(any -> values.isValid())
+                .orElseThrow(() -> RejectedException.invalid(problems));
+    }
+
+    private Prepared prepare(Change change, Values values, boolean imported) {
         var definition = values.json();
-        EngineKind.checkSize(definition, "fetch");
         var stored = clusters.find(change.id());
         var running = stored.filter(cluster -> cluster.phase() == Cluster.Phase.ACTIVE);
         var recovery = new FlinkRecovery(values, stored);
         var latest = recovery.template()
-                .orElseGet(() -> definition.get(TEMPLATE).isObject()
-                        ? FormatTemplates.custom(definition.get(TEMPLATE))
-                        : FormatTemplates.bundled(
-                                Templates.find(values.text(TEMPLATE)).orElseThrow()));
+                .orElseGet(() -> FormatTemplates.complete(
+                        definition.get(TEMPLATE).isObject()
+                                ? definition.get(TEMPLATE)
+                                : Templates.find(values.text(TEMPLATE)).orElseThrow()));
         stored.ifPresentOrElse(
                 cluster -> FormatTemplates.keepVolumeNames(cluster.template(), latest),
                 () -> nameVolume(change, definition, latest));
@@ -65,6 +92,7 @@ record EngineFormat(EngineKind kind, Clusters clusters) implements KindFormat {
             definition.put("role", role.value());
         }
         var complete = FormatTemplates.withDigests(template, spec, stored.map(clusters::spec));
+        FormatTemplates.setImported(complete, imported);
         if (spec.hasVolumes()
                 && FormatTemplates.volumeSuffix(complete).isEmpty()
                 && stored.filter(clusters::hasOwnVolumes).isEmpty()) {
@@ -86,6 +114,8 @@ record EngineFormat(EngineKind kind, Clusters clusters) implements KindFormat {
                 && !FormatTemplates.sameSettings(
                         spec, ClusterReader.read(latest, definition, new Problems(Dialect.NATIVE)));
         var warnings = new ArrayList<>(recovery.warning().stream().toList());
+        stored.ifPresent(before -> warnings.addAll(
+                kind.restartWarnings(before, ClusterReader.read(complete, definition, new Problems(Dialect.NATIVE)))));
         if (outdated) {
             warnings.add("'%s' keeps an earlier release's template '%s', until a change restarts all its components."
                     .formatted(change.id(), values.text(TEMPLATE)));
@@ -119,11 +149,10 @@ record EngineFormat(EngineKind kind, Clusters clusters) implements KindFormat {
 
     /** Returns the cluster's copy of the template, unless the change restarts all components anyway or needs a newer one. */
     private Optional<JsonNode> templateToKeep(Cluster cluster, JsonNode definition) {
-        if (!cluster.definition().path(TEMPLATE).equals(definition.get(TEMPLATE))
-                || (!cluster.inFormat() && definition.get(TEMPLATE).isObject())) {
+        if (cluster.keepsOlderRecord() || !cluster.definition().path(TEMPLATE).equals(definition.get(TEMPLATE))) {
             return Optional.empty();
         }
-        var template = cluster.inFormat() ? cluster.template() : FormatTemplates.bundled(cluster.template());
+        var template = cluster.template();
         var problems = new Problems(Dialect.NATIVE);
         var spec = ClusterReader.read(template, definition, problems);
         return Optional.of(template)
@@ -133,15 +162,14 @@ record EngineFormat(EngineKind kind, Clusters clusters) implements KindFormat {
     @Override
     public Optional<Described> describe(Turn turn, String id) {
         return clusters.find(id).map(cluster -> {
-            if (cluster.inFormat()) {
-                return new Described(cluster.definition().deepCopy());
+            var described = cluster.keepsOlderRecord()
+                    ? FormatConversion.convert(
+                            FormatConversion.start(id, cluster.role()), cluster.template(), cluster.definition())
+                    : new Described(cluster.definition().deepCopy(), cluster.imported(), List.of());
+            if (cluster.imported() && cluster.protect()) {
+                described.definition().put("protected", true);
             }
-            var converted =
-                    FormatConversion.convert(start(id, cluster.role()), cluster.template(), cluster.definition());
-            if (cluster.protect()) {
-                converted.definition().put("protected", true);
-            }
-            return converted;
+            return described;
         });
     }
 
@@ -149,7 +177,7 @@ record EngineFormat(EngineKind kind, Clusters clusters) implements KindFormat {
     @Override
     public Optional<Origin> origin(Turn turn, String id) {
         return clusters.find(id)
-                .filter(cluster -> cluster.inFormat() && cluster.phase() == Cluster.Phase.ACTIVE)
+                .filter(cluster -> !cluster.imported() && cluster.phase() == Cluster.Phase.ACTIVE)
                 .map(cluster -> Origin.of(cluster.definition()));
     }
 
@@ -168,21 +196,14 @@ record EngineFormat(EngineKind kind, Clusters clusters) implements KindFormat {
     public Described convert(Turn turn, ObjectNode older) {
         var problems = new Problems(Dialect.NATIVE);
         var cursor = new Cursor(older, problems);
-        var start = start(kind.readId(cursor), SpecReader.role(cursor).orElse(Role.DEFAULT));
-        NotifySpec.read(cursor).ifPresent(spec -> NotifyField.write(start, spec));
-        var template = EngineKind.template(cursor);
-        ObjectNode definition = older.deepCopy().without(NotifySpec.FIELD);
-        if (problems.all().isEmpty()) {
-            var unused = ClusterReader.read(template, definition, problems);
-        }
+        var id = kind.readId(cursor);
+        var role = SpecReader.role(cursor).orElse(Role.DEFAULT);
+        var notify = NotifySpec.read(cursor);
         if (!problems.all().isEmpty()) {
             throw RejectedException.invalid(problems);
         }
-        return FormatConversion.convert(start, template, definition);
-    }
-
-    private static ObjectNode start(String id, Role role) {
-        var definition = BundledFields.engine().begin(id);
-        return role.equals(Role.DEFAULT) ? definition : definition.put("role", role.value());
+        var converted = new EngineImport(id, role, older.deepCopy().without(NotifySpec.FIELD)).convert();
+        notify.ifPresent(spec -> NotifyField.write(converted.definition(), spec));
+        return converted;
     }
 }

@@ -14,7 +14,6 @@ import io.moorage.engines.cluster.PortProtection;
 import io.moorage.engines.model.ClusterReader;
 import io.moorage.engines.model.ClusterSpec;
 import io.moorage.engines.model.Variables;
-import io.moorage.engines.template.Templates;
 import io.moorage.framework.model.SharedLimit;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Answer;
@@ -114,44 +113,39 @@ record EngineKind(Clusters clusters, Controller controller, Notifier notifier, L
     @Override
     public Runnable prepare(Change change, Cursor definition) {
         checkSize(definition.node(), "uris");
-        // ClusterReader rejects unknown fields, after it has merged the definition with its template.
+        // The import rejects unknown fields, after it has merged the definition with its template.
         definition.node().fieldNames().forEachRemaining(definition::get);
-        // The template of a later release would restart an unchanged cluster.
-        var template = clusters.find(change.id())
-                .filter(stored -> stored.phase() == Cluster.Phase.ACTIVE
-                        && !clusters.hasGivenUp(stored)
-                        && stored.definition().equals(definition.node()))
-                .map(Cluster::template)
-                .orElseGet(() -> template(definition));
-        var spec = ClusterReader.read(template, definition.node(), definition.problems());
-        if (!definition.problems().all().isEmpty()) {
-            return () -> {};
-        }
-        var cluster = admit(change, spec, template, definition.node());
-        warnOfRestart(change.id(), spec);
-        return () -> clusters.put(cluster);
+        var prepared = new EngineFormat(this, clusters).prepareImport(change, imported(change, definition));
+        warnings.addAll(prepared.warnings());
+        return () -> {
+            prepared.action().run();
+            change.turn().volumes().claims().changed(change.id());
+        };
     }
 
-    /** In the older syntax, a head learns the sizes of its workers only at its launch. */
-    private void warnOfRestart(String id, ClusterSpec changed) {
-        clusters.find(id)
-                .filter(stored -> stored.phase() == Cluster.Phase.ACTIVE && !stored.inFormat())
-                .map(clusters::spec)
-                .ifPresent(running -> changed.components().forEach((name, head) -> {
-                    var before = running.components().get(name);
-                    if (before != null
-                            && before.digest().equals(head.digest())
-                            && clusters.first(id, before).isPresent()
-                            && !Variables.demandedSizes(running, before)
-                                    .equals(Variables.demandedSizes(changed, head))) {
-                        warnings.add(
-                                "This change of the workers restarts '%s' of engine '%s', which can lose running jobs. With 'moorage: 1', it keeps running; see 'moor convert'."
-                                        .formatted(name, id));
-                    }
-                }));
+    private static EngineImport imported(Change change, Cursor definition) {
+        return new EngineImport(change.id(), change.role(), (ObjectNode) definition.node());
     }
 
-    /** Adds the warnings of the current request to its response. The older syntax has no other place for them. */
+    /** Returns a warning for each head that restarts only because its workers change. */
+    List<String> restartWarnings(Cluster stored, ClusterSpec changed) {
+        var running = clusters.spec(stored);
+        return changed.components().values().stream()
+                .filter(head -> stored.phase() == Cluster.Phase.ACTIVE
+                        && running.components().containsKey(head.name())
+                        && running.component(head.name()).digest().equals(head.digest())
+                        && clusters.first(stored.id(), head)
+                                .filter(task ->
+                                        task.launch().terms().isEmpty() || Variables.needsFixedSizes(changed, head))
+                                .isPresent()
+                        && !Variables.demandedSizes(running, running.component(head.name()))
+                                .equals(Variables.demandedSizes(changed, head)))
+                .map(head -> "This change of the workers restarts '%s' of engine '%s', which can lose running jobs."
+                        .formatted(head.name(), stored.id()))
+                .toList();
+    }
+
+    /** Adds the warnings of the current request to its response, if that is an import or a change of scale. */
     Response withWarnings(Response response) {
         var all = List.copyOf(warnings);
         warnings.clear();
@@ -188,25 +182,11 @@ record EngineKind(Clusters clusters, Controller controller, Notifier notifier, L
 
     @Override
     public Role roleOf(Change change, Cursor definition) {
-        return role(change, ClusterReader.read(template(definition), definition.node(), definition.problems()));
+        return role(change, imported(change, definition).spec());
     }
 
     static Role role(Change change, ClusterSpec spec) {
         return spec.hasVolumes() ? PersistentVolumes.roleFor(change.role()) : change.role();
-    }
-
-    static JsonNode template(Cursor definition) {
-        var given = definition.get("template");
-        return given.isObject()
-                ? given
-                : Templates.find(given.asText()).orElseGet(() -> {
-                    definition.invalidAt(
-                            "template",
-                            "Unknown template '%s'. Use one of %s, or an object.",
-                            Cursor.shorten(given.asText()),
-                            Templates.NAMES);
-                    return JsonText.object();
-                });
     }
 
     /** Applies the launch policy, and returns the user of each component that has one. */
@@ -247,16 +227,11 @@ record EngineKind(Clusters clusters, Controller controller, Notifier notifier, L
                             stored.get().role().value(),
                             cluster.role().value()));
         }
-        if (!cluster.inFormat() && stored.filter(clusters::hasOwnVolumes).isPresent()) {
-            return Optional.of(
-                    "Cluster '%s' has named volumes, and would start without their data in the older syntax. Run what 'moor convert' prints."
-                            .formatted(cluster.id()));
-        }
         if (!clusters.roles().hasRoom(cluster.role())) {
             return Optional.of(RoleUse.noRoom(cluster.role()));
         }
         return spec.components().values().stream()
-                .flatMap(component -> cluster.member(component, 0, false).volumes().stream())
+                .flatMap(component -> cluster.member(component, 0, false, clusters.amongPreviousMasters()).volumes().stream())
                 .flatMap(request -> clusters.volumes().conflict(request).stream())
                 .findFirst()
                 .or(() -> hiddenData(cluster, spec));
@@ -271,7 +246,6 @@ record EngineKind(Clusters clusters, Controller controller, Notifier notifier, L
                                 .find(cluster.key(component.name(), 0))
                                 .isPresent()
                         || clusters.find(cluster.id())
-                                .filter(Cluster::inFormat)
                                 .map(stored ->
                                         clusters.spec(stored).components().get(component.name()))
                                 .filter(before -> before.volumeMib() > 0)
@@ -298,7 +272,7 @@ record EngineKind(Clusters clusters, Controller controller, Notifier notifier, L
         change.turn().volumes().rejection(scaled.volumeUses(spec)).ifPresent(message -> {
             throw new RejectedException(409, message);
         });
-        warnOfRestart(change.id(), spec);
+        warnings.addAll(restartWarnings(cluster, spec));
         clusters.put(scaled);
         if (change.force()) {
             controller.skipDrain(change.turn(), scaled, component);

@@ -28,10 +28,13 @@ import java.util.stream.Stream;
 
 /** Connects the master's events and requests to the clusters. */
 final class EnginesScheduler extends BundledScheduler {
+    /** The master sets this key while another one runs the previous release. Plugins cannot import it from {@code PreviousRelease}. */
+    static final String PREVIOUS_MASTERS = "previous_masters";
+
     private static final String TEMPLATES_PATH = EnginesSchedulerFactory.PATH + "/templates/";
     private static final String FLINK_LIBRARY_PATH = EnginesSchedulerFactory.PATH + "/moorage-flink.jar";
     private static final String AFTER_VOLUME_LOSS =
-            "A scalable component starts elsewhere with an empty volume; any other is held.";
+            "Its instance is held, unless the volume has 'recover: {empty: true}', as that of a DataNode does.";
 
     private final Clusters clusters;
     private final Controller controller;
@@ -39,7 +42,7 @@ final class EnginesScheduler extends BundledScheduler {
 
     EnginesScheduler(Start start, FrameworkInfo framework) {
         super("engines");
-        clusters = new Clusters(correctedState(start, Clusters.TIMES));
+        clusters = new Clusters(correctedState(start, Clusters.TIMES), start.config().containsKey(PREVIOUS_MASTERS));
         controller = new Controller(clusters, framework, HomeRegion.of(start));
         kind = new EngineKind(clusters, controller, new Notifier(), new ArrayList<>());
         addParticipant(kind.notifier().start(start, kind::observe));

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Reads the fields {@code highAvailability} and {@code job}, which extend Flink's template in the format {@code moorage: 1}. */
+/** Reads the fields {@code highAvailability} and {@code job}, which extend Flink's template. */
 record FlinkRecovery(Values values, Optional<Cluster> stored) {
     private static final String FIELD = "highAvailability";
     private static final String CONFIG = "conf/config.yaml";
@@ -36,17 +36,17 @@ record FlinkRecovery(Values values, Optional<Cluster> stored) {
         }
         values.json().put(FIELD, true);
         checkSettings();
-        var older = Templates.extended("flink", "recovery.json");
+        var template = Templates.extended("flink", "recovery.json");
         if (!values.has(JobField.NAME)) {
-            older.withObjectProperty("components").remove(JobField.NAME);
+            template.withObjectProperty("components").remove(JobField.NAME);
         } else {
-            older.remove("hints");
+            template.remove("hints");
         }
         if (!setting("state.checkpoints.dir").isEmpty()) {
             // Flink would prefer the template's newer name of this setting.
-            older.withObjectProperty("config").withObjectProperty(CONFIG).remove("execution.checkpointing.dir");
+            template.withObjectProperty("config").withObjectProperty(CONFIG).remove("execution.checkpointing.dir");
         }
-        return Optional.of(FormatTemplates.bundled(older).put("token", TokenScope.ENGINE.word()));
+        return Optional.of(FormatTemplates.complete(template).put("token", TokenScope.ENGINE.word()));
     }
 
     /** Returns whether a cluster's copy of the template is the variant that the definition needs. Call {@link #template} first. */
@@ -76,7 +76,7 @@ record FlinkRecovery(Values values, Optional<Cluster> stored) {
     }
 
     private static boolean isOn(Cluster cluster) {
-        return cluster.inFormat() && cluster.definition().path(FIELD).asBoolean();
+        return cluster.definition().path(FIELD).asBoolean();
     }
 
     private void checkJob() {

@@ -236,36 +236,29 @@ class ChangingWorkersTest {
     }
 
     @Test
-    void shouldStillRestartEverythingAtOnceInTheOlderSyntax() {
-        engine.start("");
+    void shouldWarnIfAHeadThatReadsFixedSizesRestarts() {
+        var fields = TOY.replace(". $ENGINE_UPDATES; ", "");
+        cluster.run(fields);
 
-        engine.submit("'components': {'worker': {'mem': 512}}");
+        var response = engine.put(fields + ", 'components': {'worker': {'cpus': 2}}");
 
-        assertThat(cluster.leaving())
-                .hasSize(3)
-                .allSatisfy(task -> assertThat(cluster.gracePeriod(task)).contains(Duration.ofSeconds(10)));
+        assertThat(engine.task("head-0").killWanted()).isTrue();
+        assertThat(response.body().toUtf8()).contains("restarts 'head'");
     }
 
     @ParameterizedTest
-    @CsvSource({"ray,head,cpus,true", "dask,scheduler,cpus,true", "ray,head,count,false"})
-    void shouldWarnInTheOlderSyntaxExactlyIfAChangeOfWorkersRestartsTheHead(
-            String template, String head, String field, boolean restarts) {
+    @CsvSource({"ray,head", "dask,scheduler"})
+    void shouldKeepTheHeadOfAnImportedEngineWhenItsWorkersChange(String template, String head) {
         var definition = "{'id': 'c', 'template': '%s', 'components': {'worker': {%s}}}";
-        assertThat(host.request("POST", EngineHost.PATH, definition.formatted(template, ""))
-                        .body()
-                        .toUtf8())
-                .doesNotContain("warnings");
+        host.request("POST", EngineHost.PATH, definition.formatted(template, ""));
         engine.converge();
         var before = engine.task(head + "-0");
-        var changed = definition.formatted(template, "'%s': 2".formatted(field));
 
-        var preview = host.request("POST", EngineHost.PATH + "?dryRun=true", changed);
-        var response = host.request("POST", EngineHost.PATH, changed);
+        var response = host.request("POST", EngineHost.PATH, definition.formatted(template, "'cpus': 2"));
         engine.converge();
 
-        assertThat(response.status()).isEqualTo(200);
-        assertThat(before.killWanted()).isEqualTo(restarts);
-        assertThat(Stream.of(preview, response))
-                .allMatch(one -> one.body().toUtf8().contains("restarts '%s'".formatted(head)) == restarts);
+        assertThat(before.killWanted()).isFalse();
+        assertThat(engine.env(cluster.workers().getFirst().info().name().substring(2))).containsEntry("CPUS", "2");
+        assertThat(response.body().toUtf8()).doesNotContain("warnings");
     }
 }

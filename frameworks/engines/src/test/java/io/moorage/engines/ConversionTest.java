@@ -39,7 +39,7 @@ class ConversionTest {
     private static final JsonMapper JSON = new JsonMapper();
 
     /** The examples and the guides' definitions of release 0.4, and definitions that use every field. */
-    static List<JsonNode> olderDefinitions() throws IOException {
+    private static List<JsonNode> olderDefinitions() throws IOException {
         var definitions = new ArrayList<JsonNode>();
         new Load(LoadSettings.builder().build())
                 .loadAllFromString(Files.readString(Path.of("src/test/resources/older-definitions.yaml")))
@@ -47,12 +47,12 @@ class ConversionTest {
         return definitions;
     }
 
-    private static EngineHost started(String method, JsonNode definition) {
+    private static EngineHost started(JsonNode definition) {
         var engine = new EngineHost();
         for (var name : List.of("c", "d", "e", "f", "g")) {
             engine.host.addAgent(name, 16, 100_000, Map.of());
         }
-        send(engine, method, "", definition);
+        send(engine, "POST", "", definition);
         engine.converge();
         return engine;
     }
@@ -67,47 +67,20 @@ class ConversionTest {
         return engine.host.live().stream().map(SimTask::info).toList();
     }
 
-    /** Describes tasks without their placement and the additions of the format, which starts the minimum together. */
-    private static List<String> settings(List<TaskInfo> tasks) {
-        return tasks.stream().map(ConversionTest::settings).sorted().toList();
-    }
-
-    private static String settings(TaskInfo task) {
-        var shutdown = Optional.ofNullable(task.command().environment().get(SigtermScope.SHUTDOWN_SECONDS));
-        long volumesMib =
-                task.volumes().stream().mapToLong(VolumeMount::sizeMib).sum();
-        var labels = new TreeMap<>(task.labels());
-        labels.remove(TaskMailbox.LABEL);
-        return task.toBuilder()
-                .killGracePeriod(shutdown.map(seconds -> Duration.ofSeconds(Long.parseLong(seconds)))
-                        .or(task::killGracePeriod))
-                .resources(task.resources().flattened().scalars().plus(Resources.of(0, 0, (double) volumesMib)))
-                .volumes(List.of())
-                .labels(labels)
-                .submission(task.submission()
-                        .map(known -> known.withGang(Optional.empty()).withAt(Instant.EPOCH)))
-                .build()
-                .toString()
-                .replace(task.taskId().toString(), "")
-                .replace(task.agentId().toString(), "")
-                .replaceAll("(ENGINE_(UPDATES|WAITS|DEMANDS)|FIRST_START|MOORAGE_SHUTDOWN_SECONDS)=[^,]*, ", "")
-                .replaceAll("\\b31[0-9]{3}\\b", "PORT")
-                .replaceAll("\\b[a-g]\\.host\\b", "HOST");
-    }
-
     private static JsonNode parse(String text) throws IOException {
         return JSON.readTree(text.replace('\'', '"'));
     }
 
     @ParameterizedTest
     @MethodSource("olderDefinitions")
-    void theConvertedFormRestartsNothingAndLaunchesTheSameTasks(JsonNode older) {
-        var engine = started("POST", older);
+    void neitherTheFileNorItsConvertedFormRestartsAnything(JsonNode older) {
+        var engine = started(older);
         var before = tasks(engine);
         var file = send(engine, "PUT", "?convert=true", older);
         var running = engine.host.get(EngineHost.PATH + "/" + older.path("id").asText() + "?view=definition");
         assertThat(List.of(file.path("lost"), running.path("lost"))).allMatch(JsonNode::isEmpty);
 
+        send(engine, "POST", "", older);
         for (var converted : List.of(file, running)) {
             send(engine, "PUT", "", converted.path("definition"));
             engine.host.restart();
@@ -118,7 +91,6 @@ class ConversionTest {
                         .path("changed")
                         .asBoolean())
                 .isFalse();
-        assertThat(settings(tasks(started("PUT", file.path("definition"))))).isEqualTo(settings(before));
     }
 
     @Test
@@ -133,19 +105,26 @@ class ConversionTest {
     }
 
     @Test
-    void anExplicitHandOverAndNotificationsAreKept() throws IOException {
+    void aSettingThatTheFormatLacksIsRejected() {
+        var response = new EngineHost().submit("'container': {'volumes': [{'containerPath': 'a', 'hostPath': '/a', 'mode': 'RO'}, {'containerPath': 'a', 'hostPath': '/b', 'mode': 'RO'}]}");
+
+        assertThat(response.status()).isEqualTo(422);
+        assertThat(response.body().toUtf8()).contains("two volumes have the path 'a'");
+    }
+
+    @Test
+    void notificationsAreKept() throws IOException {
         var older = parse(
-                "{'id': 'ray', 'template': 'ray', 'handOver': true, 'notify': {'url': 'https://hooks.example.org/x'}}");
+                "{'id': 'ray', 'template': 'ray', 'notify': {'url': 'https://hooks.example.org/x'}}");
 
         var converted = send(new EngineHost(), "PUT", "?convert=true", older).path("definition");
 
-        assertThat(converted.at("/components/worker/handOver").asBoolean()).isTrue();
         assertThat(converted.path("notify").asText()).isEqualTo("https://hooks.example.org/x");
     }
 
     @Test
     void anEarlierReleasesTemplateIsKeptUntilEverythingRestartsAnyway() throws IOException {
-        var engine = started("POST", parse("{'id': 'c', 'template': 'ray'}"));
+        var engine = started(parse("{'id': 'c', 'template': 'ray'}"));
         var state = new TreeMap<>(engine.host.committed());
         state.computeIfPresent(
                 "cluster/c",

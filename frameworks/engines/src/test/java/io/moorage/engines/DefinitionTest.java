@@ -26,21 +26,15 @@ class DefinitionTest {
     private final SchedulerHost host = engine.host;
 
     @ParameterizedTest
-    @ValueSource(strings = {"ray", "flink", "hadoop"})
-    void shouldLaunchABundledTemplateAndAnEqualCopy(String name) throws IOException {
-        var example = (ObjectNode) ConversionTest.olderDefinitions().stream()
-                .filter(older -> older.path("id").asText().equals(name))
-                .findFirst()
-                .orElseThrow();
-        example.put("id", "c").remove("passEnv");
-        assertThat(host.requestExactly("POST", PATH, example.toString()).body().toUtf8())
-                .contains("\"created\":true");
+    @ValueSource(strings = {"ray", "dask", "slurm"})
+    void shouldLaunchABundledTemplateAndAnEqualCopy(String name) {
+        var example = new ObjectMapper().createObjectNode().put("moorage", 1).put("kind", "engine").put("id", "c");
+        assertThat(host.requestExactly("PUT", PATH, example.put("template", name).toString()).status()).isEqualTo(201);
         engine.converge();
         var tasks = host.live();
 
         example.set("template", host.get("/moorage/v1/engines/templates/" + name));
-        assertThat(host.requestExactly("POST", PATH, example.toString()).status())
-                .isEqualTo(200);
+        assertThat(host.requestExactly("PUT", PATH, example.toString()).status()).isEqualTo(200);
         engine.converge();
 
         assertThat(host.live()).isEqualTo(tasks);

@@ -214,15 +214,4 @@ class LeavingWorkersTest {
         assertThat(extra.info().killGracePeriod()).contains(Duration.ofMinutes(10));
     }
 
-    @Test
-    void shouldLeaveTheOlderSyntaxToTheDrain() {
-        engine.start("");
-        var worker = engine.task("worker-0");
-
-        cluster.drain(agent(worker), Duration.ofMinutes(5));
-
-        assertThat(cluster.leaving()).isEmpty();
-        assertThat(cluster.keepsWaiting(agent(worker))).isFalse();
-        assertThat(worker.info().killGracePeriod()).contains(Duration.ofSeconds(10));
-    }
 }

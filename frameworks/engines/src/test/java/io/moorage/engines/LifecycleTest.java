@@ -31,7 +31,7 @@ class LifecycleTest {
         assertThat(host.suppressed()).isTrue();
 
         host.request("DELETE", PATH + "/c", "");
-        host.settle(2);
+        engine.converge();
 
         assertThat(host.live()).isEmpty();
         assertThat(host.committed()).isEmpty();
@@ -43,7 +43,7 @@ class LifecycleTest {
         host.settle(3);
         engine.report(engine.task("head-0"), 153);
         host.settle(3);
-        assertThat(engine.names()).containsExactly("head-0");
+        assertThat(engine.env("worker-0")).containsEntry("ENGINE_WAITS", "true");
         assertThat(engine.field("/message")).isEqualTo("Installing toy on 10.0.0.1: 30 MB");
 
         engine.converge();
@@ -124,7 +124,7 @@ class LifecycleTest {
 
         failRepeatedly(code);
 
-        assertThat(host.tasks()).hasSize(attempts);
+        assertThat(host.tasks()).filteredOn(task -> task.info().name().equals("c.head-0")).hasSize(attempts);
         assertThat(engine.field("/state")).isEqualTo("FAILED");
         assertThat(engine.field("/message")).contains(message);
         engine.start("");
@@ -223,30 +223,9 @@ class LifecycleTest {
     private void failRepeatedly(int code) {
         for (int round = 0; round < 6; round++) {
             host.settle(20);
-            host.live().forEach(task -> engine.exit(task, code));
+            host.live("c.head-0").forEach(task -> engine.exit(task, code));
             host.restart();
         }
-    }
-
-    @Test
-    void shouldKeepVolumesUntilAPurge() {
-        engine.start("'volume': 10");
-        var volume = engine.task("head-0").info().resources().persistentVolumes();
-        assertThat(engine.env("head-0")).containsEntry("FIRST_START", "true");
-
-        host.request("DELETE", PATH + "/c", "");
-        engine.converge();
-        assertThat(host.live()).isEmpty();
-        assertThat(engine.submit("'volume': 20").status()).isEqualTo(409);
-        engine.start("'volume': 10");
-        assertThat(engine.task("head-0").info().resources().persistentVolumes()).isEqualTo(volume);
-        assertThat(engine.env("head-0")).containsEntry("FIRST_START", "false");
-        assertThat(host.request("DELETE", PATH + "/c?purge=true", "").status()).isEqualTo(409);
-        host.request("DELETE", PATH + "/c?purge=true&lose=data", "");
-        engine.converge();
-
-        assertThat(host.agentIds()).allMatch(agent -> host.reserved(agent).isEmpty());
-        assertThat(host.committed()).isEmpty();
     }
 
     @ParameterizedTest
@@ -266,7 +245,10 @@ class LifecycleTest {
 
     @Test
     void shouldExplainAnInstanceThatDoesNotFit() {
-        engine.start("'components': {'worker': {'count': 3, 'constraints': [['hostname', 'UNIQUE']]}}");
+        engine.start("'components': {'worker': {'constraints': [['hostname', 'UNIQUE']]}}");
+
+        engine.scale(3, "");
+        engine.converge();
 
         assertThat(engine.names()).hasSize(3);
         assertThat(engine.field("/waiting/0/sentences/0")).contains("worker-2", "UNIQUE");

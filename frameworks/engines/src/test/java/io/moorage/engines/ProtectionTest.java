@@ -70,7 +70,7 @@ class ProtectionTest {
                 {"v": 1, "fields": {"id": "c", "role": "red", "users": {"a": "ann"}, "phase": "ACTIVE",
                  "template": {"components": {"a": {"command": "serve"}}}, "definition": {}}}""";
 
-        assertThat(new Clusters(Map.of("cluster/c", Blob.utf8(record)))
+        assertThat(new Clusters(Map.of("cluster/c", Blob.utf8(record)), false)
                         .find("c")
                         .map(Cluster::protect))
                 .contains(false);

@@ -122,10 +122,10 @@ class StartingTogetherTest {
     }
 
     @Test
-    void shouldStillStartPartlyInTheOlderSyntax() {
+    void shouldStartAnImportedEngineTogetherToo() {
         engine.start("'cpus': 1, 'components': {'worker': {'count': 8}}");
 
-        assertThat(host.live()).hasSize(8);
+        assertThat(host.live()).isEmpty();
     }
 
     @Test
@@ -173,11 +173,7 @@ class StartingTogetherTest {
 
         host.request("DELETE", EngineHost.PATH + "/c", "");
         engine.converge();
-        assertThat(host.request("POST", EngineHost.PATH, "{'id': 'c', 'role': 'stateful', 'template': 'dask'}")
-                        .body()
-                        .toUtf8())
-                .contains("without their data");
-        cluster.run(fields);
+        engine.start("'volume': 16");
         assertThat(host.volumes().holders().keySet()).isEqualTo(first);
         assertThat(host.live()).hasSize(3);
 
@@ -187,34 +183,4 @@ class StartingTogetherTest {
         assertThat(host.volumes().holders()).hasSize(6);
     }
 
-    @Test
-    void shouldAdoptThePersistentVolumesOfAConvertedClusterWhenItsTasksStop() {
-        host.request(
-                "POST",
-                EngineHost.PATH,
-                "{'id': 'c', 'template': 'hadoop', 'components': {'datanode': {'volume': 1024}}}");
-        engine.converge();
-        var before = engine.task("namenode-0").info();
-        var converted = host.get(EngineHost.PATH + "/c?view=definition").get("definition");
-        assertThat(host.requestExactly("PUT", EngineHost.PATH, converted.toString())
-                        .status())
-                .isEqualTo(200);
-        host.restart();
-        engine.converge();
-        assertThat(engine.task("namenode-0").info()).isEqualTo(before);
-        assertThat(host.volumes().holders()).isEmpty();
-
-        cluster.run(HADOOP + ", 'env': {'ALL': 'restart'}");
-        host.settle(5);
-        engine.converge();
-
-        assertThat(engine.env("namenode-0")).containsKey("ALL");
-        assertThat(host.volumes().holders())
-                .hasSize(3)
-                .containsEntry(
-                        engine.task("namenode-0").info().volumes().getFirst().name(), before.agentId());
-        // Only an adoption frees a persistent volume without an operation that destroys it.
-        assertThat(host.agentIds()).allMatch(agent -> host.reserved(agent).isEmpty());
-        assertThat(host.takeCalls().toString()).doesNotContain("Destroy");
-    }
 }

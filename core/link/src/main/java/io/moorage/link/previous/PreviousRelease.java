@@ -33,7 +33,23 @@ public final class PreviousRelease {
             volume-paths
             """;
 
+    /**
+     * The key that the engines plugin finds in its configuration while a master {@link #isPrevious}. Such a master would start an
+     * engine's instance empty if its volume had become a named one.
+     */
+    public static final String MASTERS_SETTING = "previous_masters";
+
     private PreviousRelease() {}
+
+    /** Returns whether a master that advertises these capabilities runs {@link #VERSION}. It has none until it has responded. */
+    public static boolean isPrevious(Collection<String> advertised) {
+        return !advertised.isEmpty() && !advertised.contains(Capabilities.WITNESSES);
+    }
+
+    /** Returns whether the plugin with this ID reads {@link #MASTERS_SETTING}. */
+    public static boolean readsMastersSetting(String plugin) {
+        return plugin.equals("engines");
+    }
 
     /** Returns whether a master or agent that advertises these capabilities runs a release before {@link #VERSION}. */
     public static boolean isOlder(Collection<String> advertised) {

@@ -65,6 +65,10 @@ final class MasterCapabilities {
                 : Optional.empty();
     }
 
+    boolean includePrevious() {
+        return others.get().stream().map(this::of).anyMatch(PreviousRelease::isPrevious);
+    }
+
     /** The capabilities that every master has. */
     Set<String> common() {
         var common = new HashSet<>(Capabilities.MASTER);

@@ -80,6 +80,11 @@ public final class Membership {
         return peers;
     }
 
+    /** Returns whether another master is known to run the previous release. */
+    public boolean includesPrevious() {
+        return capabilities.includePrevious();
+    }
+
     /** The capabilities that every master has. */
     public Set<String> commonCapabilities() {
         return capabilities.common();

@@ -51,6 +51,7 @@ final class HostedPlugin {
     private boolean reopening;
     private boolean waiting;
     private boolean failed;
+    private boolean amongPreviousMasters;
     private boolean ended;
     private boolean closed;
     private Optional<FrameworkId> subscribed = Optional.empty();
@@ -222,6 +223,7 @@ final class HostedPlugin {
             first = pin;
             pin = Optional.empty();
             stage.subscribing();
+            amongPreviousMasters = host.reportsPreviousMasters(id);
             ended = false;
             reason = "";
             conversation.begin(incarnation);
@@ -370,6 +372,7 @@ final class HostedPlugin {
         refuseHeld();
         synchronized (this) {
             restartIfClockStepped();
+            restartIfMastersUpgraded();
             var timeout = host.callbackTimeout();
             var sentence = "A callback has not returned within %s.".formatted(timeout);
             var next = runners.next();
@@ -397,6 +400,14 @@ final class HostedPlugin {
         var step = conversation.clock().pendingStep();
         if (stage.runs() && !ended && !step.isZero() && !runners.underWay()) {
             stop(SteadyClock.describe(step));
+            stops.markExpected();
+        }
+    }
+
+    /** A scheduler reads its configuration only when it is created. */
+    private void restartIfMastersUpgraded() {
+        if (stage.runs() && !ended && !runners.underWay() && amongPreviousMasters != host.reportsPreviousMasters(id)) {
+            stop("The releases of the masters have changed.");
             stops.markExpected();
         }
     }

@@ -1,5 +1,7 @@
 package io.moorage.master.plugins;
 
+import io.moorage.link.previous.PreviousRelease;
+import java.util.function.BooleanSupplier;
 import io.moorage.api.Epoch;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.FrameworkId;
@@ -98,6 +100,7 @@ public final class PluginHost implements AutoCloseable {
     private volatile @Nullable NodeProviders providers;
     private volatile Supplier<List<ExtensionZips.Loaded>> loadedProviders = List::of;
     private volatile Optional<AllocatorHost> allocator = Optional.empty();
+    private volatile BooleanSupplier previousMasters = () -> false;
     private volatile Supplier<Map<String, String>> address = Map::of;
 
     /** @param onChange called from any thread when a plugin's state changed */
@@ -534,7 +537,19 @@ public final class PluginHost implements AutoCloseable {
         withdrawals.ifPresent(any -> own.put(IoCall.AwaitWithdrawal.CONFIG_KEY, "true"));
         own.put(IoCall.SendHttp.ALLOWED_CONFIG_KEY, outbound.allowedFor(source.id()));
         own.putAll(PreviousDefaults.pluginSettings(previousDefaults));
+        if (reportsPreviousMasters(source.id())) {
+            own.put(PreviousRelease.MASTERS_SETTING, "true");
+        }
         return SettingChanges.overlay(own, source.settings());
+    }
+
+    /** Sets the test for another master of the previous release. Call it before {@link #load}. */
+    public void amongPreviousMastersIf(BooleanSupplier test) {
+        previousMasters = test;
+    }
+
+    boolean reportsPreviousMasters(PluginId id) {
+        return PreviousRelease.readsMastersSetting(id.value()) && previousMasters.getAsBoolean();
     }
 
     Duration callbackTimeout() {

@@ -170,7 +170,7 @@ public final class Adoptions {
                                     "The adoption of '%s' waits for the old task to stop, or for agent %s. If another volume has taken the name, destroy that."
                                             .formatted(names, AgentLabel.of(binding.agentId(), binding.host())))
                             .orElse(
-                                    "The data for '%s' was lost before its adoption. To start empty, run 'moor volume create', or give a service's volume 'recover: {empty: true}'."
+                                    "The data for '%s' was lost before its adoption. To start empty, run 'moor volume create', or give the volume 'recover: {empty: true}'."
                                             .formatted(names));
                 });
     }

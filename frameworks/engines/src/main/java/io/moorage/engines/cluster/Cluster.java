@@ -7,6 +7,8 @@ import io.moorage.api.VolumeWriter;
 import io.moorage.engines.model.ClusterReader;
 import io.moorage.engines.model.ClusterSpec;
 import io.moorage.engines.model.Component;
+import io.moorage.engines.model.FormatConversion;
+import io.moorage.engines.model.FormatTemplates;
 import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.gang.Member;
 import io.moorage.workload.mount.VolumeUses;
@@ -44,16 +46,30 @@ public record Cluster(
         return new Cluster(id, role, template, definition, users, next, protect);
     }
 
-    /** Returns whether the definition is in the format {@code moorage: 1}. */
-    public boolean inFormat() {
-        return FieldTable.selects(definition);
+    /** Returns the cluster with a record of the older syntax converted, unless that would change a setting. */
+    Cluster migrated() {
+        return Optional.of(new FormatConversion.Stored(template, definition))
+                .filter(any -> keepsOlderRecord())
+                .flatMap(older -> FormatConversion.migrate(FormatConversion.start(id, role), older))
+                .map(stored -> new Cluster(id, role, stored.template(), stored.definition(), users, phase, protect))
+                .orElse(this);
+    }
+
+    /** Returns whether the record is in the older syntax, because the format cannot express one of its settings. It behaves like any other. */
+    public boolean keepsOlderRecord() {
+        return !FieldTable.selects(definition);
+    }
+
+    /** Returns whether the definition was submitted in the older syntax. */
+    public boolean imported() {
+        return keepsOlderRecord() || FormatTemplates.isImported(template);
     }
 
     public Cluster withCount(Component component, int count) {
         JsonNode changed = definition.deepCopy();
         var own = changed.withObjectProperty("components").withObjectProperty(component.name());
         var scaling = component.scaling();
-        if (!inFormat()) {
+        if (keepsOlderRecord()) {
             own.put("count", count);
         } else if (count <= ClusterReader.DEMAND_MAX && (scaling.max() > scaling.count() || own.has("scale"))) {
             own.remove("instances");
@@ -95,10 +111,11 @@ public record Cluster(
                                 false))));
     }
 
-    /** Returns the placement requirements of an instance. */
-    public Member member(Component component, int index, boolean revocable) {
+    /** Returns the placement requirements of an instance, whose own volume is a persistent or a named one. */
+    public Member member(Component component, int index, boolean revocable, boolean persistent) {
         var task = taskSpec(component).withRevocable(revocable);
         var own = InstanceVolumes.mount(this, component)
+                .filter(any -> !persistent)
                 .map(mount -> mount.forInstance(index).withWriter(writer(component)));
         if (own.isPresent()) {
             task = task.withOptions(task.options()

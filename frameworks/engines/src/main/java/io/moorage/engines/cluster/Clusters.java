@@ -39,6 +39,7 @@ public final class Clusters implements VolumeOwner {
             StoredTime.past("task/", "/fields/since"),
             new StoredTime("component/", "/fields/failure/backoff/notBefore", record -> TaskUpdates.BACKOFF.max()));
 
+    private final boolean amongPreviousMasters;
     private final StateStore store;
     private final StateTable<Cluster> clusters;
     private final StateTable<ComponentHistory> histories;
@@ -46,6 +47,7 @@ public final class Clusters implements VolumeOwner {
     private final StateTable<HandOverHistory> handOvers;
     private final StateTable<ClusterRegions.Region> regions;
     private final StateTable<Starting> starting;
+    private final ImagePins images;
     private final PersistentVolumes volumes;
     private final VolumeLosses losses;
     private final EngineRecords records;
@@ -63,7 +65,9 @@ public final class Clusters implements VolumeOwner {
     /** The stored record of a cluster whose minimum must start together. It is deleted once a task runs. */
     public record Starting(String cluster) {}
 
-    public Clusters(Map<String, Blob> stored) {
+    /** With {@code amongPreviousMasters}, a master of the previous release can still take over. */
+    public Clusters(Map<String, Blob> stored, boolean amongPreviousMasters) {
+        this.amongPreviousMasters = amongPreviousMasters;
         store = new StateStore(stored);
         clusters = store.table("cluster", Cluster.class);
         histories = store.table("component", ComponentHistory.class);
@@ -71,6 +75,7 @@ public final class Clusters implements VolumeOwner {
         handOvers = store.table("handovers", HandOverHistory.class);
         regions = store.table("region", ClusterRegions.Region.class);
         starting = store.table("starting", Starting.class);
+        images = new ImagePins(this, store.table("images", ImagePins.Digests.class));
         for (var table : List.of(clusters, histories, tasks)) {
             if (!table.unreadable().isEmpty()) {
                 // Continuing could start a second NameNode, or give one tenant's volumes to another.
@@ -78,6 +83,7 @@ public final class Clusters implements VolumeOwner {
                         "Cannot read the records %s. Restore a backup.".formatted(table.unreadable()));
             }
         }
+        List.copyOf(all().values()).forEach(cluster -> clusters.put(cluster.id(), cluster.migrated()));
         volumes = new PersistentVolumes("engines", store, roles);
         losses = new VolumeLosses(store, volumes);
         records = new EngineRecords(store);
@@ -111,7 +117,7 @@ public final class Clusters implements VolumeOwner {
 
     /** Returns whether the cluster's instances have named volumes of their own, which only its stored record leads to. */
     public boolean hasOwnVolumes(Cluster cluster) {
-        return cluster.inFormat() && spec(cluster).hasVolumes();
+        return spec(cluster).hasVolumes();
     }
 
     private RoleClaim claim(Cluster cluster) {
@@ -122,10 +128,14 @@ public final class Clusters implements VolumeOwner {
     public void put(Cluster cluster) {
         var before = find(cluster.id()).map(this::claim);
         if (!exists(cluster.id())) {
-            setStarting(cluster, cluster.inFormat());
+            setStarting(cluster, true);
         }
+        var running = find(cluster.id())
+                .filter(stored -> exists(stored.id()) && !hasNeverWorked(stored))
+                .map(this::spec);
         clusters.put(cluster.id(), cluster);
         specs.remove(cluster.id());
+        running.ifPresentOrElse(spec -> images.change(cluster, spec, spec(cluster)), () -> images.forget(cluster));
         roles.add(claim(cluster));
         before.ifPresent(roles::remove);
         evictions.resetExcept(
@@ -139,7 +149,13 @@ public final class Clusters implements VolumeOwner {
         changed.add(cluster.id());
     }
 
+    /** The tag of such a cluster's image may have been corrected. */
+    private boolean hasNeverWorked(Cluster cluster) {
+        return hasGivenUp(cluster) && instances(cluster.id()).stream().noneMatch(Instance::ready);
+    }
+
     void delete(Cluster cluster) {
+        images.forget(cluster);
         clusters.remove(cluster.id());
         regions.remove(cluster.id());
         setStarting(cluster, false);
@@ -221,8 +237,7 @@ public final class Clusters implements VolumeOwner {
     Optional<Component> finishingWorker(Instance task) {
         var cluster = find(task.launch().cluster()).orElseThrow();
         return component(task)
-                .filter(component -> cluster.inFormat()
-                        && component.scaling().scalable()
+                .filter(component -> component.scaling().scalable()
                         && component.hasStopHook()
                         && !evictions.revocable(
                                 cluster, component, task.launch().index()));
@@ -333,6 +348,14 @@ public final class Clusters implements VolumeOwner {
 
     public PersistentVolumes volumes() {
         return volumes;
+    }
+
+    public boolean amongPreviousMasters() {
+        return amongPreviousMasters;
+    }
+
+    ImagePins images() {
+        return images;
     }
 
     Mailboxes mailboxes() {

@@ -36,7 +36,7 @@ public record Instance(
      * @param address the variables through which other components reach the instance
      * @param location the agent's attributes that constraints compare
      * @param inputs digests of the settings and addresses that the instance was given
-     * @param terms present if its definition was in the format {@code moorage: 1}
+     * @param terms absent if an earlier release launched it from the older syntax
      */
     public record Launch(
             String cluster,

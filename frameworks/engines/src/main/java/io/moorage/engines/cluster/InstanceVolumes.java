@@ -1,52 +1,50 @@
 package io.moorage.engines.cluster;
 
 import io.moorage.api.OwnVolumes;
-import io.moorage.api.VolumeSettings;
 import io.moorage.api.scheduler.ClusterVolume;
 import io.moorage.engines.model.Component;
 import io.moorage.engines.model.FormatTemplates;
-import io.moorage.engines.template.Templates;
 import io.moorage.workload.Turn;
 import io.moorage.workload.mount.NamedMount;
 import io.moorage.workload.volume.VolumeBinding;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The named volume that each instance has at {@code data} in the format {@code moorage: 1}. A persistent volume from the older syntax or
- * from release 0.5 is adopted under that name when its task has stopped.
+ * The named volume that each instance has at {@code data}. A persistent volume that an earlier release created
+ * is adopted under that name when its task has stopped.
  */
 record InstanceVolumes(Clusters clusters, Cluster cluster, Turn turn) {
     /** Returns the mount for each instance of a component, if it has a volume without a name. */
     static Optional<NamedMount> mount(Cluster cluster, Component component) {
-        if (!cluster.inFormat() || component.volumeMib() == 0) {
+        if (component.volumeMib() == 0) {
             return Optional.empty();
         }
         var name = new OwnVolumes(cluster.id())
                 .name(component.name()
                         + FormatTemplates.volumeSuffix(cluster.template()).orElse(""));
-        boolean replicated = component
-                .name()
-                .equals(Templates.REPLICATED.get(
-                        cluster.definition().path("template").asText()));
-        var usual = VolumeSettings.DEFAULT;
-        // A replica can start empty elsewhere. A single instance, such as a NameNode, must not.
-        var settings = new VolumeSettings(
-                replicated ? Duration.ZERO : usual.snapshotEvery(),
-                usual.snapshotsKept(),
-                usual.freezeMax(),
-                usual.before(),
-                usual.after(),
-                usual.lease(),
-                component.scaling().scalable());
-        return Optional.of(new NamedMount(name, "data", false, true, component.volumeMib(), Optional.of(settings), Optional.empty(), Optional.empty()));
+        return Optional.of(new NamedMount(
+                name, "data", false, true, component.volumeMib(), Optional.of(component.volumeSettings()), Optional.empty(), Optional.empty()));
+    }
+
+    /**
+     * Returns whether an instance launches with a persistent volume. A master of the previous release finds no other, and would
+     * start the instance empty. A component that has been ready may have named volumes that are not known here yet.
+     */
+    boolean isPersistent(Component component, int index) {
+        return clusters.volumes().find(cluster.key(component.name(), index)).isPresent()
+                || (clusters.amongPreviousMasters()
+                        && clusters.history(cluster.id(), component.name()).readyDigest().isEmpty()
+                        && !exist(component, index));
     }
 
     /** Starts to adopt the persistent volumes that no task uses. */
     void adopt() {
+        if (clusters.amongPreviousMasters()) {
+            return;
+        }
         var adoptions = clusters.volumes().adoptions();
         var used = clusters.instances(cluster.id()).stream()
                 .map(task ->
@@ -67,7 +65,7 @@ record InstanceVolumes(Clusters clusters, Cluster cluster, Turn turn) {
                                 mount.settings().orElseThrow());
                     }
                 }
-                if (component.scaling().scalable()) {
+                if (component.volumeSettings().emptyIfLost()) {
                     adoptions.abandonLost(cluster.id(), name -> name.matches(Pattern.quote(mount.name()) + "-[0-9]+"));
                 }
             });

@@ -4,7 +4,6 @@ import io.moorage.engines.model.Component;
 import io.moorage.workload.gang.Gang;
 import io.moorage.workload.gang.Member;
 import io.moorage.workload.launch.Evictions;
-import io.moorage.workload.volume.VolumeBinding;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -83,19 +82,11 @@ record Launches(Clusters clusters, Cluster cluster, InstanceVolumes volumes) {
 
     private Member member(Component component, int index) {
         var key = cluster.key(component.name(), index);
-        // A replica can start empty elsewhere. A single instance, such as a NameNode, must not.
-        if (component.scaling().scalable()
-                && clusters.volumes()
-                        .find(key)
-                        .filter(volume -> volume.state() == VolumeBinding.State.LOST)
-                        .isPresent()) {
-            clusters.volumes().destroy(key);
-        }
         var history = clusters.history(cluster.id(), component.name());
         return cluster.member(
                         component,
                         index,
-                        component.revocable() && clusters.evictions().of(key) < Evictions.MAX)
+                        component.revocable() && clusters.evictions().of(key) < Evictions.MAX, volumes.isPersistent(component, index))
                 .withPreferredPorts(history.ports())
                 .withExcludedAgents(history.setupErrors().stream()
                         .collect(Collectors.toMap(ComponentHistory.Failure::agentId, error -> "had a setup error")));

@@ -35,13 +35,13 @@ record Planner(Clusters clusters, Cluster cluster, Turn turn) {
         boolean wasRunning = running().findAny().isPresent();
         clusters.instances(cluster.id()).stream()
                 .filter(task -> clusters.component(task).isEmpty())
-                .forEach(cluster.inFormat() ? stops()::drainUndefined : stops()::stop);
+                .forEach(stops()::drainUndefined);
         var components = clusters.spec(cluster).components().values();
         var volumesInUse = new HashSet<String>();
         for (var component : components) {
             var members = resize(component);
             stopUnwanted(component, members);
-            if (rolls(component)) {
+            if (component.scaling().scalable()) {
                 new RollingUpdate(stops(), new TaskFactory(clusters, cluster, component)).advance(members);
             }
             resize(component).forEach(index -> volumesInUse.add(cluster.key(component.name(), index)));
@@ -75,7 +75,7 @@ record Planner(Clusters clusters, Cluster cluster, Turn turn) {
                 .map(task -> task.launch().index())
                 .collect(Collectors.toSet());
         var members = members(component).stream()
-                .filter(index -> !(replacesEarly(component) && draining.contains(index)))
+                .filter(index -> !(component.isMovableWorker() && draining.contains(index)))
                 .toList();
         var taken = new HashSet<>(members);
         taken.addAll(draining);
@@ -95,7 +95,7 @@ record Planner(Clusters clusters, Cluster cluster, Turn turn) {
         for (var task : instances(component).toList()) {
             if (task.goal() != Goal.RUN) {
                 // The stop hook cannot reach a head that has moved.
-                if (cluster.inFormat() && earlierAddresses.test(task)) {
+                if (earlierAddresses.test(task)) {
                     stops().stop(task);
                 }
                 continue;
@@ -104,18 +104,12 @@ record Planner(Clusters clusters, Cluster cluster, Turn turn) {
                     || (task.launch().elastic() && task.report() != Supervisor.RETIRING && elasticRoom-- > 0);
             if (!wanted && component.hasStopHook()) {
                 stops().drain(task, component.drainTimeout());
-            } else if (!wanted || earlierAddresses.test(task) || (!rolls(component) && earlierSettings.test(task))) {
+            } else if (!wanted
+                    || earlierAddresses.test(task)
+                    || (!component.scaling().scalable() && earlierSettings.test(task))) {
                 stops().stop(task);
             }
         }
-    }
-
-    private boolean rolls(Component component) {
-        return cluster.inFormat() && component.scaling().scalable();
-    }
-
-    private boolean replacesEarly(Component component) {
-        return cluster.inFormat() && component.isMovableWorker();
     }
 
     /**
@@ -129,7 +123,7 @@ record Planner(Clusters clusters, Cluster cluster, Turn turn) {
             }
             return Optional.empty();
         }
-        if (wasRunning && cluster.inFormat()) {
+        if (wasRunning) {
             clusters.setStarting(cluster, true);
         }
         if (!clusters.isStarting(cluster)) {
@@ -190,7 +184,7 @@ record Planner(Clusters clusters, Cluster cluster, Turn turn) {
         var occupied = instances(component).map(task -> task.launch().index()).collect(Collectors.toSet());
         var taken = new HashSet<>(members);
         taken.addAll(occupied);
-        long replaced = replacesEarly(component)
+        long replaced = component.isMovableWorker()
                 ? instances(component).filter(this::needsReplacement).count()
                 : 0;
         var elastic =

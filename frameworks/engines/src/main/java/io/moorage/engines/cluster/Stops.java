@@ -44,14 +44,15 @@ record Stops(Clusters clusters, Cluster cluster, Turn turn) {
             kill(
                     task,
                     Goal.STOP,
-                    Optional.of(
-                            clusters.component(task).map(Component::stopTimeout).orElse(Component.OLDER_STOP_TIMEOUT)));
+                    Optional.of(clusters.component(task)
+                            .map(Component::stopTimeout)
+                            .orElse(Component.FALLBACK_STOP_TIMEOUT)));
         }
     }
 
     /** Stops every task of a removed cluster. Workers finish first, because they need the other components for that. */
     void removeAll() {
-        boolean graceful = cluster.inFormat() && cluster.phase() == Cluster.Phase.REMOVED;
+        boolean graceful = cluster.phase() == Cluster.Phase.REMOVED;
         for (var task : clusters.instances(cluster.id())) {
             clusters.component(task)
                     .filter(component -> graceful && component.isMovableWorker())

@@ -50,7 +50,7 @@ record TaskFactory(Clusters clusters, Cluster cluster, Component component) {
             variables.put(PortProtection.REQUEST, "true");
         }
         var terms = terms();
-        terms.ifPresent(given -> variables.putAll(variables(given)));
+        variables.putAll(variables(terms));
         var gracePeriod = gracePeriod(place);
         if (!gracePeriod.equals(component.stopTimeout())) {
             variables.put(
@@ -70,7 +70,7 @@ record TaskFactory(Clusters clusters, Cluster cluster, Component component) {
                 Variables.address(component, place.ip(), place.ports()),
                 place.location(),
                 inputs(),
-                terms);
+                Optional.of(terms));
         clusters.putInstance(new Instance(
                 taskId,
                 place.agentId(),
@@ -86,25 +86,22 @@ record TaskFactory(Clusters clusters, Cluster cluster, Component component) {
                 .command(command)
                 .workload(cluster.id())
                 .build(taskId, name, place.agentId());
-        return withSecretsAndLabels(task, terms)
+        return withSecretsAndLabels(clusters.images().pin(cluster, component, task), terms)
                 .check(Optional.of(Supervisor.check(
                         place.member().spec(), component.scaling().separateDemands())))
                 .killGracePeriod(Optional.of(gracePeriod))
                 .build();
     }
 
-    private Optional<Instance.Terms> terms() {
-        if (!cluster.inFormat()) {
-            return Optional.empty();
-        }
+    private Instance.Terms terms() {
         boolean waits = !clusters.predecessorsReady(cluster, component);
-        return Optional.of(new Instance.Terms(
+        return new Instance.Terms(
                 waits || Variables.readsUpdates(component),
                 waits,
                 component.scaling().separateDemands() && outlivesWorkers()
                         ? Optional.of(DemandCodes.of(clusters.spec(cluster), component)
                                 .widened())
-                        : Optional.empty()));
+                        : Optional.empty());
     }
 
     private static Map<String, String> variables(Instance.Terms terms) {
@@ -121,18 +118,16 @@ record TaskFactory(Clusters clusters, Cluster cluster, Component component) {
 
     /** Returns the grace period of the kills that the scheduler does not send, such as a preemption. */
     private Duration gracePeriod(Assignment place) {
-        return cluster.inFormat()
-                        && component.isMovableWorker()
-                        && !place.member().spec().claim().revocable()
+        return component.isMovableWorker() && !place.member().spec().claim().revocable()
                 ? Collections.max(List.of(
                         component.stopTimeout(), Collections.min(List.of(component.handOverTimeout(), PREEMPTION_MAX))))
                 : component.stopTimeout();
     }
 
-    private TaskInfoBuilder withSecretsAndLabels(TaskInfo task, Optional<Instance.Terms> terms) {
+    private TaskInfoBuilder withSecretsAndLabels(TaskInfo task, Instance.Terms terms) {
         var files = new TreeMap<>(task.secretFiles());
         var labels = new TreeMap<>(task.labels());
-        if (terms.filter(Instance.Terms::mailbox).isPresent()) {
+        if (terms.mailbox()) {
             labels.put(TaskMailbox.LABEL, "true");
         }
         for (var name : component.generatedSecrets()) {
@@ -158,7 +153,7 @@ record TaskFactory(Clusters clusters, Cluster cluster, Component component) {
     }
 
     private boolean outlivesWorkers() {
-        return cluster.inFormat() && !Variables.needsFixedSizes(clusters.spec(cluster), component);
+        return !Variables.needsFixedSizes(clusters.spec(cluster), component);
     }
 
     /** Returns digests of what a task would be given now, by component. */

@@ -27,7 +27,9 @@ record TaskUpdates(Clusters clusters) implements InstanceListener<Instance> {
     public void reached(Turn turn, Instance task, TaskStatus status) {
         var updated = task.withStatus(status.state(), Supervisor.report(status).orElse(task.report()));
         clusters.putInstance(updated);
-        if (updated.ready() && !task.ready()) {
+        if (!clusters.images().accept(updated, status)) {
+            Stops.of(clusters, updated, turn).stop(updated);
+        } else if (updated.ready() && !task.ready()) {
             component(task)
                     .ifPresent(component -> clusters.updateHistory(
                             task.launch().cluster(),

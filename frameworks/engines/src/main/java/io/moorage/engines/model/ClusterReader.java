@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Merges a definition with its template and validates the result. It also reads stored definitions, in either syntax. */
+/** Merges a definition with its template and validates the result. It reads the older syntax for imports, and leaves the format to {@link FormatReader}. */
 public final class ClusterReader {
     static final int TASKS_MAX = 2000;
     public static final int DEMAND_MAX = 100;

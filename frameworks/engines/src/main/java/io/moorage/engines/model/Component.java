@@ -1,5 +1,6 @@
 package io.moorage.engines.model;
 
+import io.moorage.api.VolumeSettings;
 import io.moorage.workload.spec.TaskSpec;
 import java.time.Duration;
 import java.util.List;
@@ -13,7 +14,8 @@ import java.util.stream.Stream;
  * @param after the components that must be ready before this one launches
  * @param uses the components whose address must be known before this one launches
  * @param ports the number of ports under each name
- * @param volumeMib the size of each instance's persistent volume, or 0
+ * @param volumeMib the size of each instance's own volume, or 0
+ * @param volumeSettings how that volume is protected
  * @param generatedSecrets the sandbox paths of random secrets that all components with the same path share
  * @param digest changes with every setting that needs a restart
  */
@@ -25,11 +27,12 @@ public record Component(
         List<String> uses,
         SortedMap<String, Integer> ports,
         int volumeMib,
+        VolumeSettings volumeSettings,
         Program program,
         List<String> generatedSecrets,
         String digest) {
     /** The {@link #stopTimeout} of the older syntax, and of a component that has been removed. */
-    public static final Duration OLDER_STOP_TIMEOUT = Duration.ofSeconds(10);
+    public static final Duration FALLBACK_STOP_TIMEOUT = Duration.ofSeconds(10);
 
     /**
      * The number of instances.
@@ -80,7 +83,7 @@ public record Component(
 
     /** Returns the time between SIGTERM and SIGKILL when a task is stopped without a drain. */
     public Duration stopTimeout() {
-        return task.options().stopTimeout().orElse(OLDER_STOP_TIMEOUT);
+        return task.options().stopTimeout().orElse(FALLBACK_STOP_TIMEOUT);
     }
 
     public boolean revocable() {

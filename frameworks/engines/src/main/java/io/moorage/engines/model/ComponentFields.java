@@ -2,6 +2,7 @@ package io.moorage.engines.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.VolumeSettings;
 import io.moorage.workload.format.Field;
 import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.format.Layers;
@@ -11,7 +12,9 @@ import io.moorage.workload.format.bundled.BundledFields;
 import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Problems;
+import io.moorage.workload.mount.NamedMount;
 import io.moorage.workload.spec.TaskFields;
+import io.moorage.workload.spec.TaskSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,14 +46,23 @@ final class ComponentFields {
 
     static Component read(String name, Values json, Predicate<String> launchVariables, String digest) {
         ComponentReader.checkName(name, json.cursor());
+        var task = task(json, launchVariables);
+        int volumeMib = volumeMib(json);
+        var own = task.mounts().stream()
+                .filter(mount -> volumeMib > 0 && mount.path().equals(VOLUME))
+                .findFirst();
+        var shared = task.mounts().stream()
+                .filter(mount -> !own.equals(Optional.of(mount)))
+                .toList();
         var component = new Component(
                 name,
-                TaskFields.read(json, launchVariables),
+                task.withOptions(task.options().withMounts(shared)),
                 scaling(json),
                 json.texts("after"),
                 json.texts("uses"),
                 ComponentReader.ports(json.cursor()),
-                volumeMib(json),
+                volumeMib,
+                own.flatMap(NamedMount::settings).orElse(VolumeSettings.DEFAULT),
                 program(json),
                 ComponentReader.generatedSecrets(json.cursor()),
                 digest);
@@ -68,6 +80,24 @@ final class ComponentFields {
                 .forEach(path -> json.invalid(
                         "files", "'%s' is one of the engine's own files. Set it in 'config' instead.", path));
         return component;
+    }
+
+    /** Reads the task fields. An instance's own volume is among the mounts, because it has the fields of a named one. */
+    static TaskSpec task(Values json, Predicate<String> launchVariables) {
+        var own = ownVolume(json.json());
+        own.ifPresent(volume -> volume.put("name", "own--" + VOLUME));
+        var task = TaskFields.read(json, launchVariables);
+        own.ifPresent(volume -> volume.remove("name"));
+        return task;
+    }
+
+    /** Returns the entry of the volume that each instance has for itself. */
+    static Optional<ObjectNode> ownVolume(JsonNode component) {
+        return component.path("volumes").get(VOLUME) instanceof ObjectNode volume
+                        && volume.has("size")
+                        && !volume.has("name")
+                ? Optional.of(volume)
+                : Optional.empty();
     }
 
     private static Component.Scaling scaling(Values json) {
@@ -98,10 +128,14 @@ final class ComponentFields {
                                 "All instances would share this volume, but 'data' is where each keeps its own files. Remove 'name', or use another path."));
         volumes.values().removeIf(volume -> volume.has("name"));
         volumes.forEach((path, volume) -> {
-            if (volume.has("size") && (!path.equals(VOLUME) || volume.has("host") || volume.flag("readOnly"))) {
+            if (volume.has("size")
+                    && (!path.equals(VOLUME)
+                            || volume.has("host")
+                            || volume.has("writers")
+                            || volume.flag("readOnly"))) {
                 volume.invalid(
                         "",
-                        "An engine's volume without a name must have the path 'data', and no other field than 'size'.");
+                        "An engine's volume without a name must have the path 'data', and no other fields than 'size', 'snapshots' and 'recover'.");
             }
         });
         return Optional.ofNullable(volumes.get(VOLUME))
@@ -208,6 +242,8 @@ final class ComponentFields {
 
     /** Returns the settings whose change restarts a component's tasks, in a form that does not depend on the syntax. */
     static JsonNode restartSettings(Component component) {
-        return write(component, lost -> {}).remove(WITHOUT_RESTART);
+        return write(component, lost -> {})
+                .remove(WITHOUT_RESTART)
+                .put("volumeSettings", component.volumeSettings().toString());
     }
 }

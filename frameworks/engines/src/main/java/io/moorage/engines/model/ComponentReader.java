@@ -5,6 +5,7 @@ import static io.moorage.workload.json.Cursor.VALUE_LENGTH_MAX;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.VolumeSettings;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.spec.ExecutorSpec;
@@ -44,6 +45,7 @@ final class ComponentReader extends SpecReader {
                 json.texts("uses", ENTRIES_MAX, NAME_LENGTH_MAX),
                 ports(json),
                 json.integer("volume", 0, 0, Integer.MAX_VALUE),
+                VolumeSettings.DEFAULT,
                 program(
                         json,
                         json.textByName("files", ENTRIES_MAX),

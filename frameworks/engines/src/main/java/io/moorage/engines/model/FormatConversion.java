@@ -2,7 +2,9 @@ package io.moorage.engines.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.Role;
 import io.moorage.workload.format.Layers;
+import io.moorage.workload.format.bundled.BundledFields;
 import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Problems;
@@ -29,6 +31,42 @@ public final class FormatConversion {
                 .forEach((name, component) -> components.put(name, ComponentFields.write(component, lost::add)));
     }
 
+    /** Returns a definition that has only its ID and role. */
+    public static ObjectNode start(String id, Role role) {
+        var definition = BundledFields.engine().begin(id);
+        return role.equals(Role.DEFAULT) ? definition : definition.put("role", role.value());
+    }
+
+    /** A cluster's template and definition, as they are stored. */
+    public record Stored(JsonNode template, JsonNode definition) {}
+
+    /**
+     * Converts a stored cluster, whose components keep their digests. Returns empty if that would change a setting.
+     *
+     * @param start the new definition's ID and role
+     */
+    public static Optional<Stored> migrate(ObjectNode start, Stored older) {
+        var problems = new Problems(Dialect.NATIVE);
+        var running = ClusterReader.read(older.template(), older.definition(), problems);
+        if (!problems.all().isEmpty()) {
+            return Optional.empty();
+        }
+        var converted = convert(start, older.template(), older.definition());
+        var definition =
+                BundledFields.engine().read(converted.definition(), problems).json();
+        if (!problems.all().isEmpty() || !converted.lost().isEmpty()) {
+            return Optional.empty();
+        }
+        var template = definition.get("template").isObject()
+                ? FormatTemplates.complete(definition.get("template"))
+                : OlderTemplates.toFormat(older.template());
+        FormatTemplates.keepDigests(template, running);
+        FormatTemplates.setImported(template, true);
+        var result = ClusterReader.read(template, definition, problems);
+        return Optional.of(new Stored(template, definition))
+                .filter(any -> problems.all().isEmpty() && new FormatConversion(running).equalsSpec(result));
+    }
+
     /**
      * Converts a valid definition. The result names its bundled template and has only the differences. If the definition deletes
      * a value of the template, which the format cannot, the result contains the whole template instead.
@@ -40,7 +78,7 @@ public final class FormatConversion {
         var definition = older.optional("template")
                 .filter(JsonNode::isTextual)
                 .flatMap(name -> conversion.onTemplate(
-                        start.deepCopy().set("template", name), FormatTemplates.bundled(template)))
+                        start.deepCopy().set("template", name), OlderTemplates.toFormat(template)))
                 .orElseGet(() -> conversion.withOwnTemplate(start.deepCopy()));
         if (definition.path("template").asText().equals("flink")) {
             definition.put("highAvailability", false);
@@ -68,11 +106,14 @@ public final class FormatConversion {
                     }
                 }));
         var result = ClusterReader.read(template, definition, new Problems(Dialect.NATIVE));
-        boolean same = result.name().equals(spec.name())
-                && result.endpoints().equals(spec.endpoints())
-                && result.hints().equals(spec.hints())
-                && new FormatConversion(result).components.equals(components);
-        return Optional.of(definition).filter(any -> same);
+        return Optional.of(definition).filter(any -> equalsSpec(result));
+    }
+
+    private boolean equalsSpec(ClusterSpec other) {
+        return other.name().equals(spec.name())
+                && other.endpoints().equals(spec.endpoints())
+                && other.hints().equals(spec.hints())
+                && new FormatConversion(other).components.equals(components);
     }
 
     private ObjectNode withOwnTemplate(ObjectNode definition) {
@@ -81,7 +122,7 @@ public final class FormatConversion {
         var layers = new TreeMap<String, ObjectNode>();
         components.forEach((name, wanted) -> layers.put(name, overrides(defaults, wanted)));
         write(template, layers);
-        FormatTemplates.writeClusterFields(template, spec);
+        OlderTemplates.writeClusterFields(template, spec);
         Stream.of("endpoints", "hints")
                 .filter(field -> template.get(field).isEmpty())
                 .forEach(template::remove);

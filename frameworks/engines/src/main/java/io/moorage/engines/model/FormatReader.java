@@ -6,7 +6,6 @@ import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Problems;
-import io.moorage.workload.spec.TaskFields;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,6 +24,9 @@ record FormatReader(JsonNode template, JsonNode definition) {
     private static final String COMPONENTS = ClusterReader.COMPONENTS;
     private static final List<String> FOR_WORKERS =
             List.of(ComponentFields.INSTANCES, ComponentFields.SCALE, ClusterReader.REVOCABLE);
+
+    /** The component of an engine that replicates its data by itself. By default, it takes no snapshots and starts empty after a loss. */
+    private static final Map<String, String> REPLICATED = Map.of("hadoop", "datanode");
 
     /** The names that {@link ClusterRules} has for fields of the format. */
     private static final Map<String, String> OLDER_NAMES =
@@ -59,7 +61,8 @@ record FormatReader(JsonNode template, JsonNode definition) {
             // The variables that 'files' may use are known only now.
             merged.forEach((name, json) -> {
                 if (json.has("files")) {
-                    var unused = TaskFields.read(json, ClusterRules.variables(spec, spec.component(name))::containsKey);
+                    var unused =
+                            ComponentFields.task(json, ClusterRules.variables(spec, spec.component(name))::containsKey);
                 }
             });
             checkWorkerFields(spec, root);
@@ -132,9 +135,13 @@ record FormatReader(JsonNode template, JsonNode definition) {
                 : all.at("/volumes/data").has("size") ? List.of(ClusterReader.REVOCABLE) : List.<String>of();
         var layers = List.of(without(template, hidden), inTemplate, without(definition, hidden), inDefinition);
         var merged = ComponentFields.LAYERS.merge(layers);
-        if (merged.at("/volumes/data") instanceof ObjectNode volume && volume.has("size") && !volume.has("name")) {
+        ComponentFields.ownVolume(merged).ifPresent(volume -> {
             FormatTemplates.volumeName(template, name).ifPresent(given -> volume.put("name", given));
-        }
+            if (name.equals(REPLICATED.get(template.path("name").asText())) && !volume.has("name")) {
+                volume.putIfAbsent("snapshots", volume.objectNode().put("every", "off"));
+                volume.putIfAbsent("recover", volume.objectNode().put("empty", true));
+            }
+        });
         if (name.equals(JobField.NAME) && JobField.isIn(definition)) {
             JobField.addTo(merged, definition.get(JobField.NAME));
         }

@@ -2,21 +2,18 @@ package io.moorage.engines.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.workload.json.Cursor;
-import io.moorage.workload.json.Dialect;
-import io.moorage.workload.json.JsonText;
-import io.moorage.workload.json.Problems;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The templates that are stored with definitions in the format {@code moorage: 1}. Such a template has a value for every field
+ * The templates that are stored with definitions. Such a template has a value for every field
  * with a default, so that a later release changes no cluster. It also has the digest of each component.
  */
 public final class FormatTemplates {
     private static final String DIGESTS = "digests";
+    private static final String IMPORTED = "imported";
     private static final String VOLUME_NAMES = "volumeNames";
 
     /** The key among the {@link #VOLUME_NAMES} of what the names of all other volumes contain. */
@@ -24,35 +21,29 @@ public final class FormatTemplates {
 
     private FormatTemplates() {}
 
-    /** Completes a template that a definition contains. */
-    public static ObjectNode custom(JsonNode given) {
+    /** Adds the defaults to a template. */
+    public static ObjectNode complete(JsonNode given) {
         return given.<ObjectNode>deepCopy()
                 .setAll(ComponentFields.LAYERS.merge(List.of(ComponentFields.defaults(), given)));
     }
 
-    /** Converts a bundled template, which is in the older syntax. What it does not set gets the defaults of the format. */
-    public static ObjectNode bundled(JsonNode older) {
-        var spec = ClusterReader.read(older, JsonText.object(), new Problems(Dialect.NATIVE));
-        var template = custom(ComponentFields.LAYERS.difference(sharedFields(JsonText.object()), sharedFields(older)));
-        spec.components()
-                .forEach((name, component) -> template.withObjectProperty(ClusterReader.COMPONENTS)
-                        .set(
-                                name,
-                                FormatConversion.overrides(template, ComponentFields.write(component, lost -> {}))
-                                        .without(ComponentFields.STOP_TIMEOUT)));
-        writeClusterFields(template, spec);
-        return template;
+    /** Records whether the cluster's definition came from the older syntax, which may replace only such a definition. */
+    public static void setImported(ObjectNode template, boolean imported) {
+        if (imported) {
+            template.put(IMPORTED, true);
+        } else {
+            template.remove(IMPORTED);
+        }
     }
 
-    private static ObjectNode sharedFields(JsonNode older) {
-        var shared = new ComponentReader().component("", new Cursor(older, new Problems(Dialect.NATIVE)));
-        return ComponentFields.write(shared, lost -> {});
+    public static boolean isImported(JsonNode template) {
+        return template.has(IMPORTED);
     }
 
-    static void writeClusterFields(ObjectNode template, ClusterSpec spec) {
-        template.put("name", spec.name());
-        spec.endpoints().forEach(template.putObject("endpoints")::put);
-        spec.hints().forEach(template.putObject("hints")::put);
+    /** Gives a template the digests of these components, so that their tasks keep running. */
+    static void keepDigests(ObjectNode template, ClusterSpec running) {
+        var digests = template.putObject(DIGESTS);
+        running.components().forEach((name, component) -> digests.put(name, component.digest()));
     }
 
     /**
@@ -102,7 +93,7 @@ public final class FormatTemplates {
         nameVolume(template, SUFFIX, suffix);
     }
 
-    /** Returns that text, which a cluster of release 0.5 lacks. */
+    /** Returns that text, which a cluster that began with persistent volumes lacks. */
     public static Optional<String> volumeSuffix(JsonNode template) {
         return volumeName(template, SUFFIX);
     }

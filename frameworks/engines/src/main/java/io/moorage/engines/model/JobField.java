@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.FetchUri;
 import io.moorage.api.bundle.BundleManifest;
-import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.json.JsonText;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +17,7 @@ public final class JobField {
     private JobField() {}
 
     public static boolean isIn(JsonNode definition) {
-        return FieldTable.selects(definition) && definition.path(NAME).isObject();
+        return definition.path(NAME).isObject();
     }
 
     /** Returns the bundles and URLs of a job's files: the jar or SQL, and then the libraries. */

@@ -15,15 +15,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** The bundled templates, which are read on demand. Their {@code files} name further resources, as {@code @PATH}. */
+/** The bundled templates, which are read on demand. A text in {@code config} names another resource, as {@code @PATH}. */
 public final class Templates {
     public static final List<String> NAMES = List.of("dask", "flink", "hadoop", "ray", "slurm");
 
-    /** The component of a template whose volume has a name that survives a purge, in the format {@code moorage: 1}. */
+    /** The component of a template whose volume has a name that survives a purge. */
     public static final Map<String, String> WITH_SNAPSHOTS = Map.of("hadoop", "namenode");
-
-    /** The component of a template that replicates its data by itself, and so takes no snapshots. */
-    public static final Map<String, String> REPLICATED = Map.of("hadoop", "datanode");
 
     private Templates() {}
 
@@ -58,8 +55,9 @@ public final class Templates {
 
     private static ObjectNode read(String path) {
         var template = (ObjectNode) ((Parsed.Document) JsonText.parse(resource(path))).node();
-        for (var files : template.findValues("files")) {
-            files.properties()
+        for (var config : template.findValues("config")) {
+            config.properties().stream()
+                    .filter(file -> file.getValue().isTextual())
                     .forEach(file -> file.setValue(
                             TextNode.valueOf(resource(file.getValue().asText().substring(1)))));
         }

@@ -69,7 +69,7 @@ final class EngineFields {
                                     Field.size(
                                             "size",
                                             1,
-                                            "Creates the named volume, or lets it grow. Without a name, each instance gets its own, which must have the path 'data'. It is kept until 'moor rm --purge'.")))
+                                            "Creates the named volume, or lets it grow. Without a name, each instance gets its own, which must have the path 'data'. It is kept until 'moor rm --purge', and can have 'snapshots' and 'recover'.")))
                     .map("PATH", SpecLimits.VOLUMES_MAX)
                     .formerly("volume"),
             Field.choice("network", List.of("host"), "Engines always use the agent's network.")

@@ -1,0 +1,84 @@
+package io.moorage.engines;
+
+import java.util.TreeMap;
+import java.util.Optional;
+import java.util.List;
+import io.moorage.api.TaskStatus;
+import io.moorage.api.TaskState;
+import io.moorage.api.StatusSource;
+import io.moorage.api.StartReport;
+import io.moorage.api.ContainerStatus;
+import io.moorage.api.ContainerId;
+import static io.moorage.engines.AdjustingHost.TOY;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.api.containerizer.ImageResolution;
+import io.moorage.testkit.SimTask;
+import org.junit.jupiter.api.Test;
+
+/** All tasks of an engine run one image for each tag. */
+class ImagePinsTest {
+    private static final String FIRST = "sha256:" + "1".repeat(64);
+    private static final String SECOND = "sha256:" + "2".repeat(64);
+    private static final String FIELDS = TOY + ", 'image': 'toy:1'";
+
+    private final AdjustingHost cluster = new AdjustingHost();
+    private final EngineHost engine = cluster.engine;
+
+    @Test
+    void shouldGiveLaterAndChangedWorkersTheImageOfTheHead() {
+        cluster.run(FIELDS);
+        assertThat(engine.env("head-0")).containsEntry(ImageResolution.VARIABLE, "NEWEST");
+        report(engine.task("head-0"), FIRST);
+        cluster.host.restart();
+
+        cluster.run(FIELDS + ", 'instances': 3, 'components': {'worker': {'env': {'A': 'b'}}}");
+        engine.converge();
+
+        assertThat(cluster.workers()).map(ImagePinsTest::image).hasSize(3).containsOnly("toy:1@" + FIRST);
+    }
+
+    @Test
+    void shouldReplaceATaskThatHasResolvedTheTagDifferently() {
+        cluster.run(FIELDS);
+        report(engine.task("head-0"), FIRST);
+        report(engine.task("worker-0"), FIRST);
+        report(engine.task("worker-1"), SECOND);
+
+        assertThat(cluster.leaving()).containsExactly(engine.task("worker-1"));
+        engine.converge();
+        assertThat(engine.env("worker-1")).containsEntry(ImageResolution.VARIABLE, "PINNED");
+    }
+
+    @Test
+    void shouldResolveTheTagAgainWhenAllComponentsRestart() {
+        cluster.run(FIELDS);
+        report(engine.task("head-0"), FIRST);
+
+        cluster.run(FIELDS + ", 'env': {'ALL': 'restart'}");
+
+        assertThat(cluster.host.live()).map(ImagePinsTest::image).hasSize(3).containsOnly("toy:1");
+        assertThat(engine.env("head-0")).containsEntry(ImageResolution.VARIABLE, "NEWEST");
+    }
+
+    @Test
+    void shouldLeaveAnImageThatIsAlwaysPulled() {
+        cluster.run(TOY + ", 'image': {'name': 'toy:1', 'pull': 'always'}");
+
+        assertThat(engine.env("head-0")).doesNotContainKey(ImageResolution.VARIABLE);
+    }
+
+    private void report(SimTask task, String digest) {
+        var container = new ContainerStatus(
+                new ContainerId("c"), "", 1, Optional.empty(), List.of(), Optional.empty(),
+                Optional.of(new StartReport(Optional.of(digest), new TreeMap<>())));
+        cluster.host.send(new TaskStatus(
+                task.info().taskId(), TaskState.TASK_RUNNING, StatusSource.AGENT, Optional.empty(), "",
+                Optional.of(task.info().agentId()), cluster.host.now(), Optional.empty(), Optional.empty(), Optional.empty(),
+                Optional.of(container), Optional.empty()));
+    }
+
+    private static String image(SimTask task) {
+        return task.info().container().orElseThrow().image();
+    }
+}
