@@ -14,6 +14,9 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class GoldenRecordsTest {
+    /** A field that is never stored, and that the previous release does not need. */
+    private static final String NO_LONGER_SENT = "link.message.defaults was ";
+
     static Stream<Arguments> released() throws IOException {
         var formats = Formats.all().stream().collect(Collectors.toMap(Format::name, format -> format));
         var cases = Stream.<Arguments>builder();
@@ -35,6 +38,7 @@ class GoldenRecordsTest {
 
             assertThat(Trees.losses(format.name(), format.tree(golden.bytes()), format.tree(rewritten)))
                     .as("Changes to a format of the %s release; see docs/operate/upgrades.md", release)
+                    .filteredOn(loss -> !loss.startsWith(NO_LONGER_SENT))
                     .isEmpty();
             assertThat(GoldenRecord.of(format, golden.bytes())).isEqualTo(golden);
         }
