@@ -43,6 +43,17 @@ class CommandLineTest {
     }
 
     @Test
+    void shouldNameTheFlagThatAMasterNoLongerHasBeforeItOpensItsData() {
+        var data = home.resolve("data");
+
+        var result = new Terminal(home, Map.of()).run("master", "--data", data.toString(), "--defaults", "0.5");
+
+        assertThat(result.exitCode()).isEqualTo(2);
+        assertThat(result.errors()).contains("Unknown option", "--defaults");
+        assertThat(data).doesNotExist();
+    }
+
+    @Test
     void shouldSayHowToNameAMasterWhenNoneIsKnown() {
         // when
         var result = new Terminal(home, Map.of()).run("ps");

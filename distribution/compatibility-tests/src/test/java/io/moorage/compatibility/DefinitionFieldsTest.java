@@ -43,7 +43,7 @@ class DefinitionFieldsTest {
                                 .map("/ipAddress/discovery/ports/"::concat),
                         Stream.of("/container/appc"))
                 .toArray(String[]::new));
-        // SharedFields handles the first four before the reader sees them.
+        // SharedFields handles the first three before the reader sees them.
         fields.assertUnread(
                 "/command",
                 "/image",
@@ -65,7 +65,7 @@ class DefinitionFieldsTest {
         var fields = compare("pod", json -> PodReader.read(json, Optional.empty()));
 
         fields.assertUnlisted();
-        // SharedFields handles the first three before the reader sees it.
+        // SharedFields handles the first two before the reader sees it.
         fields.assertUnread("/workdir", "/containers/workdir", "/containers/image/labels");
     }
 
@@ -75,7 +75,7 @@ class DefinitionFieldsTest {
 
         // The shared reader looks for Marathon's spellings too.
         fields.assertUnlisted("/networks");
-        // SharedFields handles the first four before the reader sees them.
+        // SharedFields handles the first three before the reader sees them.
         fields.assertUnread(
                 "/id",
                 "/image",

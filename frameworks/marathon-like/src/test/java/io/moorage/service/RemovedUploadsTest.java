@@ -1,5 +1,13 @@
 package io.moorage.service;
 
+import io.moorage.api.scheduler.Start;
+import io.moorage.api.scheduler.Scheduler;
+import io.moorage.api.scheduler.SchedulerDescription;
+import io.moorage.api.scheduler.SchedulerFactory;
+import io.moorage.testkit.SchedulerHost;
+import io.moorage.api.Blob;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -49,6 +57,38 @@ final class RemovedUploadsTest extends FormatScenario {
         host.advance(Duration.ofHours(25));
 
         assertThat(isKept(FIRST) || isKept(SECOND)).isFalse();
+    }
+
+    @Test
+    void shouldKeepTheVersionsAndUploadsOfAServiceThatAnEarlierReleaseRemoved() {
+ deploy("shop/db", SECOND);
+        deploy("shop/web", FIRST);
+        var withUpload = versions("shop").getFirst();
+        remove("shop/web");
+        var before = versions("shop");
+        var earlier = new TreeMap<>(host.committed());
+        earlier.replaceAll((key, value) -> Blob.utf8(value.toUtf8().replace("\"freesUploads\":true,", "")));
+        assertThat(earlier).isNotEqualTo(host.committed());
+        var upgraded = new SchedulerHost(new Upgraded(earlier), 1);
+
+        upgraded.advance(Duration.ofDays(30));
+
+        assertThat(upgraded.get("/v2/groups/shop/versions")).map(version -> version.asText()).isEqualTo(before);
+        assertThat(upgraded.request("PUT", "/v2/groups/shop", "{'version':'%s'}".formatted(withUpload)).status()).isEqualTo(200);
+        assertThat(upgraded.get("/v2/apps/shop/web").toString()).contains(FIRST);
+    }
+
+    private record Upgraded(SortedMap<String, Blob> state) implements SchedulerFactory {
+        @Override
+        public SchedulerDescription describe() {
+            return new ServiceSchedulerFactory().describe();
+        }
+
+        @Override
+        public Scheduler create(Start start) {
+            return new ServiceSchedulerFactory()
+                    .create(new Start(start.incarnation(), state, start.now(), start.entropy(), start.config()));
+        }
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.moorage.service;
 
+import io.moorage.api.settings.Settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.scheduler.AgentFate;
@@ -108,8 +109,10 @@ class ResidentAppsTest {
             true  | /v2/apps/shop/db?wipe=true  | false
             """)
     void shouldKeepVolumesUnlessTheClientExpectsTheirDeletion(String keeps, String path, boolean kept) {
-        var old = new SchedulerHost(
-                new ConfiguredFactory(Map.of("delete_keeps_volumes", keeps, "cluster_defaults", "0.2")), 1);
+        var factory = new ServiceSchedulerFactory();
+ factory.configure(Settings.of(factory.settings(), Map.of("delete_keeps_volumes", keeps)));
+ var old = new SchedulerHost(
+                factory, 1);
         var agent = old.addAgent("a", 4);
         var none = old.reserved(agent);
         old.request("PUT", "/v2/apps/shop/db", VALID);

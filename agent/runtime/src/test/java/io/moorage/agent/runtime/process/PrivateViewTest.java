@@ -1,5 +1,8 @@
 package io.moorage.agent.runtime.process;
 
+import io.moorage.api.FrameworkId;
+import io.moorage.api.ContainerId;
+import java.util.TreeMap;
 import static io.moorage.agent.runtime.extension.ExtendedRuntime.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -293,6 +296,49 @@ class PrivateViewTest {
         }
         agent.runtime.signal(started.containerId(), 15);
         assertThat(agent.events.exited(started.containerId()).exit()).isEqualTo(new ExitStatus.Exited(7));
+    }
+
+    /** A task of root that switches to the team's user stands in for one that an earlier release started without a view. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldKeepTheTmpOfARunningGroupAcrossRestartsOfTheAgent(boolean shared) throws Exception {
+        var file = PrivateView.TMP.resolve(UUID.randomUUID().toString());
+        var line = "echo mine >%s; echo; exec sleep 600".formatted(file);
+        var withoutView = "chown -R %s .; exec setpriv --reuid 1900000011 --regid 1900000011 --clear-groups sh -c '%s'".formatted(RED, line);
+        var started = agent.events.started(agent.launch(shared ? shell(withoutView) : as(RED, line)));
+        TaskOutput.awaitLine(agent.sandbox(started.containerId()).resolve("stdout"));
+        var group = new ContainerConfig.Parent(new ContainerId(UUID.randomUUID().toString()), directory.toString(), List.of());
+        var main = member(started.containerId(), agent.launched.removeLast().token(), "", group);
+        agent.launched.add(main);
+        var read = "cat " + file;
+        try {
+            for (int restart = 0; restart < 2; restart++) {
+                agent.close();
+                open(agent.launched);
+                agent.events.started(started.containerId());
+
+                var exec = agent.runtime.exec(main, started.pid(), ExecResult.shell(read, Optional.empty()));
+                assertThat(ExecResult.of(exec).stdout()).isEqualTo("mine\n");
+                var outside = new SandboxCommands(HostUsers.named(), any -> Optional.empty(), Optional.of(views));
+                for (var probes : List.of(agent.plugins.probes(), outside)) {
+                    assertThat(probes.run(main, CommandInfo.shell(read, Map.of()), TIMEOUT).problem()).isEmpty();
+                }
+                var id = UUID.randomUUID().toString();
+                var sidecar = member(new ContainerId(id), id.replace("-", ""), read, group);
+                agent.runtime.launch(sidecar);
+                assertThat(agent.events.exited(sidecar.containerId()).exit()).isEqualTo(new ExitStatus.Exited(shared ? 0 : 1));
+                assertThat(agent.output(as(RED, "test -e %s || echo absent".formatted(file)))).containsExactly("absent");
+            }
+            assertThat(Files.exists(file)).isEqualTo(shared);
+        } finally {
+            agent.runtime.signal(started.containerId(), 9);
+            Files.deleteIfExists(file);
+        }
+    }
+
+    private static ContainerConfig member(ContainerId id, String token, String line, ContainerConfig.Parent group) {
+        return new ContainerConfig(id, new FrameworkId("f"), as(RED, line).build(), agent.sandbox(id).toString(), List.of(),
+                new TreeMap<>(Map.of("PATH", "/usr/bin:/bin")), token, Optional.of(group));
     }
 
     @Test
