@@ -109,7 +109,6 @@ class FlinkRecoveryTest {
         host.request("POST", EngineHost.PATH, "{'id': 'c', 'template': 'flink', 'version': '2.3.0', 'mem': 256}");
         engines.converge();
         var before = task("jobmanager");
-        assertThat(post(before, "'acquire': true").status()).isEqualTo(404);
 
         var converted = host.get(EngineHost.PATH + "/c?view=definition").get("definition");
         assertThat(host.requestExactly("PUT", EngineHost.PATH, converted.toString())

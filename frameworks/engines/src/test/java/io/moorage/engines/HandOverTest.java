@@ -105,7 +105,7 @@ class HandOverTest {
         assertThat(graceSeconds()).containsExactly(seconds);
         engine.exit(engine.task(name), 1);
         engine.converge();
-        assertThat(engine.task(name).info().taskId()).isNotEqualTo(old);
+        assertThat(host.live()).hasSize(3).noneMatch(task -> task.info().taskId().equals(old));
         assertThat(engine.field("/state")).isEqualTo("READY");
         assertThat(host.get(EngineHost.PATH + "/c").toString()).doesNotContain("TASK_FAILED");
         assertThat(host.request("POST", path, "{}").status()).isEqualTo(404);
@@ -247,7 +247,9 @@ class HandOverTest {
 
     @Test
     void shouldReportWaitingWorkersAsDemand() {
-        engine.start("'components': {'worker': {'count': 3, 'cpus': 3}}");
+        engine.start("'components': {'worker': {'cpus': 3}}");
+        engine.scale(3, "");
+        engine.converge();
         host.takeCalls();
 
         host.restart();

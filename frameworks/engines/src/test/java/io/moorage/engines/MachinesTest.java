@@ -69,6 +69,7 @@ class MachinesTest {
                         MachineAttributes.INTERRUPTIBLE,
                         new Value.Text("true")));
         engine.host.addAgent("far", 32, new FaultDomain("us", "a"));
+        engine.start("'components': {'worker': {'cpus': 6, 'count': 0}}");
         engine.start("'components': {'worker': {'cpus': 6}}");
         assertThat(engine.names()).containsExactly("head-0");
         var head = engine.task("head-0");

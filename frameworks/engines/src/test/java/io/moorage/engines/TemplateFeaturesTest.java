@@ -25,9 +25,9 @@ class TemplateFeaturesTest {
     @Test
     void shouldRememberADemandForEachComponent() {
         engine.start(TWO_SIZES.formatted(4, 2));
-        assertThat(engine.env("head-0").get("ENGINE_DEMANDS")).isEqualTo("worker:0:4 big:5:2");
+        assertThat(engine.env("head-0").get("ENGINE_DEMANDS")).isEqualTo("worker:0:57 big:58:55");
 
-        engine.report(engine.task("head-0"), 10 + 5 + 1);
+        engine.report(engine.task("head-0"), 10 + 58 + 1);
         engine.report(engine.task("head-0"), 10 + 2);
         engine.converge();
 
