@@ -62,7 +62,8 @@ def _job(fields: Mapping[str, Any]) -> dict[str, Any]:
     if "args" in job:
         if "command" in job:
             raise MoorageError("Cannot submit the job: 'args' cannot be combined with a command.")
-        job["command"] = job.pop("args")
+        if arguments := job.pop("args"):
+            job["command"] = arguments
     if "matrix" in job:
         job["matrix"] = {name: [_text(value) for value in values] for name, values in job["matrix"].items()}
     secrets = _Secrets(job.pop("secrets", {}))

@@ -64,7 +64,7 @@ class NodePoolPagesTest extends DetailPageTest {
         }
 
         visit("/create?kind=pool");
-        assertThat(page.locator(".editor-problem")).containsText("a node pool has this ID");
+        assertThat(page.locator(".editor-problem")).containsText("already exists");
 
         visit("/pools/burst");
         submit("Remove", "Remove node pool");

@@ -41,6 +41,9 @@ class RehearseVerbTest {
                 "cpu_milli,memory_mib,num_gpu,gpu_milli,creation_time,deletion_time\n"
                         + "1000,64,1,600,0,60\n".repeat(2));
         Files.writeString(directory.resolve("node_list.csv"), "cpu_milli,memory_mib,gpu\n8000,1024,1\n");
+        Files.writeString(directory.resolve("format.yaml"), """
+                {moorage: 1, kind: pool, id: burst, provider: ec2, settings: {region: x}, max: 2,
+                 types: {small: {cpus: 8, mem: 4GiB, pricePerHour: 60}}}""");
         Files.writeString(directory.resolve("pool.yaml"), """
                 {kind: pool, id: burst, provider: ec2, settings: {region: x}, max: 2,
                  types: [{name: small, resources: {cpus: 8, mem: 4096}, pricePerHour: 60}]}""");
@@ -70,6 +73,7 @@ class RehearseVerbTest {
     @CsvSource(delimiter = '|', textBlock = """
             ./history --quota <b>ml:cpus=4,guarantee.mem=1 | /changed/all/meanSeconds   | 30
             ./history --agents 0 --pool ./pool.yaml        | /changed/rented            | 1
+            ./history --agents 0 --pool ./format.yaml      | /changed/rented            | 1
             ./history --agents +5 --fewest-agents          | /fewestAgents              | 2
             ./batch.csv --agents 1                         | /changed/all/meanSeconds   | 30
             ./ --agents 1                                  | /changed/all/meanSeconds   | 30

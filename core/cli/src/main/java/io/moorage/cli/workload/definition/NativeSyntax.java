@@ -28,7 +28,7 @@ final class NativeSyntax {
         if (kind.isBlank()) {
             throw new InvalidTextException(
                     source.line(json, "kind"),
-                    "the definition needs a 'kind', such as service, job, workflow or engine");
+                    "the definition needs a 'kind', such as service, job, workflow, engine or pool");
         }
         if (OLDER_KINDS.containsKey(kind)) {
             throw new InvalidTextException(
