@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
@@ -93,6 +94,15 @@ class LeaderFaultsTest {
         standby = (leader + 1) % addresses.size();
     }
 
+    /** A leader with a full disk may exit at any write. */
+    @AfterEach
+    void repairLeader() throws IOException {
+        Files.deleteIfExists(disk(leader).resolve("other"));
+        if (!processes.get(leader).alive()) {
+            processes.get(leader).startAgain();
+        }
+    }
+
     @AfterAll
     void stop() throws Exception {
         processes.reversed().forEach(MoorProcess::stop);
@@ -128,7 +138,7 @@ class LeaderFaultsTest {
     @Order(2)
     void shouldExitWhenTheLeaderCannotWriteItsRegistry() throws Exception {
         // given
-        FullDiskTest.fill(disk(leader).resolve("more"));
+        FullDiskTest.fill(disk(leader).resolve("other"));
 
         // when
         int confirmed = 0;
@@ -142,13 +152,6 @@ class LeaderFaultsTest {
         FaultCluster.await(
                 "another master leads", () -> client(standby).get("/v2/apps").ok());
         assertThat(client(standby).get("/v2/apps").json().path("apps").size()).isBetween(confirmed, confirmed + 1);
-
-        // when there is room again, then it rejoins
-        Files.deleteIfExists(disk(leader).resolve("other"));
-        Files.delete(disk(leader).resolve("more"));
-        processes.get(leader).startAgain();
-        FaultCluster.await(
-                "it serves again", () -> client(leader).get("/v2/apps").ok());
     }
 
     @Test

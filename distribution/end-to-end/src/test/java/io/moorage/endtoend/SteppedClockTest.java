@@ -3,10 +3,10 @@ package io.moorage.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.cli.client.Json;
-import io.moorage.testing.Await;
 import io.moorage.testing.Fault;
 import io.moorage.testing.Keepers;
 import io.moorage.testing.MoorProcess;
+import io.moorage.testing.Poller;
 import io.moorage.testing.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,12 +58,12 @@ class SteppedClockTest {
                 .strip();
         servers.add(start(
                 "agent join %s --data ~/agent --ip 127.0.0.1 --http 127.0.0.1:0 --runtime process".formatted(token)));
-        var agentId = Await.until(
+        var agentId = poller().until(
                 "the agent has joined",
                 () -> Json.read(realTime.outputOnceReady("agents -o json")).findPath("id").asText(),
                 id -> !id.isEmpty());
         realTime.outputOnceReady("run " + service("before"));
-        Await.until("the task starts", () -> Files.exists(home.resolve("before.starts")));
+        poller().until("the task starts", () -> Files.exists(home.resolve("before.starts")));
 
         // when
         clock.setDaysAhead(100);
@@ -75,7 +75,7 @@ class SteppedClockTest {
                 .isZero();
         await("logs before", "hello from before");
         assertThat(start("run " + service("after")).exitCode()).isZero();
-        Await.until("a new task starts", () -> Files.exists(home.resolve("after.starts")));
+        poller().until("a new task starts", () -> Files.exists(home.resolve("after.starts")));
         await("agents -o json", agentId);
         assertThat(Files.readAllLines(home.resolve("before.starts"))).hasSize(1);
     }
@@ -90,13 +90,16 @@ class SteppedClockTest {
     }
 
     private void await(String command, String... expected) {
-        Outages.AWAIT_LONG
-                .reporting(() -> servers.stream().map(MoorProcess::output).collect(Collectors.joining("\n")))
-                .untilAsserted(command, () -> {
-                    var client = start(command);
-                    client.exitCode();
-                    assertThat(client.output()).contains(expected);
-                });
+        poller().untilAsserted(command, () -> {
+            var client = start(command);
+            client.exitCode();
+            assertThat(client.output()).contains(expected);
+        });
+    }
+
+    private Poller poller() {
+        return Outages.AWAIT_LONG.reporting(
+                () -> servers.stream().map(MoorProcess::output).collect(Collectors.joining("\n")));
     }
 
     /** Starts a command with the stepped clock. */
