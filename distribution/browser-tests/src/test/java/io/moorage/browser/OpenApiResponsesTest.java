@@ -23,7 +23,7 @@ class OpenApiResponsesTest {
     private static final String SMALL = "'cpus':0.01,'mem':16";
     private static final String ENGINE = "{'id':'tiny','template':{" + SMALL + ",'hints':{'Greet':'echo hello'},"
             + "'components':{'head':{'command':'exec sleep 600'},"
-            + "'giant':{'scalable':true,'cpus':999,'command':'true'}}}}";
+            + "'giant':{'scalable':true,'count':0,'cpus':999,'command':'true'}}}}";
     private static final Pattern PARAMETER = Pattern.compile("\\{(\\w+)}");
     private static final Pattern PLUGIN_PATH = Pattern.compile("/(batch|engines/|pools/|workloads/).*");
 
@@ -42,6 +42,7 @@ class OpenApiResponsesTest {
         api = new OpenApiClient(up);
         submitWork();
         var task = awaitTask("workload=tiny&status=running");
+        api.call("PATCH", "/workloads/engine/tiny", "{'count':1}");
         var agentId = task.get("agentId").asText();
         configureCluster(agentId);
         ids = Map.of(

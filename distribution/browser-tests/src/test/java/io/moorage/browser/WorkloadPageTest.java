@@ -24,7 +24,7 @@ class WorkloadPageTest extends DetailPageTest {
     }
 
     @Test
-    void shouldKeepTheDataOfARemovedClusterUntilItIsDeleted() throws IOException {
+    void shouldListARemovedClusterUntilItIsDeletedAndKeepItsNamedVolume() throws IOException {
         engine("store", "'head':{'volume':8}");
         visit("/workloads/engine/store");
         assertThat(pageStatus()).hasText("ready");
@@ -34,14 +34,12 @@ class WorkloadPageTest extends DetailPageTest {
         link("store").click();
         assertThat(button("Delete data")).isVisible();
         assertThat(button("Remove")).hasCount(0);
-        assertThat(volumes()).isOne();
 
         button("Delete data").click();
         button("Delete workload and data").click();
-        assertThat(dialog()).containsText("the persistent volume 'data' of 1 instance");
-        button("Give up data").click();
         assertThat(heading("Engines")).isVisible();
-        up.await("the data is deleted", () -> up.api().get(ENGINES + "/store").isEmpty() && volumes() == 0);
+        up.await("the engine is deleted", () -> up.api().get(ENGINES + "/store").isEmpty());
+        assertThat(up.api().get("/moorage/v1/named-volumes").toString()).contains("store--head");
     }
 
     @Test

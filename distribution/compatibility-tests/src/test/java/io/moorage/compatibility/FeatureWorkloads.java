@@ -25,6 +25,7 @@ record FeatureWorkloads(ProcessCluster cluster, Path home) {
             "test built",
             "engine 1");
 
+    private static final String ENGINE = "/moorage/v1/workloads/engine/files";
     private static final List<String> VIEWS = List.of(
             "/v2/apps",
             "/v2/pods",
@@ -35,7 +36,8 @@ record FeatureWorkloads(ProcessCluster cluster, Path home) {
             "/moorage/v1/batch/ci/results",
             "/moorage/v1/secrets",
             "/moorage/v1/priorities",
-            "/moorage/v1/workloads/engine/files");
+            ENGINE,
+            ENGINE + "?view=definition");
 
     /** Installs the release's own zip of the plugin {@code licenses}, with one seat. */
     void installAgentPlugin(Path release) throws IOException {
@@ -95,6 +97,8 @@ record FeatureWorkloads(ProcessCluster cluster, Path home) {
         for (var path : VIEWS) {
             views.set(path, cluster.get(path));
         }
+        // The previous release reports it in the older syntax. The other view has it in the format.
+        views.withObjectProperty(ENGINE).remove("definition");
         return views;
     }
 }
