@@ -125,7 +125,7 @@ class DataDirectoryTest {
     void shouldLoadTheEngineClusters(Release release) throws ReflectiveOperationException {
         var type = PluginFormats.load("engines.cluster.Clusters");
 
-        var clusters = type.getConstructor(Map.class).newInstance(state(release).entriesOf("engines"));
+        var clusters = type.getConstructor(Map.class, boolean.class).newInstance(state(release).entriesOf("engines"), false);
 
         assertThat(type.getMethod("all").invoke(clusters)).asInstanceOf(MAP).containsOnlyKeys("files");
         var cluster = ((Map<?, ?>) type.getMethod("all").invoke(clusters)).values().iterator().next();
