@@ -45,7 +45,7 @@ public final class ClusterSecret {
         return new ClusterSecret(secret, AuthorityFormat.UNIQUE);
     }
 
-    /** Creates a secret with the given CA format. The first release reads only {@link AuthorityFormat#LEGACY}. */
+    /** Creates a secret with the given CA format. */
     public static ClusterSecret create(Path file, AuthorityFormat format) throws IOException {
         var created = new ClusterSecret(random().secret, format);
         try {

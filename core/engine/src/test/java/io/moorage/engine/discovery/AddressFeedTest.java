@@ -155,15 +155,13 @@ class AddressFeedTest {
     }
 
     @Test
-    void shouldIgnoreAFrameworkWithoutTheLabelAndSpareAnAgentWithoutTheCapability() {
-        var old = scene.agent("old");
+    void shouldIgnoreAFrameworkWithoutTheLabel() {
         publish(shop, true, DB);
 
         publish(scene.framework("plain"), true, service("/plain", "*", 1));
 
         assertKnown(DB);
         assertThat(notes()).anyMatch(note -> note.contains("lacks the label"));
-        assertThat(old.heard(ToAgent.Addresses.class)).isEmpty();
     }
 
     @Test

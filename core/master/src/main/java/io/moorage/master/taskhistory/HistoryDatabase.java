@@ -52,7 +52,7 @@ final class HistoryDatabase implements AutoCloseable {
             INSERT INTO self VALUES (random() & 0x7fffffffffffffff | 1);
             """;
 
-    /** The size of a task's files in the archive. Release 0.4 ignores the column, so the format stays. */
+    /** The size of a task's files in the archive. Stored databases can lack the column. */
     private static final String ARCHIVED_BYTES = """
             ALTER TABLE entries ADD COLUMN bytes INT DEFAULT 0;
             CREATE INDEX by_bytes ON entries (tenant, ended, bytes) WHERE bytes > 0;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class MasterCapabilitiesTest {
     private static final String PREVIOUS = "{\"capabilities\":[\"named-volumes\"]}";
-    private static final String OLDER = "{\"capabilities\":[\"capabilities\",\"membership\"]}";
+    private static final List<String> OLDER = List.of("capabilities", "membership");
     private static final String NEWER = "{\"capabilities\":[\"witnesses\",\"unknown\"]}";
 
     private final Vertx vertx = Vertx.vertx();
@@ -55,7 +55,7 @@ class MasterCapabilitiesTest {
         var self = new MasterAddress("127.0.0.1", 1);
         assertThat(capabilities.checkFirstLeader(second, self)).isEmpty();
 
-        poll(second, OLDER);
+        capabilities.put(second, OLDER);
 
         assertThat(capabilities.checkFirstLeader(second, self))
                 .contains("Cannot join the cluster: master %s runs a release before 0.5. Upgrade it to 0.5 first."
@@ -65,8 +65,8 @@ class MasterCapabilitiesTest {
     @Test
     void shouldKeepRunningIfAnOutdatedMasterWinsALaterElection() {
         var self = new MasterAddress("127.0.0.1", 1);
-        poll(second, PREVIOUS);
-        poll(third, OLDER);
+        capabilities.put(second, List.of("named-volumes"));
+        capabilities.put(third, OLDER);
 
         assertThat(capabilities.checkFirstLeader(second, self)).isEmpty();
         assertThat(capabilities.checkFirstLeader(third, self)).isEmpty();

@@ -17,7 +17,7 @@ public final class Slot {
     private static final Pattern EXIT_CODE = Pattern.compile("[0-9]{1,3}");
     private static final int LINE_CHARS_MAX = 32;
 
-    /** The line that reports a slot's first result file. Release 0.4 ignores it, whereas any other first word is damage. */
+    /** The line that reports a slot's first result file. */
     static final String RESULT_LINE = "late result";
 
     private final Deque<Integer> queue = new ArrayDeque<>();

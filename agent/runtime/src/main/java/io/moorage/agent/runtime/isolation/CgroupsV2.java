@@ -175,7 +175,7 @@ final class CgroupsV2 implements Cgroups {
         return found;
     }
 
-    /** Stops at the first base in use: release 0.1 ignores the recorded locations if one of them is missing. */
+    /** Stops at the first base in use. */
     @Override
     public void removeIfEmpty() {
         if (!idle.map(IdleParent::removeIfEmpty).orElse(true)) {
