@@ -100,7 +100,7 @@ class RehearseVerbTest {
             ./history --export ./history             | other than the input
             ./history --export ./copy --agents 1     | does not replay
             ./missing                                | does not exist
-            ./node_list.csv                          | no header with the columns
+            ./node_list.csv                          | has no column 'submit'
             """)
     void shouldRejectBadInputWithItsCause(String arguments, String cause) {
         assertThat(rehearse(arguments)).contains(cause).doesNotContain("Internal error");
