@@ -64,7 +64,18 @@ public record AgentInfo(
             String version,
             Optional<FaultDomain> domain,
             SortedSet<String> capabilities) {
-        this(hostname, ip, port, resources, attributes, version, domain, capabilities, List.of(), List.of(), Collections.emptySortedMap());
+        this(
+                hostname,
+                ip,
+                port,
+                resources,
+                attributes,
+                version,
+                domain,
+                capabilities,
+                List.of(),
+                List.of(),
+                Collections.emptySortedMap());
     }
 
     /** Creates a description without a fault domain. */

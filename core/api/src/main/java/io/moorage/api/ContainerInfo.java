@@ -44,14 +44,25 @@ public record ContainerInfo(
             List<Parameter> parameters,
             boolean forcePullImage,
             boolean privileged) {
-        this(image, network, portMappings, volumes, parameters, forcePullImage, privileged, List.of(), false, Optional.empty());
+        this(
+                image,
+                network,
+                portMappings,
+                volumes,
+                parameters,
+                forcePullImage,
+                privileged,
+                List.of(),
+                false,
+                Optional.empty());
     }
 
     /** Returns the settings of a process task. Port mappings need a named network. */
     @Experimental
     public static ContainerInfo process(
             List<Volume> volumes, List<NamedNetwork> networks, List<PortMapping> portMappings) {
-        return new ContainerInfo("", Network.HOST, portMappings, volumes, List.of(), false, false, networks, false, Optional.empty());
+        return new ContainerInfo(
+                "", Network.HOST, portMappings, volumes, List.of(), false, false, networks, false, Optional.empty());
     }
 
     /** Returns a copy that joins the given networks. */

@@ -71,7 +71,17 @@ public record FrameworkInfo(
             Set<FrameworkCapability> capabilities,
             String hostname,
             String webuiUrl) {
-        this(name, user, roles, failoverTimeout, capabilities, hostname, webuiUrl, Map.of(), Optional.empty(), FrameworkProfile.NONE);
+        this(
+                name,
+                user,
+                roles,
+                failoverTimeout,
+                capabilities,
+                hostname,
+                webuiUrl,
+                Map.of(),
+                Optional.empty(),
+                FrameworkProfile.NONE);
     }
 
     /** Returns the offer terms of the role, or {@link OfferTerms#NONE} if it has none. */

@@ -47,7 +47,17 @@ public record HealthCheck(
             Duration timeout,
             Duration gracePeriod,
             int maxConsecutiveFailures) {
-        this(probe, delay, interval, timeout, gracePeriod, maxConsecutiveFailures, false, false, false, Optional.empty());
+        this(
+                probe,
+                delay,
+                interval,
+                timeout,
+                gracePeriod,
+                maxConsecutiveFailures,
+                false,
+                false,
+                false,
+                Optional.empty());
     }
 
     /**

@@ -78,7 +78,25 @@ public record Offer(
             SortedMap<String, Value> attributes,
             Optional<FaultDomain> domain,
             Optional<Unavailability> unavailability) {
-        this(id, frameworkId, agentId, hostname, ip, role, resources, attributes, domain, unavailability, List.of(), List.of(), Optional.empty(), Collections.emptySortedMap(), Optional.empty(), Devices.NONE, VolumeSupport.NONE, List.of());
+        this(
+                id,
+                frameworkId,
+                agentId,
+                hostname,
+                ip,
+                role,
+                resources,
+                attributes,
+                domain,
+                unavailability,
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Collections.emptySortedMap(),
+                Optional.empty(),
+                Devices.NONE,
+                VolumeSupport.NONE,
+                List.of());
     }
 
     /** Creates an offer with no fault domain and no scheduled maintenance. */

@@ -18,8 +18,8 @@ public record OfferTerms(
         Optional<MinAllocatable> minAllocatable,
         Holding holding,
         Optional<Revocable> revocable) {
-    public static final OfferTerms NONE =
-            new OfferTerms(OfferConstraints.NONE, Optional.empty(), Optional.empty(), Holding.EXCLUSIVE, Optional.empty());
+    public static final OfferTerms NONE = new OfferTerms(
+            OfferConstraints.NONE, Optional.empty(), Optional.empty(), Holding.EXCLUSIVE, Optional.empty());
 
     /** The policy for offering resources that are already in an outstanding offer. */
     public enum Holding {

@@ -112,7 +112,37 @@ public record TaskInfo(
             Optional<HealthCheck> healthCheck,
             Optional<Duration> killGracePeriod,
             SortedMap<String, String> labels) {
-        this(taskId, name, agentId, resources, command, container, healthCheck, killGracePeriod, labels, Optional.empty(), Optional.empty(), Optional.empty(), TaskLimits.NONE, Optional.empty(), Blob.EMPTY, List.of(), Collections.emptySortedMap(), List.of(), List.of(), Optional.empty(), Collections.emptySortedMap(), Optional.empty(), Optional.empty(), Collections.emptySortedMap(), Collections.emptySortedMap(), Optional.empty(), false, List.of(), Optional.empty(), List.of());
+        this(
+                taskId,
+                name,
+                agentId,
+                resources,
+                command,
+                container,
+                healthCheck,
+                killGracePeriod,
+                labels,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                TaskLimits.NONE,
+                Optional.empty(),
+                Blob.EMPTY,
+                List.of(),
+                Collections.emptySortedMap(),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Collections.emptySortedMap(),
+                Optional.empty(),
+                Optional.empty(),
+                Collections.emptySortedMap(),
+                Collections.emptySortedMap(),
+                Optional.empty(),
+                false,
+                List.of(),
+                Optional.empty(),
+                List.of());
     }
 
     /** Returns a copy with the given resources. */

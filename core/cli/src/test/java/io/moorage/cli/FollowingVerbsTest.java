@@ -159,7 +159,8 @@ class FollowingVerbsTest {
         // then
         assertThat(result.exitCode()).as(result.errors()).isZero();
         assertThat(result.errors()).doesNotContain("exists already");
-        assertThat(master.requests()).filteredOn(request -> request.startsWith(SUBMIT))
+        assertThat(master.requests())
+                .filteredOn(request -> request.startsWith(SUBMIT))
                 .containsExactly(SUBMIT + "?revision=none", SUBMIT + "?revision=none", SUBMIT + "?dryRun=true");
         assertThat(master.bodies()).hasSize(3).containsOnly(master.bodies().getFirst());
     }

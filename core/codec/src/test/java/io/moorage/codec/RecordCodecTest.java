@@ -1,6 +1,5 @@
 package io.moorage.codec;
 
-import io.moorage.link.LaunchTerms;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -23,6 +22,7 @@ import io.moorage.api.TaskStatus;
 import io.moorage.api.Value;
 import io.moorage.api.format.TypeName;
 import io.moorage.link.Frame;
+import io.moorage.link.LaunchTerms;
 import io.moorage.link.LinkMessage;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
@@ -50,7 +50,8 @@ class RecordCodecTest {
                 Optional.empty(),
                 Optional.of(Duration.ofMillis(1500)),
                 new TreeMap<>(Map.of("x", "y")));
-        var frame = frame(new ToAgent.Launch(new FrameworkId("f-1"), 3, List.of(task), LaunchTerms.UNSTATED, List.of()));
+        var frame =
+                frame(new ToAgent.Launch(new FrameworkId("f-1"), 3, List.of(task), LaunchTerms.UNSTATED, List.of()));
 
         // when
         var read = codec.decode(codec.encode(frame));

@@ -1,6 +1,5 @@
 package io.moorage.endpoints;
 
-import java.util.List;
 import static io.moorage.wire.Message.newMessage;
 
 import io.moorage.api.CheckInfo;
@@ -20,6 +19,7 @@ import io.moorage.wire.ResourceMessages;
 import io.moorage.wire.StatusMessages;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -142,7 +142,14 @@ public final class TaskDescription {
                     out,
                     "container_status",
                     status.container()
-                            .map(container -> ContainerMessages.write(new ContainerStatus(container.containerId(), container.ip(), 0, container.parent(), List.of(), Optional.empty(), Optional.empty()))));
+                            .map(container -> ContainerMessages.write(new ContainerStatus(
+                                    container.containerId(),
+                                    container.ip(),
+                                    0,
+                                    container.parent(),
+                                    List.of(),
+                                    Optional.empty(),
+                                    Optional.empty()))));
             if (StatusMessages.healthy(status).isPresent()) {
                 out.flag("healthy", status.healthy().get());
             }

@@ -129,16 +129,19 @@ class RandomTurnsTest {
         }
 
         void reclaim() {
-            var agent =
-                    new FakeAgent(scene, "a").register();
+            var agent = new FakeAgent(scene, "a").register();
             var framework = new FakeFramework(scene, "f")
                     .capableOf(FrameworkCapability.REVOCABLE_RESOURCES)
                     .subscribe();
             var requested = framework.runs("regular", agent).resources();
             scene.submit(new Command.AgentEstimated(
-                    agent.id(), agent.session(), new ReclaimEstimate(requested, requested, Optional.empty(), List.of(), false)));
+                    agent.id(),
+                    agent.session(),
+                    new ReclaimEstimate(requested, requested, Optional.empty(), List.of(), false)));
             scene.submit(new Command.AgentMeasuredDisk(
-                    agent.id(), agent.session(), new DiskAccount(true, Optional.of(1L), List.of(), new TreeMap<>(), List.of(), List.of())));
+                    agent.id(),
+                    agent.session(),
+                    new DiskAccount(true, Optional.of(1L), List.of(), new TreeMap<>(), List.of(), List.of())));
             assertThat(framework.offers()).anyMatch(offer -> offer.resources().anyRevocable());
         }
 

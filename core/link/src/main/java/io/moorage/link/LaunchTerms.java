@@ -28,8 +28,8 @@ public record LaunchTerms(
 
     public LaunchTerms {
         // Journals can lack these fields.
-        startingState = Boolean.TRUE.equals(startingState); 
-        framework = framework == null ? Optional.empty() : framework; 
+        startingState = Boolean.TRUE.equals(startingState);
+        framework = framework == null ? Optional.empty() : framework;
     }
 
     /** Those of a task that the framework launches in that role. */
@@ -37,7 +37,8 @@ public record LaunchTerms(
         return new LaunchTerms(
                 Optional.of(role),
                 framework.capabilities().contains(FrameworkCapability.TASK_KILLING_STATE),
-                Optional.of(brief(framework)), false);
+                Optional.of(brief(framework)),
+                false);
     }
 
     public LaunchTerms withStartingState(boolean reported) {

@@ -83,7 +83,7 @@ public sealed interface ToAgent extends LinkMessage {
     @TypeName("Drain")
     record Drain(Optional<DrainConfig> config, List<TaskKey> told) implements ToAgent {
         public Drain {
-            told = told == null ? List.of() : List.copyOf(told); 
+            told = told == null ? List.of() : List.copyOf(told);
         }
     }
 
@@ -103,7 +103,7 @@ public sealed interface ToAgent extends LinkMessage {
         public Launch {
             tasks = List.copyOf(tasks);
             newExecutors = newExecutors == null ? List.of() : List.copyOf(newExecutors);
-            terms = terms == null ? LaunchTerms.UNSTATED : terms; 
+            terms = terms == null ? LaunchTerms.UNSTATED : terms;
         }
     }
 

@@ -1,9 +1,9 @@
 package io.moorage.link;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.link.FrameOrder.Verdict;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -37,8 +37,18 @@ class RegistrationCheckTest {
                 Optional.of(new ClusterId("c")),
                 "boot",
                 new AgentInfo("host", "127.0.0.1", 1, Resources.of(2, 128, 0), new TreeMap<>(), "test"),
-                1, Resources.NONE, Optional.empty(),
-                List.of(new ToMaster.ReportedTask(new FrameworkId("f"), task, TaskState.TASK_RUNNING, Optional.empty(), Optional.empty(), Optional.empty())), List.of(), Optional.empty()));
+                1,
+                Resources.NONE,
+                Optional.empty(),
+                List.of(new ToMaster.ReportedTask(
+                        new FrameworkId("f"),
+                        task,
+                        TaskState.TASK_RUNNING,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty())),
+                List.of(),
+                Optional.empty()));
     }
 
     private static Optional<String> problemAdvertising(int count, int length) {
@@ -47,8 +57,17 @@ class RegistrationCheckTest {
                 .toList());
         var info =
                 new AgentInfo("host", "127.0.0.1", 1, Resources.NONE, new TreeMap<>(), "test", Optional.empty(), names);
-        return RegistrationCheck.problem(
-                new ToMaster.Register(Optional.empty(), Optional.empty(), "boot", info, 1, Resources.NONE, Optional.empty(), List.of(), List.of(), Optional.empty()));
+        return RegistrationCheck.problem(new ToMaster.Register(
+                Optional.empty(),
+                Optional.empty(),
+                "boot",
+                info,
+                1,
+                Resources.NONE,
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                Optional.empty()));
     }
 
     @Test

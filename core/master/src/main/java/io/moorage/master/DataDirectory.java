@@ -44,7 +44,7 @@ final class DataDirectory implements AutoCloseable {
 
     private final Path dir;
     private final FileChannel pid;
- private final boolean lackedLastCommit;
+    private final boolean lackedLastCommit;
     private final List<HeldPort> ports = new ArrayList<>();
     private int http;
     private int registry;
@@ -52,13 +52,13 @@ final class DataDirectory implements AutoCloseable {
     private DataDirectory(Path dir, FileChannel pid) {
         this.dir = dir;
         this.pid = pid;
-lackedLastCommit = !Files.exists(lastCommit());
-}
+        lackedLastCommit = !Files.exists(lastCommit());
+    }
 
-/** Returns whether the directory was new or from before release 0.4 when it was opened. */
-boolean lackedLastCommit() {
-return lackedLastCommit;
-}
+    /** Returns whether the directory was new or from before release 0.4 when it was opened. */
+    boolean lackedLastCommit() {
+        return lackedLastCommit;
+    }
 
     static DataDirectory open(Path dir) throws IOException {
         if (Files.exists(dir.resolve(RESTORING))) {

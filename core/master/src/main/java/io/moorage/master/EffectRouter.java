@@ -39,9 +39,10 @@ final class EffectRouter implements LoopOutlet {
         elected = Instant.now();
         features.replication.began(epoch, features.resources.registry().status().appliedIndex());
         features.archive.ifPresent(archive -> archive.began(epoch));
-        var defaults = RecordedDefaults.of(features.image.decided(), features.resources.data().lackedLastCommit());
-features.agents.links().began(epoch, defaults);
-features.plugins.host().began(epoch, features.image.decided(), defaults);
+        var defaults = RecordedDefaults.of(
+                features.image.decided(), features.resources.data().lackedLastCommit());
+        features.agents.links().began(epoch, defaults);
+        features.plugins.host().began(epoch, features.image.decided(), defaults);
         features.publication.ifPresent(node -> node.began(epoch));
     }
 

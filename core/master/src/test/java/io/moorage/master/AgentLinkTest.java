@@ -1,6 +1,5 @@
 package io.moorage.master;
 
-import io.moorage.link.ToAgent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Filters;
@@ -12,6 +11,7 @@ import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.endpoints.ProcessLog;
 import io.moorage.link.LinkProtocol;
+import io.moorage.link.ToAgent;
 import io.moorage.testing.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

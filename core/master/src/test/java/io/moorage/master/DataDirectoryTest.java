@@ -21,5 +21,4 @@ class DataDirectoryTest {
                     .isEqualTo("rwx------");
         }
     }
-
 }

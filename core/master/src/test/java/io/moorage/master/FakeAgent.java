@@ -1,7 +1,5 @@
 package io.moorage.master;
 
-import java.util.Set;
-import io.moorage.link.previous.PreviousRelease;
 import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.Blob;
@@ -24,6 +22,7 @@ import io.moorage.link.FrameOrder;
 import io.moorage.link.LinkProtocol;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
+import io.moorage.link.previous.PreviousRelease;
 import io.moorage.testing.Await;
 import java.io.ByteArrayOutputStream;
 import java.net.URI;
@@ -34,6 +33,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -220,11 +220,20 @@ final class FakeAgent implements AutoCloseable {
                 agentId.isPresent() ? epoch.map(Epoch::clusterId) : Optional.<ClusterId>empty(),
                 "boot",
                 new AgentInfo(hostname, "127.0.0.1", 1, resources, attributes, "test", Optional.empty(), capabilities),
-                1, Resources.NONE, Optional.empty(),
+                1,
+                Resources.NONE,
+                Optional.empty(),
                 running.values().stream()
                         .map(task -> new ToMaster.ReportedTask(
-                                owners.get(task.taskId().value()), task, TaskState.TASK_RUNNING, Optional.empty(), Optional.empty(), Optional.empty()))
-                        .toList(), List.of(), Optional.empty()));
+                                owners.get(task.taskId().value()),
+                                task,
+                                TaskState.TASK_RUNNING,
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty()))
+                        .toList(),
+                List.of(),
+                Optional.empty()));
     }
 
     private void understand(ToAgent message) {

@@ -26,14 +26,19 @@ class PreviousDefaultsTest {
             service.await(SchedulerEvent.Subscribed.class);
 
             assertThat(agent.await(ToAgent.Leading.class).clusterDefaults()).isEqualTo("0.5");
-            assertThat(service.awaitStart().config()).containsEntry("cluster_defaults", "0.5").containsEntry("release_defaults", "0.4");
-            assertThat(new JsonObject(master.get("/moorage/v1/allocator").body()).getMap()).containsEntry("clusterDefaults", "0.5").containsEntry("defaults", "0.4");
+            assertThat(service.awaitStart().config())
+                    .containsEntry("cluster_defaults", "0.5")
+                    .containsEntry("release_defaults", "0.4");
+            assertThat(new JsonObject(master.get("/moorage/v1/allocator").body()).getMap())
+                    .containsEntry("clusterDefaults", "0.5")
+                    .containsEntry("defaults", "0.4");
         }
     }
 
     @ParameterizedTest
     @CsvSource({"0.2, 0.2", "0.3+0.4, 0.3", "0.4, 0.4"})
     void shouldLeaveAPluginHostOfThePreviousReleaseItsOlderDefaults(String recorded, String release) {
-        assertThat(PreviousDefaults.pluginSettings(recorded)).isEqualTo(Map.of("cluster_defaults", recorded, "release_defaults", release));
+        assertThat(PreviousDefaults.pluginSettings(recorded))
+                .isEqualTo(Map.of("cluster_defaults", recorded, "release_defaults", release));
     }
 }

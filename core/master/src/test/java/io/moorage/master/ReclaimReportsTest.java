@@ -74,7 +74,8 @@ class ReclaimReportsTest {
         ops.ask("PUT", API + "quota/batch", "{\"limits\":{\"cpus\":10}}");
         agent = FakeAgent.current(master.port(), "host", Resources.of(4, 1024, 0));
         web.awaitUpdate("service", TaskState.TASK_RUNNING);
-        agent.say(new ToMaster.ReclaimReport(new ReclaimEstimate(SERVICE, Resources.of(2.5, 0, 0), Optional.empty(), List.of(), false)));
+        agent.say(new ToMaster.ReclaimReport(
+                new ReclaimEstimate(SERVICE, Resources.of(2.5, 0, 0), Optional.empty(), List.of(), false)));
         batch.awaitUpdates(TaskState.TASK_RUNNING, "kept", "victim");
         agent.say(
                 new ToMaster.UsageReport(Duration.ofMinutes(2), List.of(usage("service", 0.25), usage("kept", 1.75))));

@@ -1,19 +1,17 @@
 package io.moorage.server;
 
-import io.moorage.testing.SharedCluster;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.cli.Terminal;
 import io.moorage.testing.Await;
 import io.moorage.testing.LocalCluster;
+import io.moorage.testing.SharedCluster;
 import java.io.IOException;
 import java.nio.file.Files;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Runs small templates, and with them the supervisor script, on a real master and agent. */
 @Tag("system")

@@ -1,9 +1,9 @@
 package io.moorage.server;
 
-import io.moorage.cli.Terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.moorage.cli.Terminal;
 import io.moorage.testing.Await;
 import io.moorage.testing.LocalCluster;
 import io.moorage.testing.Ports;
@@ -54,7 +54,8 @@ class KeptDataEndToEndTest {
         if (registry != null) {
             registry.destroyForcibly();
             var volumes = Pattern.compile("docker volume rm .*")
-                    .matcher(Terminal.at(up).succeed("down", "--purge", "--data", up.data().toString()));
+                    .matcher(Terminal.at(up)
+                            .succeed("down", "--purge", "--data", up.data().toString()));
             shell(volumes.find() ? volumes.group() : "echo 'The volumes were not named.'; false");
             shell("docker images -q %s | sort -u | xargs docker rmi -f".formatted(repository));
             up.close();
@@ -78,7 +79,8 @@ class KeptDataEndToEndTest {
         Terminal.at(up).succeed("rollback", "/db");
         awaitFile("/db", "/data/starts", "one one two one");
 
-        var volume = Pattern.compile("'(moorage-data-\\w+)'").matcher(Terminal.at(up).succeed("rm", "/db"));
+        var volume =
+                Pattern.compile("'(moorage-data-\\w+)'").matcher(Terminal.at(up).succeed("rm", "/db"));
         assertThat(volume.find()).isTrue();
         up.await(
                 "the data is reported",
@@ -88,7 +90,8 @@ class KeptDataEndToEndTest {
                         .contains(volume.group(1)));
         deploy("1");
         awaitFile("/db", "/data/starts", "two");
-        assertThat(Terminal.at(up).succeed("describe", "/db")).contains("Service '/db' has left data on agent", volume.group(1));
+        assertThat(Terminal.at(up).succeed("describe", "/db"))
+                .contains("Service '/db' has left data on agent", volume.group(1));
     }
 
     @Test
@@ -134,7 +137,8 @@ class KeptDataEndToEndTest {
                     && app.path("tasks").size() == 1
                     && app.path("tasksRunning").asInt() == 1;
         });
-        assertThat(Terminal.at(up).succeed("exec", service, "--", "sh", "-c", "echo \"[$(xargs <%s)]\"".formatted(file)))
+        assertThat(Terminal.at(up)
+                        .succeed("exec", service, "--", "sh", "-c", "echo \"[$(xargs <%s)]\"".formatted(file)))
                 .contains("[" + words + "]");
     }
 

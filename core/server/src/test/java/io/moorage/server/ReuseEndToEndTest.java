@@ -1,21 +1,19 @@
 package io.moorage.server;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import io.moorage.testing.SharedCluster;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.Terminal;
 import io.moorage.testing.LocalCluster;
+import io.moorage.testing.SharedCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -32,26 +30,27 @@ class ReuseEndToEndTest {
     @Test
     void shouldLoseNoResultAndRepeatNoIndexWhenTheAgentAndTheMasterAreKilled() throws Exception {
         try (var cluster = new LocalCluster("marathon-like", "batch").startMasterAndAgent()) {
-        cluster.await("batch runs", () -> cluster.api().get("/moorage/v1/batch").has("jobs"));
-        var runs = Files.createFile(cluster.home().resolve("runs"));
-        submit(cluster, """
+            cluster.await(
+                    "batch runs", () -> cluster.api().get("/moorage/v1/batch").has("jobs"));
+            var runs = Files.createFile(cluster.home().resolve("runs"));
+            submit(cluster, """
                 array: 1000
                 concurrency: 3
                 command: echo $MOORAGE_INDEX >>%s; sleep 0.02; exit $((MOORAGE_INDEX %% 7))
                 """.formatted(runs));
 
-        for (var process : List.of(cluster.agent(), cluster.master())) {
-            int before = Files.readAllLines(runs).size();
-            cluster.await("more have run", () -> Files.readAllLines(runs).size() > before + 150);
-            process.killHard();
-            process.startAgain();
-        }
+            for (var process : List.of(cluster.agent(), cluster.master())) {
+                int before = Files.readAllLines(runs).size();
+                cluster.await("more have run", () -> Files.readAllLines(runs).size() > before + 150);
+                process.killHard();
+                process.startAgain();
+            }
 
-        assertThat(results(cluster))
-                .hasSize(1000)
-                .allSatisfy(result -> assertThat(result.path("exitCode").asInt(-1))
-                        .isEqualTo(result.path("index").asInt() % 7));
-        assertThat(Files.readAllLines(runs)).hasSize(1000).doesNotHaveDuplicates();
+            assertThat(results(cluster))
+                    .hasSize(1000)
+                    .allSatisfy(result -> assertThat(result.path("exitCode").asInt(-1))
+                            .isEqualTo(result.path("index").asInt() % 7));
+            assertThat(Files.readAllLines(runs)).hasSize(1000).doesNotHaveDuplicates();
         }
     }
 
@@ -72,7 +71,9 @@ class ReuseEndToEndTest {
             var run = List.of("batch", "run", "--image", image, "--mem", "200", "--cpus", "0.1");
             for (var flags : List.of(List.of("--"), List.of("--shm-size", "100", "--"))) {
                 var words = Stream.of(run, flags, List.of("sh", "-c", size)).flatMap(List::stream);
-                assertThat(Terminal.at(SHARED.cluster()).run(words.toArray(String[]::new)).output())
+                assertThat(Terminal.at(SHARED.cluster())
+                                .run(words.toArray(String[]::new))
+                                .output())
                         .containsPattern("shm +%d ".formatted(flags.size() == 1 ? 200 : 100));
             }
         } finally {
@@ -84,7 +85,9 @@ class ReuseEndToEndTest {
     @Tag("root")
     void shouldBlameTheMemoryLimitOnTheIndexThatExceededIt() throws Exception {
         var cluster = SHARED.cluster();
-        submit(cluster, "concurrency: 1\ntasks: ['head -c 300m /dev/zero | tail -n 1 >/dev/null; exit 1', 'true', 'exit 143']");
+        submit(
+                cluster,
+                "concurrency: 1\ntasks: ['head -c 300m /dev/zero | tail -n 1 >/dev/null; exit 1', 'true', 'exit 143']");
 
         assertThat(results(cluster))
                 .map(result -> result.path("outcome").asText("ok"))
@@ -108,7 +111,8 @@ class ReuseEndToEndTest {
 
         var run = Terminal.at(cluster).run("run", file.toString(), "--master", cluster.address());
 
-        assertThat(run.errors()).contains("'batch:%s' has failed".formatted(job), "Last lines of stderr", "no input 101");
+        assertThat(run.errors())
+                .contains("'batch:%s' has failed".formatted(job), "Last lines of stderr", "no input 101");
     }
 
     private void checkIndexes(String fields) throws IOException {
@@ -147,8 +151,11 @@ class ReuseEndToEndTest {
 
     private void submit(LocalCluster cluster, String fields) throws IOException {
         var file = Files.writeString(
-                cluster.home().resolve("j.yaml"), "kind: batch\nid: %s\nrole: %s\nreuse: true\ncpus: 0.1\nmem: 32\n%s".formatted(job, SHARED.role(), fields));
-        assertThat(Terminal.at(cluster).run("run", file.toString(), "--detach", "--master", cluster.address())
+                cluster.home().resolve("j.yaml"),
+                "kind: batch\nid: %s\nrole: %s\nreuse: true\ncpus: 0.1\nmem: 32\n%s"
+                        .formatted(job, SHARED.role(), fields));
+        assertThat(Terminal.at(cluster)
+                        .run("run", file.toString(), "--detach", "--master", cluster.address())
                         .errors())
                 .isEmpty();
     }

@@ -1,9 +1,8 @@
 package io.moorage.simulation;
 
-import io.moorage.api.FrameworkProfile;
-import java.util.Optional;
 import io.moorage.api.FrameworkCapability;
 import io.moorage.api.FrameworkInfo;
+import io.moorage.api.FrameworkProfile;
 import io.moorage.api.OfferConstraints;
 import io.moorage.api.OfferConstraints.Attribute;
 import io.moorage.api.OfferConstraints.Constraint;
@@ -28,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -91,7 +91,17 @@ record Choosy(KeepRunning keeper, Set<FrameworkCapability> capabilities, List<Of
 
     private FrameworkInfo info(OfferTerms terms) {
         var plain = keeper.describe().framework();
-        return new FrameworkInfo(plain.name(), plain.user(), plain.roles(), plain.failoverTimeout(), capabilities, plain.hostname(), plain.webuiUrl(), Map.of(keeper.role(), terms), Optional.empty(), FrameworkProfile.NONE);
+        return new FrameworkInfo(
+                plain.name(),
+                plain.user(),
+                plain.roles(),
+                plain.failoverTimeout(),
+                capabilities,
+                plain.hostname(),
+                plain.webuiUrl(),
+                Map.of(keeper.role(), terms),
+                Optional.empty(),
+                FrameworkProfile.NONE);
     }
 
     @Override

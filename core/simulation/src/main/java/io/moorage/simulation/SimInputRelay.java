@@ -1,6 +1,5 @@
 package io.moorage.simulation;
 
-import java.util.Optional;
 import io.moorage.api.AgentId;
 import io.moorage.api.Blob;
 import io.moorage.api.TaskFiles;
@@ -13,6 +12,7 @@ import io.moorage.link.ToAgent.InputData.Availability;
 import io.moorage.link.ToMaster;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /** A simulated master's relay of task inputs. A read that gets no response is dropped, and the agent repeats it. */
@@ -46,7 +46,9 @@ final class SimInputRelay {
                         input.taskId(),
                         TaskFiles.ARCHIVE,
                         request.offset(),
-                        CHUNK_BYTES, false, Optional.empty()));
+                        CHUNK_BYTES,
+                        false,
+                        Optional.empty()));
     }
 
     /** Every simulated bundle exists, and its manifest is its digest. */

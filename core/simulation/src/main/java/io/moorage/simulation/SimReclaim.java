@@ -1,11 +1,11 @@
 package io.moorage.simulation;
 
-import java.util.List;
 import io.moorage.agent.engine.AgentInput;
 import io.moorage.api.Resources;
 import io.moorage.api.reclaim.Eviction;
 import io.moorage.link.ReclaimEstimate;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** Gives an agent random estimates and evictions, in place of its estimator and QoS controller. */

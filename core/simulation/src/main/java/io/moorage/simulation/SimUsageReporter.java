@@ -28,7 +28,12 @@ record SimUsageReporter(SimWorld world, SimAgent agent) {
                 agent.sendDirectly(new ToMaster.UsageReport(INTERVAL, tasks));
             }
             agent.sendDirectly(new ToMaster.DiskReport(new DiskAccount(
-                    true, Optional.empty(), List.of(), new TreeMap<>(Map.of("logs", (long) tasks.size())), List.of(), List.of())));
+                    true,
+                    Optional.empty(),
+                    List.of(),
+                    new TreeMap<>(Map.of("logs", (long) tasks.size())),
+                    List.of(),
+                    List.of())));
             start();
         });
     }

@@ -1,6 +1,5 @@
 package io.moorage.simulation;
 
-import io.moorage.link.LaunchTerms;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.api.AgentInfo;
@@ -14,6 +13,7 @@ import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.engine.TestTier;
 import io.moorage.engine.state.WantedPlugin;
+import io.moorage.link.LaunchTerms;
 import io.moorage.link.ToAgent;
 import io.moorage.simulation.SimRegistry.Moment;
 import java.time.Duration;
@@ -305,7 +305,14 @@ class NamedSequencesTest {
                     .plugin(APP)
                     .frameworkId()
                     .orElseThrow();
-            agent.hear(old, new ToAgent.Launch(framework, agent.image().agentVersion(), List.of(task(agent)), LaunchTerms.UNSTATED, List.of()));
+            agent.hear(
+                    old,
+                    new ToAgent.Launch(
+                            framework,
+                            agent.image().agentVersion(),
+                            List.of(task(agent)),
+                            LaunchTerms.UNSTATED,
+                            List.of()));
             cluster.run(Duration.ofSeconds(1));
             expect(cluster.running("app") == 0, "a launch of an old term starts nothing");
             ready(cluster);

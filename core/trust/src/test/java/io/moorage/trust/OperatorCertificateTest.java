@@ -1,11 +1,11 @@
 package io.moorage.trust;
 
-import java.nio.charset.StandardCharsets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -62,7 +62,8 @@ class OperatorCertificateTest {
 
         // then
         assertThat(chain(certificate)[0]).isEqualTo(Certificates.parse(first));
-        assertThat(Pem.certificates(start + second)).containsExactly(Certificates.parse(first), Certificates.parse(second));
+        assertThat(Pem.certificates(start + second))
+                .containsExactly(Certificates.parse(first), Certificates.parse(second));
     }
 
     @Test

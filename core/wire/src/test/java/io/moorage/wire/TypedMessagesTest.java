@@ -1,8 +1,5 @@
 package io.moorage.wire;
 
-import io.moorage.api.VolumeSupport;
-import io.moorage.api.Devices;
-import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +8,7 @@ import io.moorage.api.Blob;
 import io.moorage.api.CheckStatus;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerStatus;
+import io.moorage.api.Devices;
 import io.moorage.api.ExecutorId;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.FrameworkId;
@@ -26,11 +24,13 @@ import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.Unavailability;
 import io.moorage.api.Value;
+import io.moorage.api.VolumeSupport;
 import io.moorage.wire.Recordings.Recorded;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -78,9 +78,27 @@ class TypedMessagesTest {
     }
 
     private static Offer offer(Message recorded, Role role) throws WireException {
-        return new Offer(new OfferId(value(recorded, "id")), new FrameworkId(value(recorded, "framework_id")), new AgentId(value(recorded, "agent_id")), recorded.text("hostname").orElseThrow(), "127.0.0.1", role, ResourceMessages.read(recorded.messages("resources")), new TreeMap<>(), Optional.empty(), Optional.empty(), List.of(), recorded.messages("executor_ids").stream()
+        return new Offer(
+                new OfferId(value(recorded, "id")),
+                new FrameworkId(value(recorded, "framework_id")),
+                new AgentId(value(recorded, "agent_id")),
+                recorded.text("hostname").orElseThrow(),
+                "127.0.0.1",
+                role,
+                ResourceMessages.read(recorded.messages("resources")),
+                new TreeMap<>(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                recorded.messages("executor_ids").stream()
                         .map(id -> new ExecutorId(id.text("value").orElseThrow()))
-                        .toList(), Optional.empty(), Collections.emptySortedMap(), Optional.empty(), Devices.NONE, VolumeSupport.NONE, List.of());
+                        .toList(),
+                Optional.empty(),
+                Collections.emptySortedMap(),
+                Optional.empty(),
+                Devices.NONE,
+                VolumeSupport.NONE,
+                List.of());
     }
 
     private static String value(Message message, String field) {

@@ -1,11 +1,11 @@
 package io.moorage.workload;
 
-import io.moorage.api.Internal;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
 import io.moorage.api.Experimental;
 import io.moorage.api.FrameworkCapability;
 import io.moorage.api.FrameworkInfo;
+import io.moorage.api.Internal;
 import io.moorage.api.Role;
 import io.moorage.api.Stable;
 import io.moorage.api.VolumeUse;

@@ -1,6 +1,5 @@
 package io.moorage.workload;
 
-import io.moorage.workload.offer.PlacementNeeds;
 import static io.moorage.workload.Deliveries.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,6 +12,7 @@ import io.moorage.api.scheduler.SchedulerCall.Delete;
 import io.moorage.api.scheduler.SchedulerCall.Respond;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.workload.http.Answer;
+import io.moorage.workload.offer.PlacementNeeds;
 import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.offer.Sizes;
 import io.moorage.workload.offer.WaitingWork;
@@ -41,7 +41,16 @@ class TurnSchedulerTest {
         @Override
         protected Optional<JsonNode> waiting(Turn turn, String id) {
             return id.equals("shop/web")
-                    ? Optional.of(new WaitingWork(id, Optional.empty(), 2, RoleClaim.DEFAULT, new Sizes(1, 64, 0), Optional.empty(), List.of(), List.of(), PlacementNeeds.NONE)
+                    ? Optional.of(new WaitingWork(
+                                    id,
+                                    Optional.empty(),
+                                    2,
+                                    RoleClaim.DEFAULT,
+                                    new Sizes(1, 64, 0),
+                                    Optional.empty(),
+                                    List.of(),
+                                    List.of(),
+                                    PlacementNeeds.NONE)
                             .toJson())
                     : Optional.empty();
         }

@@ -1,6 +1,5 @@
 package io.moorage.architecture;
 
-import io.moorage.api.Internal;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.util.JavacTask;
@@ -8,6 +7,7 @@ import com.sun.source.util.TreePath;
 import com.sun.source.util.TreePathScanner;
 import com.sun.source.util.Trees;
 import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import io.moorage.api.Stable;
 import java.io.IOException;
 import java.net.URI;

@@ -1,6 +1,5 @@
 package io.moorage.architecture;
 
-import io.moorage.api.Internal;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -11,6 +10,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import io.moorage.api.Stable;
 import org.jspecify.annotations.NullMarked;
 

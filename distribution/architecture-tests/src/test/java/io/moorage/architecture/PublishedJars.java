@@ -31,8 +31,13 @@ final class PublishedJars {
     PublishedJars(Path root, Path build) throws Exception {
         this.build = build;
         var lib = Files.createDirectory(build.resolve("lib"));
-        for (var module : Map.of("api", TaskInfo.class, "workload", TaskSpec.class).entrySet()) {
-            var classes = Path.of(module.getValue().getProtectionDomain().getCodeSource().getLocation().toURI());
+        for (var module :
+                Map.of("api", TaskInfo.class, "workload", TaskSpec.class).entrySet()) {
+            var classes = Path.of(module.getValue()
+                    .getProtectionDomain()
+                    .getCodeSource()
+                    .getLocation()
+                    .toURI());
             var jar = file(module.getKey(), "jar");
             Files.createDirectories(jar.getParent());
             pack(classes, lib.resolve(jar.getFileName()));
@@ -42,7 +47,8 @@ final class PublishedJars {
         Files.createDirectories(testKit.getParent());
         Files.copy(root.resolve("plugins/plugin-testkit/pom.xml"), testKit);
 
-        var script = new ProcessBuilder(root.resolve("distribution/launcher/scripts/split-api.sh").toString(), build.toString());
+        var script = new ProcessBuilder(
+                root.resolve("distribution/launcher/scripts/split-api.sh").toString(), build.toString());
         script.environment().put("JAVA_HOME", System.getProperty("java.home"));
         var process = script.redirectErrorStream(true).start();
         var output = new String(process.getInputStream().readAllBytes(), UTF_8);
@@ -52,7 +58,8 @@ final class PublishedJars {
     private static void pack(Path classes, Path jar) throws IOException {
         if (Files.isDirectory(classes)) {
             var tool = ToolProvider.findFirst("jar").orElseThrow();
-            assertThat(tool.run(System.out, System.err, "cf", jar.toString(), "-C", classes.toString(), ".")).isZero();
+            assertThat(tool.run(System.out, System.err, "cf", jar.toString(), "-C", classes.toString(), "."))
+                    .isZero();
         } else {
             Files.copy(classes, jar);
         }
@@ -76,7 +83,9 @@ final class PublishedJars {
     List<Class<?>> classes(String artifact) throws Exception {
         var classes = new ArrayList<Class<?>>();
         try (var jar = new ZipFile(file(artifact, "jar").toFile())) {
-            for (var entry : jar.stream().filter(found -> found.getName().endsWith(".class")).toList()) {
+            for (var entry : jar.stream()
+                    .filter(found -> found.getName().endsWith(".class"))
+                    .toList()) {
                 var name = entry.getName().replace(".class", "").replace('/', '.');
                 classes.add(Class.forName(name, false, getClass().getClassLoader()));
             }
@@ -93,9 +102,11 @@ final class PublishedJars {
         if (!isVisible(type.getModifiers()) || !isVisible(type.getNestHost().getModifiers())) {
             return Stream.empty();
         }
-        var supertypes = Stream.<Type>concat(Stream.ofNullable(type.getGenericSuperclass()), Stream.of(type.getGenericInterfaces()))
+        var supertypes = Stream.<Type>concat(
+                        Stream.ofNullable(type.getGenericSuperclass()), Stream.of(type.getGenericInterfaces()))
                 .map(supertype -> type.getName() + " extends " + supertype.getTypeName());
-        var methods = Stream.<Executable>concat(Stream.of(type.getDeclaredMethods()), Stream.of(type.getDeclaredConstructors()))
+        var methods = Stream.<Executable>concat(
+                        Stream.of(type.getDeclaredMethods()), Stream.of(type.getDeclaredConstructors()))
                 .filter(method -> isVisible(method.getModifiers()) && !method.isAnnotationPresent(Internal.class))
                 .map(Executable::toGenericString);
         var fields = Stream.of(type.getDeclaredFields())

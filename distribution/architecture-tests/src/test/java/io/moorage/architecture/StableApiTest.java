@@ -1,13 +1,12 @@
 package io.moorage.architecture;
 
-import java.util.stream.Collectors;
-import io.moorage.workload.spec.TaskSpec;
-import io.moorage.workload.spec.SpecReader;
-import io.moorage.api.TaskInfo;
-import io.moorage.api.Internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.api.Internal;
+import io.moorage.api.TaskInfo;
 import io.moorage.server.plugins.PluginProject;
+import io.moorage.workload.spec.SpecReader;
+import io.moorage.workload.spec.TaskSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
@@ -106,9 +106,12 @@ class StableApiTest {
     @Test
     void shouldDeprecateNothing() throws IOException {
         for (var module : MODULES) {
-            sources(ROOT.resolve(module + "/src/main/java"), ".*").forEach((name, text) -> assertThat(text.contains("@Deprecated"))
-                    .as("%s is deprecated. What to do: delete it, or mark it @Internal if only Moorage needs it", name)
-                    .isFalse());
+            sources(ROOT.resolve(module + "/src/main/java"), ".*")
+                    .forEach((name, text) -> assertThat(text.contains("@Deprecated"))
+                            .as(
+                                    "%s is deprecated. What to do: delete it, or mark it @Internal if only Moorage needs it",
+                                    name)
+                            .isFalse());
         }
     }
 
@@ -124,7 +127,10 @@ class StableApiTest {
         var sources = Map.of("Bad", "class Bad { io.moorage.workload.spec.SpecReader reader; }");
 
         assertThat(new ApiModel(sources).errors()).isEmpty();
-        assertThat(new ApiModel(sources, published.classPath()).errors()).singleElement().asString().contains("cannot find symbol");
+        assertThat(new ApiModel(sources, published.classPath()).errors())
+                .singleElement()
+                .asString()
+                .contains("cannot find symbol");
     }
 
     @Test

@@ -1,11 +1,10 @@
 package io.moorage.benchmarks;
 
-import io.moorage.benchmarks.cluster.Jobs;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.benchmarks.cluster.Jobs;
 import io.moorage.benchmarks.cluster.StoreCluster;
 import io.moorage.benchmarks.report.Figures;
 import io.moorage.benchmarks.report.Report;
-import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,12 +1,11 @@
 package io.moorage.benchmarks;
 
-import io.moorage.benchmarks.cluster.Jobs;
 import io.moorage.benchmarks.cluster.BenchCluster;
+import io.moorage.benchmarks.cluster.Jobs;
 import io.moorage.benchmarks.report.CpuBreakdown;
 import io.moorage.benchmarks.report.Figures;
 import io.moorage.benchmarks.report.Report;
 import io.moorage.benchmarks.tasks.TaskPeers;
-import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import java.io.IOException;
 import java.time.Duration;
@@ -119,7 +118,8 @@ final class TasksBenchmark implements Callable<Integer> {
     private static long run(MasterClient master, String id, int count, boolean reuse)
             throws IOException, InterruptedException {
         long start = System.nanoTime();
-        var response = master.put(Jobs.SUBMIT, Jobs.of(id, "true").put("array", count).put("reuse", reuse));
+        var response =
+                master.put(Jobs.SUBMIT, Jobs.of(id, "true").put("array", count).put("reuse", reuse));
         while (true) {
             var job = response.orFail("Cannot run the benchmark's job.", "Check the options.")
                     .json();

@@ -1,6 +1,5 @@
 package io.moorage.browser;
 
-import io.moorage.testing.SharedCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -11,6 +10,7 @@ import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import io.moorage.master.identity.Tokens;
 import io.moorage.testing.LocalCluster;
+import io.moorage.testing.SharedCluster;
 import io.moorage.trust.ClusterSecret;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -22,33 +22,32 @@ final class AnswerComparison {
     /** The clusters must have the same workloads and no connected agent. */
     static void assertSame(ProcessCluster old, ProcessCluster current) throws Exception {
         var submissions = GeneratedDefinitions.of("d", 2, 120);
-            var differences = new ArrayList<String>();
-            var rejected = new LinkedHashMap<GeneratedDefinitions.Submission, Integer>();
-            for (var submission : submissions) {
-                int before = post(old, submission).statusCode();
-                if (before >= 300) {
-                    rejected.put(submission, before);
-                    continue;
-                }
-                var now = post(current, submission);
-                var found = now.statusCode() == before
-                        ? Trees.losses("", read(old, submission), read(current, submission))
-                        : List.of("was %d, is now %d %s".formatted(before, now.statusCode(), now.body()));
-                found.forEach(difference -> differences.add(submission.body() + ": " + difference));
+        var differences = new ArrayList<String>();
+        var rejected = new LinkedHashMap<GeneratedDefinitions.Submission, Integer>();
+        for (var submission : submissions) {
+            int before = post(old, submission).statusCode();
+            if (before >= 300) {
+                rejected.put(submission, before);
+                continue;
             }
-            // These come last, because one that is accepted now would shift the service ports of the others.
-            for (var entry : rejected.entrySet()) {
-                int now = post(current, entry.getKey()).statusCode();
-                // With several faults, the status depends on which is found first.
-                boolean invalid = List.of(400, 422).containsAll(List.of(now, entry.getValue()));
-                if (now >= 300 && now != entry.getValue() && !invalid) {
-                    differences.add(
-                            "%s: was %d, is now %d".formatted(entry.getKey().body(), entry.getValue(), now));
-                }
+            var now = post(current, submission);
+            var found = now.statusCode() == before
+                    ? Trees.losses("", read(old, submission), read(current, submission))
+                    : List.of("was %d, is now %d %s".formatted(before, now.statusCode(), now.body()));
+            found.forEach(difference -> differences.add(submission.body() + ": " + difference));
+        }
+        // These come last, because one that is accepted now would shift the service ports of the others.
+        for (var entry : rejected.entrySet()) {
+            int now = post(current, entry.getKey()).statusCode();
+            // With several faults, the status depends on which is found first.
+            boolean invalid = List.of(400, 422).containsAll(List.of(now, entry.getValue()));
+            if (now >= 300 && now != entry.getValue() && !invalid) {
+                differences.add("%s: was %d, is now %d".formatted(entry.getKey().body(), entry.getValue(), now));
             }
+        }
 
-            assertThat(differences).isEmpty();
-            assertThat(rejected).hasSizeBetween(submissions.size() / 10, submissions.size() * 2 / 3);
+        assertThat(differences).isEmpty();
+        assertThat(rejected).hasSizeBetween(submissions.size() / 10, submissions.size() * 2 / 3);
     }
 
     private static HttpResponse<String> post(ProcessCluster cluster, GeneratedDefinitions.Submission submission)

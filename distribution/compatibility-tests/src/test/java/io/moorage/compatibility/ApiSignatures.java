@@ -1,14 +1,9 @@
 package io.moorage.compatibility;
 
-import javassist.bytecode.annotation.Annotation;
-import javassist.bytecode.ParameterAnnotationsAttribute;
-import javassist.bytecode.AnnotationsAttribute;
-import javassist.bytecode.AttributeInfo;
-import java.util.stream.Stream;
-import io.moorage.api.Experimental;
-import io.moorage.api.Stable;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import io.moorage.api.TaskInfo;
 import io.moorage.testkit.SchedulerHost;
 import io.moorage.workload.json.JsonText;
@@ -23,8 +18,13 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javassist.bytecode.AccessFlag;
+import javassist.bytecode.AnnotationsAttribute;
+import javassist.bytecode.AttributeInfo;
 import javassist.bytecode.ClassFile;
+import javassist.bytecode.ParameterAnnotationsAttribute;
+import javassist.bytecode.annotation.Annotation;
 
 /** The classes that plugins and frameworks compile against, without method bodies or private members. */
 final class ApiSignatures {
@@ -69,7 +69,8 @@ final class ApiSignatures {
         return attributes.stream()
                 .flatMap(attribute -> switch (attribute) {
                     case AnnotationsAttribute marks -> Stream.of(marks.getAnnotations());
-                    case ParameterAnnotationsAttribute marks -> Stream.of(marks.getAnnotations()).flatMap(Stream::of);
+                    case ParameterAnnotationsAttribute marks ->
+                        Stream.of(marks.getAnnotations()).flatMap(Stream::of);
                     default -> Stream.<Annotation>empty();
                 })
                 .anyMatch(mark -> mark.getTypeName().equals(Experimental.class.getName()));

@@ -1,20 +1,20 @@
 package io.moorage.compatibility;
 
-import static org.assertj.core.api.Assertions.assertThatNoException;
-import java.time.Instant;
-import io.moorage.api.ClusterId;
-import io.moorage.master.backup.BackupManifest;
-import io.moorage.link.previous.PreviousRelease;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
+import io.moorage.api.ClusterId;
 import io.moorage.api.format.Compatible;
 import io.moorage.api.format.Requires;
 import io.moorage.engine.change.DurableChange;
 import io.moorage.link.Capabilities;
 import io.moorage.link.RecordGraph;
 import io.moorage.link.ToMaster;
+import io.moorage.link.previous.PreviousRelease;
+import io.moorage.master.backup.BackupManifest;
 import java.io.IOException;
 import java.lang.reflect.AnnotatedElement;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

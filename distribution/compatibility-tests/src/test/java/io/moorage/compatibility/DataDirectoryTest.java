@@ -125,11 +125,16 @@ class DataDirectoryTest {
     void shouldLoadTheEngineClusters(Release release) throws ReflectiveOperationException {
         var type = PluginFormats.load("engines.cluster.Clusters");
 
-        var clusters = type.getConstructor(Map.class, boolean.class).newInstance(state(release).entriesOf("engines"), false);
+        var clusters = type.getConstructor(Map.class, boolean.class)
+                .newInstance(state(release).entriesOf("engines"), false);
 
         assertThat(type.getMethod("all").invoke(clusters)).asInstanceOf(MAP).containsOnlyKeys("files");
-        var cluster = ((Map<?, ?>) type.getMethod("all").invoke(clusters)).values().iterator().next();
-        assertThat(cluster.getClass().getMethod("keepsOlderRecord").invoke(cluster)).isEqualTo(false);
+        var cluster = ((Map<?, ?>) type.getMethod("all").invoke(clusters))
+                .values()
+                .iterator()
+                .next();
+        assertThat(cluster.getClass().getMethod("keepsOlderRecord").invoke(cluster))
+                .isEqualTo(false);
     }
 
     @ParameterizedTest

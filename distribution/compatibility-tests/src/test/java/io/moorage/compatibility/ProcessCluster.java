@@ -90,7 +90,8 @@ final class ProcessCluster implements AutoCloseable {
     void startMasterWithoutItsAgent(Path installation, String... options) throws IOException, InterruptedException {
         restartMaster(
                 installation,
-                Stream.concat(Stream.of("--agent-reregister-timeout=1"), Stream.of(options)).toArray(String[]::new));
+                Stream.concat(Stream.of("--agent-reregister-timeout=1"), Stream.of(options))
+                        .toArray(String[]::new));
     }
 
     void restartAgent(Path installation) throws IOException, InterruptedException {
@@ -113,7 +114,10 @@ final class ProcessCluster implements AutoCloseable {
     }
 
     private void startMaster(Path installation, String... options) throws IOException {
-        start(installation, "master", Stream.concat(Stream.of("--http", master), Stream.of(options)).toArray(String[]::new));
+        start(
+                installation,
+                "master",
+                Stream.concat(Stream.of("--http", master), Stream.of(options)).toArray(String[]::new));
     }
 
     private void startAgent(Path installation, String masters) throws IOException, InterruptedException {

@@ -1,20 +1,20 @@
 package io.moorage.compatibility;
 
-import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.AutoClose;
-import java.util.List;
-import io.moorage.testing.ReleaseBuild;
 import static io.moorage.compatibility.ProcessCluster.CURRENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.testing.ReleaseBuild;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -91,15 +91,14 @@ class ReleaseComparisonTest {
         assertThat(cluster.client(client, "describe", "web")).contains("/web");
         assertThat(cluster.client(client, "logs", "web")).contains("serving");
         assertThat(cluster.client(client, "exec", "web", "--", "cat", "answer")).contains("42");
-            assertThat(cluster.client(client, "batch", "run", "--cpus", "0.1", "--", "expr", "6", "*", "111"))
-                    .contains("666");
-            var data = new byte[700_000];
-            new Random(1).nextBytes(data);
-            var project = Files.createDirectories(home.resolve("project"));
-            Files.write(project.resolve("data"), data);
-            cluster.client(
-                    client, "batch run --cpus 0.1 --workdir project --output copy -- cp data copy".split(" ", -1));
-            assertThat(project.resolve("copy")).hasBinaryContent(data);
+        assertThat(cluster.client(client, "batch", "run", "--cpus", "0.1", "--", "expr", "6", "*", "111"))
+                .contains("666");
+        var data = new byte[700_000];
+        new Random(1).nextBytes(data);
+        var project = Files.createDirectories(home.resolve("project"));
+        Files.write(project.resolve("data"), data);
+        cluster.client(client, "batch run --cpus 0.1 --workdir project --output copy -- cp data copy".split(" ", -1));
+        assertThat(project.resolve("copy")).hasBinaryContent(data);
         cluster.client(client, "scale", "web", "2");
         assertThat(cluster.get("/v2/apps/web").at("/app/instances").asInt()).isEqualTo(2);
         cluster.client(client, "rm", "web");

@@ -51,7 +51,8 @@ class StoredWorkloadsTest {
             cluster.startMasterWithoutItsAgent(CURRENT);
             assertServesWorkloads(cluster, Release.SECOND);
             var report = Trees.JSON.readTree(cluster.client(CURRENT, "restore", "--status", "-o", "json"));
-            cluster.client(CURRENT, "restore", "--confirm", report.required("code").asText());
+            cluster.client(
+                    CURRENT, "restore", "--confirm", report.required("code").asText());
 
             cluster.send("DELETE", "/v2/apps/shop/db?force=true", "");
 
@@ -68,12 +69,15 @@ class StoredWorkloadsTest {
 
     private static void assertServesWorkloads(ProcessCluster cluster, Release release) throws Exception {
         for (var id : List.of("in-snapshot", "in-log")) {
-            assertThat(cluster.get("/v2/apps/%s/versions".formatted(id)).required("versions")).hasSize(1);
+            assertThat(cluster.get("/v2/apps/%s/versions".formatted(id)).required("versions"))
+                    .hasSize(1);
             assertThat(cluster.get("/scheduler/jobs").findValuesAsText("name")).contains(id);
-            assertThat(cluster.get("/moorage/v1/batch/" + id).required("id").asText()).isEqualTo(id);
+            assertThat(cluster.get("/moorage/v1/batch/" + id).required("id").asText())
+                    .isEqualTo(id);
         }
         if (release != Release.FIRST) {
-            assertThat(cluster.get("/v2/apps/canary/versions").required("versions")).hasSize(2);
+            assertThat(cluster.get("/v2/apps/canary/versions").required("versions"))
+                    .hasSize(2);
             assertThat(new FeatureWorkloads(cluster, cluster.home()).views().toString())
                     .contains("/shop/licensed", "/pod", "db/password", "echo engine");
         }

@@ -114,30 +114,31 @@ final class TaskComparison {
     }
 
     /** Returns what each task saw. Removes the definitions that the cluster rejects from the sample. */
-    private static Map<String, Map<String, String>> run(ProcessCluster cluster, List<Submission> sample) throws Exception {
+    private static Map<String, Map<String, String>> run(ProcessCluster cluster, List<Submission> sample)
+            throws Exception {
         var directory = cluster.home();
         var seen = Files.createDirectory(directory.resolve("seen"));
         var probe = Files.writeString(directory.resolve("probe"), PROBE);
-            var expected = new ArrayList<String>();
-            for (var submission : List.copyOf(sample)) {
-                var body = submission.body();
-                var id = body.path(body.has("id") ? "id" : "name").asText();
-                var text = body.toString().replace("\"true\"", "\"sh %s %s\"".formatted(probe, id));
-                if (cluster.request("POST", submission.url(), text).statusCode() >= 300 || !text.contains("probe")) {
-                    sample.remove(submission);
-                    continue;
-                }
-                if (body.has("schedule")) {
-                    cluster.send("PUT", "/scheduler/job/" + id, "");
-                }
-                boolean two = body.path("array").asInt() == 2 || body.has("matrix");
-                expected.addAll(two ? List.of(id + "-0", id + "-1") : List.of(id));
+        var expected = new ArrayList<String>();
+        for (var submission : List.copyOf(sample)) {
+            var body = submission.body();
+            var id = body.path(body.has("id") ? "id" : "name").asText();
+            var text = body.toString().replace("\"true\"", "\"sh %s %s\"".formatted(probe, id));
+            if (cluster.request("POST", submission.url(), text).statusCode() >= 300 || !text.contains("probe")) {
+                sample.remove(submission);
+                continue;
             }
-            ProcessCluster.AWAIT.untilAsserted("every task has run", () -> {
-                var names = Archives.read(seen).keySet();
-                assertThat(expected).allMatch(id -> names.stream().anyMatch(file -> file.matches(id + "(-\\w+)?")));
-            });
-            return read(seen, directory);
+            if (body.has("schedule")) {
+                cluster.send("PUT", "/scheduler/job/" + id, "");
+            }
+            boolean two = body.path("array").asInt() == 2 || body.has("matrix");
+            expected.addAll(two ? List.of(id + "-0", id + "-1") : List.of(id));
+        }
+        ProcessCluster.AWAIT.untilAsserted("every task has run", () -> {
+            var names = Archives.read(seen).keySet();
+            assertThat(expected).allMatch(id -> names.stream().anyMatch(file -> file.matches(id + "(-\\w+)?")));
+        });
+        return read(seen, directory);
     }
 
     private static Map<String, Map<String, String>> read(Path seen, Path directory) throws IOException {

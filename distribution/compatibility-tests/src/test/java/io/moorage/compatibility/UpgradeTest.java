@@ -1,9 +1,5 @@
 package io.moorage.compatibility;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.BeforeAll;
-import java.util.stream.Stream;
-import io.moorage.testing.ReleaseBuild;
 import static io.moorage.compatibility.ProcessCluster.CURRENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,6 +10,7 @@ import io.moorage.agent.keeper.KeeperTask;
 import io.moorage.api.PythonEnvironment;
 import io.moorage.api.RuntimeStatus;
 import io.moorage.link.Capabilities;
+import io.moorage.testing.ReleaseBuild;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -21,7 +18,10 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -112,7 +112,8 @@ class UpgradeTest {
 
     @Test
     void shouldGrowTheReleasesSingleMasterAndThenReplaceIt() throws Exception {
-        var masters = Stream.generate(ProcessCluster::freeMasterAddress).limit(4).toList();
+        var masters =
+                Stream.generate(ProcessCluster::freeMasterAddress).limit(4).toList();
         var first = masters.getFirst();
         try (var cluster = new ProcessCluster(home);
                 var load = new WriteLoad(cluster, masters)) {
@@ -165,8 +166,7 @@ class UpgradeTest {
         var installation = Files.createDirectory(home.resolve("installation"));
         Files.createSymbolicLink(installation.resolve("moor.jar"), CURRENT.resolve("moor.jar"));
         Files.createSymbolicLink(installation.resolve("lib"), CURRENT.resolve("lib"));
-        Files.createSymbolicLink(
-                installation.resolve("plugins"), release.resolve("plugins"));
+        Files.createSymbolicLink(installation.resolve("plugins"), release.resolve("plugins"));
         try (var cluster = new ProcessCluster(home)) {
             var features = new FeatureWorkloads(cluster, home);
             features.installAgentPlugin(installation);
@@ -181,7 +181,8 @@ class UpgradeTest {
         }
     }
 
-    private static void changeMasters(ProcessCluster cluster, String master, String action, String addresses) throws Exception {
+    private static void changeMasters(ProcessCluster cluster, String master, String action, String addresses)
+            throws Exception {
         assertThat(cluster.client(CURRENT, "masters", action, addresses, "--yes", "--master", master))
                 .containsPattern("leader +\\d+ +0");
     }
@@ -197,7 +198,8 @@ class UpgradeTest {
     }
 
     /** A restarted task would leave a dead pid and add another. */
-    private static void assertTasksSurviveAndNewOnesStart(ProcessCluster cluster, String name, int tasks) throws Exception {
+    private static void assertTasksSurviveAndNewOnesStart(ProcessCluster cluster, String name, int tasks)
+            throws Exception {
         cluster.runInEachFramework(name);
 
         assertThat(cluster.pids()).hasSize(tasks + 3).allMatch(UpgradeTest::isAlive);

@@ -1,10 +1,10 @@
 package io.moorage.endtoend;
 
-import io.moorage.testing.Installations;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.moorage.endtoend.Tutorial.WriteFile;
+import io.moorage.testing.Installations;
 import io.moorage.testing.JsonClient;
 import io.moorage.testing.Ports;
 import java.io.IOException;

@@ -1,11 +1,7 @@
 package io.moorage.endtoend;
 
-import io.moorage.cli.Moor;
-import io.moorage.cli.client.Surroundings;
 import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 

@@ -25,7 +25,8 @@ final class BuildHost {
         TestHost.install(home);
         var namespaces = new CabledHosts();
         started.push(namespaces);
-        host = TestHost.of("host", CabledHosts.MASTER, namespaces.namespace("master"), home, home).with("MOOR_WATCH", "0s");
+        host = TestHost.of("host", CabledHosts.MASTER, namespaces.namespace("master"), home, home)
+                .with("MOOR_WATCH", "0s");
         var docker = new HostDocker(host);
         started.push(docker::stop);
         docker.awaitReady();

@@ -2,8 +2,6 @@ package io.moorage.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.cli.Moor;
-import io.moorage.cli.client.Surroundings;
 import io.moorage.testing.Keepers;
 import io.moorage.testing.MoorProcess;
 import io.moorage.trust.Authority;
@@ -11,15 +9,12 @@ import io.moorage.trust.ClusterSecret;
 import io.moorage.trust.Identity;
 import io.moorage.trust.Peer;
 import io.moorage.trust.PeerRole;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

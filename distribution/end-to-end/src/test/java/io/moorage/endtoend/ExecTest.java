@@ -2,19 +2,14 @@ package io.moorage.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.cli.Moor;
-import io.moorage.cli.client.Surroundings;
 import io.moorage.testing.Keepers;
 import io.moorage.testing.MoorProcess;
 import io.moorage.testing.Ports;
 import io.moorage.testing.Processes;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

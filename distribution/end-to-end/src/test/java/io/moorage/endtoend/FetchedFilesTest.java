@@ -1,10 +1,8 @@
 package io.moorage.endtoend;
 
-import io.moorage.testing.SharedCluster;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.testing.LocalCluster;
+import io.moorage.testing.SharedCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An app whose program is an archive, as Marathon's apps have been for years. */
@@ -38,33 +37,33 @@ class FetchedFilesTest {
 
         var cluster = SHARED.cluster();
 
-            // when
-            cluster.services()
-                    .create("{\"id\":\"/tool\",\"cmd\":\"sh tool/serve.sh\",\"cpus\":0.1,\"mem\":16,\"uris\":[\"%s\"]}"
-                            .formatted(archive.toUri()));
-            var task = cluster.services().awaitTask("tool", "").path("id").asText();
+        // when
+        cluster.services()
+                .create("{\"id\":\"/tool\",\"cmd\":\"sh tool/serve.sh\",\"cpus\":0.1,\"mem\":16,\"uris\":[\"%s\"]}"
+                        .formatted(archive.toUri()));
+        var task = cluster.services().awaitTask("tool", "").path("id").asText();
 
-            // then
-            var stdout = cluster.sandbox(task).resolve("stdout");
-            cluster.awaitPresent(
-                    "it says where it is from",
-                    () -> Optional.of(stdout)
-                            .filter(Files::exists)
-                            .filter(file -> read(file).equals("from the archive\n")));
+        // then
+        var stdout = cluster.sandbox(task).resolve("stdout");
+        cluster.awaitPresent(
+                "it says where it is from",
+                () -> Optional.of(stdout)
+                        .filter(Files::exists)
+                        .filter(file -> read(file).equals("from the archive\n")));
 
-            // when
-            cluster.services()
-                    .create(
-                            "{\"id\":\"/none\",\"cmd\":\"true\",\"cpus\":0.1,\"mem\":16,\"fetch\":[{\"uri\":\"/no/such/file\"}]}");
+        // when
+        cluster.services()
+                .create(
+                        "{\"id\":\"/none\",\"cmd\":\"true\",\"cpus\":0.1,\"mem\":16,\"fetch\":[{\"uri\":\"/no/such/file\"}]}");
 
-            // then
-            cluster.awaitPresent(
-                    "it says what is missing",
-                    () -> Optional.of(cluster.api()
-                                    .require("/v2/apps/none")
-                                    .at("/app/lastTaskFailure/message")
-                                    .asText())
-                            .filter(message -> message.contains("failed to fetch '/no/such/file'")));
+        // then
+        cluster.awaitPresent(
+                "it says what is missing",
+                () -> Optional.of(cluster.api()
+                                .require("/v2/apps/none")
+                                .at("/app/lastTaskFailure/message")
+                                .asText())
+                        .filter(message -> message.contains("failed to fetch '/no/such/file'")));
     }
 
     private static String read(Path file) {

@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
-import java.util.Map;
 
 /** A reader's shell in an unpacked archive. It has its own network namespace, so that guides can use fixed ports. */
 final class GuideShell {

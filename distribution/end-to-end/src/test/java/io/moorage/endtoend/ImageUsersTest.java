@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("postgres")
 class ImageUsersTest {
     private static final String AS_POSTGRES = "/usr/bin/setpriv --reuid=999 --regid=999 --clear-groups";
-    
+
     private static BuildHost site;
     private static TestHost host;
     private static TestHost team;

@@ -1,13 +1,13 @@
 package io.moorage.endtoend;
 
-import io.moorage.testing.LocalCluster;
-import java.io.OutputStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.cli.Moor;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.testing.Await;
+import io.moorage.testing.LocalCluster;
 import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

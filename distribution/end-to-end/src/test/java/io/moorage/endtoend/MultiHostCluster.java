@@ -7,7 +7,6 @@ import io.moorage.testing.MoorProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -70,7 +69,8 @@ final class MultiHostCluster {
 
     /** Returns a new shell beside the proxy, without a token or trust in the cluster. */
     TestHost client(String name) throws IOException {
-        return namespaces.shell(name, FaultNetwork.ROUTER, GATEWAY, directory)
+        return namespaces
+                .shell(name, FaultNetwork.ROUTER, GATEWAY, directory)
                 .with("MOOR_MASTER", "https://" + endpoint(masters().getFirst()))
                 .with("MOOR_WATCH", "0s")
                 .with("EXAMPLES", AuthorShell.ROOT.resolve("examples").toString());

@@ -104,7 +104,7 @@ class NewPluginTest {
                             shell.output(
                                     "for jar in ~/.m2/repository/io/moorage/*/*/*-{sources,javadoc}.jar; do $JAVA_HOME/bin/jar tf $jar; done"))
                     .contains("/Isolator.java", "/Isolator.html", "/TurnScheduler.html", "/IsolatorContract.html")
-.doesNotContain("/SpecReader.");
+                    .doesNotContain("/SpecReader.");
         }
     }
 

@@ -1,11 +1,11 @@
 package io.moorage.endtoend;
 
-import org.junit.jupiter.api.BeforeAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -23,7 +23,8 @@ class PluginTutorialsTest {
     @BeforeAll
     static void removeInternalTypesFromTheApiJars() throws IOException {
         try (var shell = new AuthorShell("none")) {
-            shell.output("'%s/distribution/launcher/scripts/split-api.sh' '%s'".formatted(AuthorShell.ROOT, AuthorShell.LAUNCHER));
+            shell.output("'%s/distribution/launcher/scripts/split-api.sh' '%s'"
+                    .formatted(AuthorShell.ROOT, AuthorShell.LAUNCHER));
         }
     }
 

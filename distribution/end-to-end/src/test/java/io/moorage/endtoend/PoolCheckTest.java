@@ -1,8 +1,8 @@
 package io.moorage.endtoend;
 
-import io.moorage.testing.Installations;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.testing.Installations;
 import io.moorage.testing.Keepers;
 import io.moorage.testing.MoorProcess;
 import java.io.IOException;

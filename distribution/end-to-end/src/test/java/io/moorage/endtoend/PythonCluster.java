@@ -3,10 +3,7 @@ package io.moorage.endtoend;
 import io.moorage.testing.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Map;
 
 /** A local cluster with a package index, and shells that have {@code moor} and the Python client. */
 final class PythonCluster implements AutoCloseable {
@@ -34,7 +31,9 @@ final class PythonCluster implements AutoCloseable {
         Files.writeString(directory.resolve(".moorignore"), "/.moor\n/output*\n");
         return TestHost.clientOf(cluster, name)
                 .with("PATH", cluster.home().resolve("moorage") + ":" + PATH)
-                .with("PYTHONPATH", AuthorShell.ROOT.resolve("distribution/python/src").toString())
+                .with(
+                        "PYTHONPATH",
+                        AuthorShell.ROOT.resolve("distribution/python/src").toString())
                 .with("PYTHONDONTWRITEBYTECODE", "1")
                 .with("INDEX", index.address());
     }

@@ -62,7 +62,9 @@ class RollingUpgradeTest {
         // given
         startRelease();
         var last = api.leader();
-        var standbys = cluster.masters().stream().filter(master -> !master.equals(last)).toList();
+        var standbys = cluster.masters().stream()
+                .filter(master -> !master.equals(last))
+                .toList();
 
         // when the standbys are upgraded
         for (var standby : standbys) {
@@ -95,7 +97,9 @@ class RollingUpgradeTest {
 
         // then
         loads.forEach(MoorProcess::killHard);
-        assertThat(requests.output().lines()).hasSizeGreaterThan(20).allMatch(line -> line.contains("Served by busybox"));
+        assertThat(requests.output().lines())
+                .hasSizeGreaterThan(20)
+                .allMatch(line -> line.contains("Served by busybox"));
         api.await("/moorage/v1/masters", "every master has this version's capabilities", this::allAreCurrent);
         assertThat(cluster.team().output("moor logs short-node1")).contains("password hunter2");
         assertSameFilesRestartNothing();
@@ -108,7 +112,8 @@ class RollingUpgradeTest {
         cluster = new MultiHostCluster(directory);
         version = new InstalledVersion(directory);
         cluster.start();
-        for (var host : Stream.concat(cluster.masters().stream(), cluster.agents().stream()).toList()) {
+        for (var host : Stream.concat(cluster.masters().stream(), cluster.agents().stream())
+                .toList()) {
             assertThat(version.isRelease(cluster.server(host).pid())).isTrue();
         }
         api = new ClusterApi(cluster);
@@ -121,7 +126,9 @@ class RollingUpgradeTest {
         workloads.assertWorking();
         // The writers, two web servers and the engine's worker.
         tasks = Outages.AWAIT_LONG.until(
-                "only the long tasks run", this::runningTasks, all -> all.size() == UpgradeWorkloads.WRITERS.size() + 3);
+                "only the long tasks run",
+                this::runningTasks,
+                all -> all.size() == UpgradeWorkloads.WRITERS.size() + 3);
         version.selectCurrent();
     }
 
@@ -142,9 +149,13 @@ class RollingUpgradeTest {
         server.startAgain();
         var poller = Outages.AWAIT_LONG.reporting(() -> server.output().substring(logged));
         if (cluster.masters().contains(host)) {
-            poller.until("the master is ready", () -> api.send(host, "GET", "/moorage/v1/ready", "").ok());
+            poller.until(
+                    "the master is ready",
+                    () -> api.send(host, "GET", "/moorage/v1/ready", "").ok());
         } else {
-            poller.until("the agent connects", () -> server.output().substring(logged).contains("Connected to master"));
+            poller.until(
+                    "the agent connects",
+                    () -> server.output().substring(logged).contains("Connected to master"));
         }
     }
 
@@ -167,7 +178,9 @@ class RollingUpgradeTest {
         var acknowledged = awaitChanges();
         assertThat(api.read("/v2/apps").findValuesAsText("id")).as(phase).containsAll(acknowledged);
         assertThat(changes.output().lines()).as(phase).allMatch(line -> line.matches("(201|503|000) .*"));
-        assertThat(api.read("/moorage/v1/masters").findValuesAsText("state")).as(phase).doesNotContain("SILENT");
+        assertThat(api.read("/moorage/v1/masters").findValuesAsText("state"))
+                .as(phase)
+                .doesNotContain("SILENT");
     }
 
     /** Waits until a change that starts after this call is acknowledged, and returns the IDs of all that were. */
@@ -209,8 +222,11 @@ class RollingUpgradeTest {
         }
         cluster.team().output("moor rm files; moor run --timeout 200 site/files.yaml");
 
-        for (var writer : Stream.concat(UpgradeWorkloads.WRITERS.stream(), Stream.of("removed")).toList()) {
-            Outages.AWAIT_LONG.until("a second task of %s writes".formatted(writer), () -> workloads.writersOf(writer).size() == 2);
+        for (var writer : Stream.concat(UpgradeWorkloads.WRITERS.stream(), Stream.of("removed"))
+                .toList()) {
+            Outages.AWAIT_LONG.until(
+                    "a second task of %s writes".formatted(writer),
+                    () -> workloads.writersOf(writer).size() == 2);
         }
         assertThat(cluster.team().output("moor volume list"))
                 .contains("short-node1--data-0", "short-node2--data-0")

@@ -9,10 +9,8 @@ import io.moorage.testing.MoorProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -84,7 +82,10 @@ class ServiceNamesTest {
     }
 
     private static TestHost host(String name, String address) throws IOException {
-        return namespaces.shell(name, name, address, directory).with("MOOR_MASTER", "http://" + MASTER + ":5050").with("MOOR_WATCH", "0s");
+        return namespaces
+                .shell(name, name, address, directory)
+                .with("MOOR_MASTER", "http://" + MASTER + ":5050")
+                .with("MOOR_WATCH", "0s");
     }
 
     @AfterAll

@@ -91,7 +91,9 @@ class SnapshotStoreTest {
         assertThat(team.run("volume recover orders --to west --yes").text()).contains("recovers from snapshot");
         Outages.AWAIT_LONG
                 .reporting(() -> team.output("volume describe orders"))
-                .until("the volume is restored", () -> team.output("volume list").contains("ready"));
+                .until(
+                        "the volume is restored",
+                        () -> team.output("volume list").contains("ready"));
 
         // then it has the newest snapshot that is intact
         assertThat(data("west").resolve("table")).hasBinaryContent(content);

@@ -59,9 +59,11 @@ class SteppedClockTest {
         servers.add(start(
                 "agent join %s --data ~/agent --ip 127.0.0.1 --http 127.0.0.1:0 --runtime process".formatted(token)));
         var agentId = poller().until(
-                "the agent has joined",
-                () -> Json.read(realTime.outputOnceReady("agents -o json")).findPath("id").asText(),
-                id -> !id.isEmpty());
+                        "the agent has joined",
+                        () -> Json.read(realTime.outputOnceReady("agents -o json"))
+                                .findPath("id")
+                                .asText(),
+                        id -> !id.isEmpty());
         realTime.outputOnceReady("run " + service("before"));
         poller().until("the task starts", () -> Files.exists(home.resolve("before.starts")));
 

@@ -1,15 +1,15 @@
 package io.moorage.endtoend;
 
-import io.moorage.testing.LocalCluster;
-import java.nio.file.attribute.PosixFilePermissions;
-import io.moorage.testing.Installations;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.testing.Installations;
+import io.moorage.testing.LocalCluster;
 import io.moorage.testing.MoorProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,16 +37,26 @@ record TestHost(String name, String address, Path namespace, Path home, Map<Stri
                 namespace,
                 Files.createDirectories(home),
                 Map.of(
-                        "PATH", installed.resolve("moorage") + ":" + System.getenv("PATH"),
-                        "MOOR_JAVA_HOME", System.getProperty("java.home"),
-                        "MOOR_JAVA_OPTS", JAVA_OPTIONS,
-                        "MOOR_NO_CACHE", "1",
-                        "DOCKER_HOST", "unix://" + home.resolve("docker.sock")));
+                        "PATH",
+                        installed.resolve("moorage") + ":" + System.getenv("PATH"),
+                        "MOOR_JAVA_HOME",
+                        System.getProperty("java.home"),
+                        "MOOR_JAVA_OPTS",
+                        JAVA_OPTIONS,
+                        "MOOR_NO_CACHE",
+                        "1",
+                        "DOCKER_HOST",
+                        "unix://" + home.resolve("docker.sock")));
     }
 
     /** Returns a shell beside a cluster on loopback, in whose home {@link #install} has run. */
     static TestHost clientOf(LocalCluster cluster, String name) throws IOException {
-        return of(name, "127.0.0.1", Path.of("/proc/self/ns/net"), cluster.home().resolve(name), cluster.home())
+        return of(
+                        name,
+                        "127.0.0.1",
+                        Path.of("/proc/self/ns/net"),
+                        cluster.home().resolve(name),
+                        cluster.home())
                 .with("DOCKER_HOST", System.getenv().getOrDefault("DOCKER_HOST", "unix:///var/run/docker.sock"))
                 .with("MOOR_MASTER", cluster.address())
                 .with("MOOR_WATCH", "0s");

@@ -2,11 +2,8 @@ package io.moorage.endtoend;
 
 import io.moorage.testing.Keepers;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Map;
 
 /**
  * An office and two clouds as network namespaces, with no route out. Each site has one host with the same private address, behind

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("docker")
 @Tag("hosts")
 class UndeclaredPortsTest {
-        private static final String SERVER =
+    private static final String SERVER =
             "image: %s, command: [sh, -c, 'httpd -p 80; httpd -p 127.0.0.1:1026 -h /www; httpd -f -p 1025 -h /www']"
                     .formatted(MultiHostCluster.IMAGE);
 

@@ -1,12 +1,12 @@
 package io.moorage.endtoend;
 
-import java.io.UncheckedIOException;
-import io.moorage.testing.LiveFiles;
-import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.testing.LiveFiles;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,8 @@ import java.util.stream.Stream;
  */
 final class UpgradeWorkloads {
     /** The tasks that write every second. {@code left} and {@code right} share a volume. */
-    static final List<String> WRITERS = List.of("db", "short-node1", "short-node2", "legacy", "left", "right", "engine");
+    static final List<String> WRITERS =
+            List.of("db", "short-node1", "short-node2", "legacy", "left", "right", "engine");
 
     /** The scheduled jobs, one on each agent. */
     static final List<String> SCHEDULES = List.of("tick-node1", "tick-node2");
@@ -151,7 +152,8 @@ final class UpgradeWorkloads {
         for (int i = 0; i < names.length; i++) {
             var name = names[i];
             int lines = before.get(i);
-            Outages.AWAIT_LONG.until("'%s' writes".formatted(name), () -> writes(name).size() > lines);
+            Outages.AWAIT_LONG.until(
+                    "'%s' writes".formatted(name), () -> writes(name).size() > lines);
         }
     }
 

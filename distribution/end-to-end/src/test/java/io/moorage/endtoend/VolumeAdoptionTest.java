@@ -1,15 +1,14 @@
 package io.moorage.endtoend;
 
-import io.moorage.testing.SharedCluster;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.testing.Await;
-import io.moorage.testing.LocalCluster;
+import io.moorage.testing.SharedCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Volumes without a name, and the adoption of persistent volumes, with a real master, agent and command line. */
 @Tag("system")
@@ -56,37 +55,35 @@ class VolumeAdoptionTest {
 
     @Test
     void shouldKeepTheDataOfAnAppUntilAPurge() throws IOException {
-            run(APP);
-            awaitStarts(1);
+        run(APP);
+        awaitStarts(1);
 
-            run(moor.succeed("convert", "db"));
-            assertThat(moor.succeed("describe", "db")).contains("moor volume adopt /db");
-            assertThat(moor.succeed("volume", "adopt", "db", "--timeout", "60"))
-                    .contains("db--data-0", "Adopted 1 volume");
-            awaitStarts(2);
-            assertThat(moor.succeed("volume", "list")).contains("db--data-0").doesNotContain("db_0");
+        run(moor.succeed("convert", "db"));
+        assertThat(moor.succeed("describe", "db")).contains("moor volume adopt /db");
+        assertThat(moor.succeed("volume", "adopt", "db", "--timeout", "60")).contains("db--data-0", "Adopted 1 volume");
+        awaitStarts(2);
+        assertThat(moor.succeed("volume", "list")).contains("db--data-0").doesNotContain("db_0");
 
-            assertThat(moor.succeed("rm", "db")).contains("'db--data-0' stays");
-            assertThat(run(SERVICE)).doesNotContain("empty");
-            awaitStarts(3);
+        assertThat(moor.succeed("rm", "db")).contains("'db--data-0' stays");
+        assertThat(run(SERVICE)).doesNotContain("empty");
+        awaitStarts(3);
 
-            assertThat(moor.succeed("rm", "db", "--purge", "--yes"))
-                    .contains("Destroyed volume 'db--data-0'")
-                    .doesNotContain("stays");
-            run(SERVICE.replace("starts-", "again-"));
-            Await.until("an empty start", () -> moor.succeed("logs", "db").contains("again-1"));
-            moor.succeed("rm", "db");
-            assertThat(moor.succeed("rm", "db", "--purge", "--yes"))
-                    .contains("Destroyed volume 'db--data-0'");
+        assertThat(moor.succeed("rm", "db", "--purge", "--yes"))
+                .contains("Destroyed volume 'db--data-0'")
+                .doesNotContain("stays");
+        run(SERVICE.replace("starts-", "again-"));
+        Await.until("an empty start", () -> moor.succeed("logs", "db").contains("again-1"));
+        moor.succeed("rm", "db");
+        assertThat(moor.succeed("rm", "db", "--purge", "--yes")).contains("Destroyed volume 'db--data-0'");
     }
 
     @Test
     void shouldShareOneNamedVolumeAmongContainers() throws IOException {
-            run(POD);
+        run(POD);
 
-            run(JOB);
+        run(JOB);
 
-            assertThat(moor.succeed("logs", "read")).contains("written");
+        assertThat(moor.succeed("logs", "read")).contains("written");
     }
 
     private String run(String definition) throws IOException {

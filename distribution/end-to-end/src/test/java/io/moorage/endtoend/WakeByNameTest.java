@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("docker")
 @Tag("hosts")
 class WakeByNameTest {
-        private static final String FLAGS = "--cluster-secret .moor/cluster.secret --launch-policy policy.json";
+    private static final String FLAGS = "--cluster-secret .moor/cluster.secret --launch-policy policy.json";
     private static final String NAME = "echo.shop.moorage";
     private static final String INSTANCES = "echo $(docker ps --no-trunc | grep -c 'nc -ll') instances";
     private static final String CLIENT = "$(docker ps --no-trunc | awk '/sleep 3600/ {print $1}')";

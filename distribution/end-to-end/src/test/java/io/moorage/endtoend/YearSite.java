@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 
 /** What exists before Moorage is set up: empty hosts, Docker on small disks, a registry, an ACME service and a webhook. */
@@ -55,9 +54,12 @@ final class YearSite {
     }
 
     private TestHost host(String name, String namespace, String address) throws IOException {
-        var host = namespaces.shell(name, namespace, address, directory)
+        var host = namespaces
+                .shell(name, namespace, address, directory)
                 .with("MOOR_WATCH", "0s")
-                .with("FILES", Path.of("src/test/resources/year").toAbsolutePath().toString());
+                .with(
+                        "FILES",
+                        Path.of("src/test/resources/year").toAbsolutePath().toString());
         for (var variable : clock.environment().entrySet()) {
             host = host.with(variable.getKey(), variable.getValue());
         }

@@ -39,7 +39,8 @@ class CheckCommandTest {
 
     @Test
     void shouldFailOnAUseOfADeprecatedType() throws Exception {
-        moor.maven("echo \"[WARNING] $PWD/core/cli/src/main/java/a/New.java:[1,2] io.moorage.api.Old in io.moorage.api has been deprecated\"");
+        moor.maven(
+                "echo \"[WARNING] $PWD/core/cli/src/main/java/a/New.java:[1,2] io.moorage.api.Old in io.moorage.api has been deprecated\"");
 
         assertThat(moor.run(Map.of(), "check").exitCode()).isEqualTo(1);
     }

@@ -1,8 +1,5 @@
 package io.moorage.simulation;
 
-import io.moorage.workload.spec.TaskOptions;
-import java.util.Collections;
-import io.moorage.workload.spec.MachineChoice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.OfferConstraints;
@@ -10,7 +7,10 @@ import io.moorage.api.Role;
 import io.moorage.workload.offer.Sizes;
 import io.moorage.workload.spec.AgentConditions;
 import io.moorage.workload.spec.Constraint;
+import io.moorage.workload.spec.MachineChoice;
+import io.moorage.workload.spec.TaskOptions;
 import io.moorage.workload.spec.TaskSpec;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -89,7 +89,21 @@ class PortablePatternsTest {
     private static AgentConditions conditions(String regex) {
         var plain = TaskSpec.ofShell("run", new Sizes(1, 0, 0), Role.DEFAULT);
         var like = new Constraint("rack", Constraint.Operator.LIKE, Optional.of(regex), false);
-        var spec = new TaskSpec(plain.command(), plain.env(), plain.fetch(), plain.user(), plain.executor(), plain.container(), plain.network(), plain.sizes(), plain.claim(), List.of(like), plain.secrets(), Collections.emptySortedMap(), MachineChoice.DEFAULT, TaskOptions.NONE);
+        var spec = new TaskSpec(
+                plain.command(),
+                plain.env(),
+                plain.fetch(),
+                plain.user(),
+                plain.executor(),
+                plain.container(),
+                plain.network(),
+                plain.sizes(),
+                plain.claim(),
+                List.of(like),
+                plain.secrets(),
+                Collections.emptySortedMap(),
+                MachineChoice.DEFAULT,
+                TaskOptions.NONE);
         return new AgentConditions(spec, 1, List.of());
     }
 

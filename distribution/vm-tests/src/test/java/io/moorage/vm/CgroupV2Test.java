@@ -1,8 +1,8 @@
 package io.moorage.vm;
 
-import io.moorage.testing.ReleaseBuild;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.testing.ReleaseBuild;
 import io.moorage.testing.VirtualMachine;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;

@@ -36,22 +36,31 @@ class EarlierGangsTest {
             0.4     | ""      | ""  | ""                     | true
             0.3     | 0.5     | ""  | ""                     | true
             """)
-    void shouldGiveTorchVariablesToAllButTheGangsOfRelease03(String cluster, String job, String course, String fields, boolean torch) {
+    void shouldGiveTorchVariablesToAllButTheGangsOfRelease03(
+            String cluster, String job, String course, String fields, boolean torch) {
         put("job:j", job, "'definition':{'id':'j',%s%s},'tag':'00000000','createdAt':0".formatted(GANG, fields));
         put("course:j", course, "'removing':false,'agents':[]");
-        put("stored:_s", job.isEmpty() ? course : job, "'definition':{'id':'s',%s%s,'parameters':[]}".formatted(GANG, fields));
+        put(
+                "stored:_s",
+                job.isEmpty() ? course : job,
+                "'definition':{'id':'s',%s%s,'parameters':[]}".formatted(GANG, fields));
         var host = open(cluster);
         host.settle(3);
         var running = host.live().stream().map(task -> task.info().taskId()).toList();
 
         host.restart();
-        assertThat(host.request("POST", PATH + "/_stored/s/runs", "{}").status()).isEqualTo(201);
+        assertThat(host.request("POST", PATH + "/_stored/s/runs", "{}").status())
+                .isEqualTo(201);
         host.settle(3);
 
         assertThat(running).hasSize(2);
         assertThat(host.live()).map(task -> task.info().taskId()).hasSize(4).containsAll(running);
-        assertThat(host.live()).allSatisfy(task -> assertThat(task.info().command().environment().containsKey("WORLD_SIZE")).isEqualTo(torch));
-        assertThat(host.get(PATH + "/j").findPath("torchVariables").asBoolean(true)).isEqualTo(torch);
+        assertThat(host.live())
+                .allSatisfy(
+                        task -> assertThat(task.info().command().environment().containsKey("WORLD_SIZE"))
+                                .isEqualTo(torch));
+        assertThat(host.get(PATH + "/j").findPath("torchVariables").asBoolean(true))
+                .isEqualTo(torch);
     }
 
     @Test
@@ -62,16 +71,24 @@ class EarlierGangsTest {
         host.restart();
         host.settle(3);
 
-        assertThat(host.live()).hasSize(2).allSatisfy(task -> assertThat(task.info().command().environment()).containsKey("WORLD_SIZE"));
+        assertThat(host.live())
+                .hasSize(2)
+                .allSatisfy(
+                        task -> assertThat(task.info().command().environment()).containsKey("WORLD_SIZE"));
     }
 
     @Test
     void shouldCorrectAWorkflowWithTheUnchangedStepOfAMigratedGang() {
-        put("job:w--a", "0.3", "'definition':{'id':'w--a',%s},'step':{'name':'a','workflow':'w','position':0},'tag':'00000000','createdAt':0".formatted(GANG));
+        put(
+                "job:w--a",
+                "0.3",
+                "'definition':{'id':'w--a',%s},'step':{'name':'a','workflow':'w','position':0},'tag':'00000000','createdAt':0"
+                        .formatted(GANG));
         var host = open("0.5");
         host.settle(3);
 
-        var response = host.request("PUT", PATH + "/w", "{'id':'w','steps':[{'name':'a',%s},{'name':'b','command':'y'}]}".formatted(GANG));
+        var response = host.request(
+                "PUT", PATH + "/w", "{'id':'w','steps':[{'name':'a',%s},{'name':'b','command':'y'}]}".formatted(GANG));
 
         assertThat(response.status()).as(response.body().toUtf8()).isEqualTo(200);
         assertThat(host.live()).hasSizeGreaterThan(1).noneMatch(task -> task.killWanted());
@@ -79,9 +96,13 @@ class EarlierGangsTest {
 
     @Test
     void shouldReadTheFieldsThatRelease05StoredBesideADefinition() {
-        put("job:j", "0.5", "'definition':{'id':'j',%s},'torchVariables':false,'tag':'00000000','createdAt':0".formatted(GANG));
+        put(
+                "job:j",
+                "0.5",
+                "'definition':{'id':'j',%s},'torchVariables':false,'tag':'00000000','createdAt':0".formatted(GANG));
 
-        assertThat(open("0.5").get(PATH + "/j").findPath("torchVariables").toString()).isEqualTo("false");
+        assertThat(open("0.5").get(PATH + "/j").findPath("torchVariables").toString())
+                .isEqualTo("false");
     }
 
     private void put(String key, String defaults, String fields) {
@@ -108,7 +129,8 @@ class EarlierGangsTest {
             SortedMap<String, Blob> state = new TreeMap<>(earlier);
             state.putAll(start.state());
             var config = Map.of("cluster_defaults", defaults);
-            return new BatchSchedulerFactory().create(new Start(start.incarnation(), state, start.now(), start.entropy(), config));
+            return new BatchSchedulerFactory()
+                    .create(new Start(start.incarnation(), state, start.now(), start.entropy(), config));
         }
     }
 }

@@ -296,7 +296,8 @@ class FormatTest {
         host.world().restart();
 
         host.world().advance(Duration.ofSeconds(20));
-        assertThat(host.world().request("POST", "/moorage/v1/batch/j/lease", "").status()).isEqualTo(200);
+        assertThat(host.world().request("POST", "/moorage/v1/batch/j/lease", "").status())
+                .isEqualTo(200);
         host.world().advance(Duration.ofSeconds(20));
         assertThat(state()).isEqualTo("running");
         host.world().advance(Duration.ofSeconds(11));
@@ -309,8 +310,11 @@ class FormatTest {
         apply("job", "'command':'x','executor':'/opt/run'");
 
         host.start();
-        assertThat(host.live().getFirst().info().executor().orElseThrow().custom()).isTrue();
-        assertThat(put("job", "'id':'k','command':'x','executor':'/opt/run','outputs':'out'").status()).isEqualTo(422);
+        assertThat(host.live().getFirst().info().executor().orElseThrow().custom())
+                .isTrue();
+        assertThat(put("job", "'id':'k','command':'x','executor':'/opt/run','outputs':'out'")
+                        .status())
+                .isEqualTo(422);
     }
 
     @Test

@@ -30,19 +30,35 @@ class ImageDigestTest {
         // given
         host.addAgent("a", 4);
         var definition = "{'moorage':1,'kind':'job','id':'j','array':2,'concurrency':1,'image':%s}".formatted(image);
-        assertThat(host.world().request("PUT", "/moorage/v1/workloads/batch", definition).status()).isEqualTo(201);
+        assertThat(host.world()
+                        .request("PUT", "/moorage/v1/workloads/batch", definition)
+                        .status())
+                .isEqualTo(201);
         var first = launch();
 
         // when
         var container = new ContainerStatus(new ContainerId("c"), "", 1)
                 .withStart(new StartReport(Optional.of(DIGEST), new TreeMap<>()));
-        host.world().send(new TaskStatus(first.taskId(), TaskState.TASK_RUNNING, StatusSource.EXECUTOR, Optional.empty(), "", Optional.empty(), host.world().now(),
-          Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(container), Optional.empty()));
+        host.world()
+                .send(new TaskStatus(
+                        first.taskId(),
+                        TaskState.TASK_RUNNING,
+                        StatusSource.EXECUTOR,
+                        Optional.empty(),
+                        "",
+                        Optional.empty(),
+                        host.world().now(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.of(container),
+                        Optional.empty()));
         host.world().restart();
         host.world().update(first.taskId(), TaskState.TASK_FINISHED);
 
         // then
-        assertThat(ImageResolution.of(first.command().environment()).isPresent()).isEqualTo(pinned);
+        assertThat(ImageResolution.of(first.command().environment()).isPresent())
+                .isEqualTo(pinned);
         assertThat(launch().container().orElseThrow().image()).isEqualTo(pinned ? "app:1@" + DIGEST : "app:1");
     }
 

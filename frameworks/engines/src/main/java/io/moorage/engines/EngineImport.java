@@ -31,7 +31,9 @@ record EngineImport(String id, Role role, ObjectNode older) {
     /** Converts the definition with a cluster's copy of the bundled template that it names, if that suits it. */
     Optional<Described> convertFor(Cluster cluster) {
         var name = older.path(TEMPLATE);
-        return name.isTextual() && !cluster.keepsOlderRecord() && name.equals(cluster.definition().path(TEMPLATE))
+        return name.isTextual()
+                        && !cluster.keepsOlderRecord()
+                        && name.equals(cluster.definition().path(TEMPLATE))
                 ? convert(OlderTemplates.fromFormat(cluster.template()), new Problems(Dialect.NATIVE))
                 : Optional.empty();
     }

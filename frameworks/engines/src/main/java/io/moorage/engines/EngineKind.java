@@ -231,7 +231,8 @@ record EngineKind(Clusters clusters, Controller controller, Notifier notifier, L
             return Optional.of(RoleUse.noRoom(cluster.role()));
         }
         return spec.components().values().stream()
-                .flatMap(component -> cluster.member(component, 0, false, clusters.amongPreviousMasters()).volumes().stream())
+                .flatMap(component ->
+                        cluster.member(component, 0, false, clusters.amongPreviousMasters()).volumes().stream())
                 .flatMap(request -> clusters.volumes().conflict(request).stream())
                 .findFirst()
                 .or(() -> hiddenData(cluster, spec));

@@ -42,7 +42,8 @@ final class EnginesScheduler extends BundledScheduler {
 
     EnginesScheduler(Start start, FrameworkInfo framework) {
         super("engines");
-        clusters = new Clusters(correctedState(start, Clusters.TIMES), start.config().containsKey(PREVIOUS_MASTERS));
+        clusters = new Clusters(
+                correctedState(start, Clusters.TIMES), start.config().containsKey(PREVIOUS_MASTERS));
         controller = new Controller(clusters, framework, HomeRegion.of(start));
         kind = new EngineKind(clusters, controller, new Notifier(), new ArrayList<>());
         addParticipant(kind.notifier().start(start, kind::observe));

@@ -71,7 +71,13 @@ final class AdjustingHost implements SchedulerFactory {
 
     /** The test kit has no drain with a deadline. For a scheduler, that is a maintenance window with one more field. */
     private InverseOffer withDeadline(InverseOffer offer) {
-        return new InverseOffer(offer.id(), offer.frameworkId(), offer.agentId(), offer.unavailability(), Optional.of(offer.unavailability().start()).filter(any -> drained.contains(offer.agentId())), Optional.empty());
+        return new InverseOffer(
+                offer.id(),
+                offer.frameworkId(),
+                offer.agentId(),
+                offer.unavailability(),
+                Optional.of(offer.unavailability().start()).filter(any -> drained.contains(offer.agentId())),
+                Optional.empty());
     }
 
     void drain(AgentId agent, Duration deadline) {

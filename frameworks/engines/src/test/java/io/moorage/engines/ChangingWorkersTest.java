@@ -11,7 +11,6 @@ import io.moorage.testkit.SchedulerHost;
 import io.moorage.testkit.SimTask;
 import java.time.Duration;
 import java.util.Random;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -258,7 +257,8 @@ class ChangingWorkersTest {
         engine.converge();
 
         assertThat(before.killWanted()).isFalse();
-        assertThat(engine.env(cluster.workers().getFirst().info().name().substring(2))).containsEntry("CPUS", "2");
+        assertThat(engine.env(cluster.workers().getFirst().info().name().substring(2)))
+                .containsEntry("CPUS", "2");
         assertThat(response.body().toUtf8()).doesNotContain("warnings");
     }
 }

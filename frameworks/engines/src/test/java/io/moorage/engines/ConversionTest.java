@@ -5,11 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.moorage.api.Blob;
-import io.moorage.api.Resources;
 import io.moorage.api.TaskInfo;
-import io.moorage.api.TaskMailbox;
-import io.moorage.api.VolumeMount;
-import io.moorage.api.containerizer.SigtermScope;
 import io.moorage.api.scheduler.Scheduler;
 import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.api.scheduler.SchedulerFactory;
@@ -19,12 +15,9 @@ import io.moorage.testkit.SimTask;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -106,7 +99,9 @@ class ConversionTest {
 
     @Test
     void aSettingThatTheFormatLacksIsRejected() {
-        var response = new EngineHost().submit("'container': {'volumes': [{'containerPath': 'a', 'hostPath': '/a', 'mode': 'RO'}, {'containerPath': 'a', 'hostPath': '/b', 'mode': 'RO'}]}");
+        var response = new EngineHost()
+                .submit(
+                        "'container': {'volumes': [{'containerPath': 'a', 'hostPath': '/a', 'mode': 'RO'}, {'containerPath': 'a', 'hostPath': '/b', 'mode': 'RO'}]}");
 
         assertThat(response.status()).isEqualTo(422);
         assertThat(response.body().toUtf8()).contains("two volumes have the path 'a'");
@@ -114,8 +109,7 @@ class ConversionTest {
 
     @Test
     void notificationsAreKept() throws IOException {
-        var older = parse(
-                "{'id': 'ray', 'template': 'ray', 'notify': {'url': 'https://hooks.example.org/x'}}");
+        var older = parse("{'id': 'ray', 'template': 'ray', 'notify': {'url': 'https://hooks.example.org/x'}}");
 
         var converted = send(new EngineHost(), "PUT", "?convert=true", older).path("definition");
 

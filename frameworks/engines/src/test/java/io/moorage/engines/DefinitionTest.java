@@ -28,13 +28,21 @@ class DefinitionTest {
     @ParameterizedTest
     @ValueSource(strings = {"ray", "dask", "slurm"})
     void shouldLaunchABundledTemplateAndAnEqualCopy(String name) {
-        var example = new ObjectMapper().createObjectNode().put("moorage", 1).put("kind", "engine").put("id", "c");
-        assertThat(host.requestExactly("PUT", PATH, example.put("template", name).toString()).status()).isEqualTo(201);
+        var example = new ObjectMapper()
+                .createObjectNode()
+                .put("moorage", 1)
+                .put("kind", "engine")
+                .put("id", "c");
+        assertThat(host.requestExactly(
+                                "PUT", PATH, example.put("template", name).toString())
+                        .status())
+                .isEqualTo(201);
         engine.converge();
         var tasks = host.live();
 
         example.set("template", host.get("/moorage/v1/engines/templates/" + name));
-        assertThat(host.requestExactly("PUT", PATH, example.toString()).status()).isEqualTo(200);
+        assertThat(host.requestExactly("PUT", PATH, example.toString()).status())
+                .isEqualTo(200);
         engine.converge();
 
         assertThat(host.live()).isEqualTo(tasks);

@@ -105,7 +105,9 @@ class HandOverTest {
         assertThat(graceSeconds()).containsExactly(seconds);
         engine.exit(engine.task(name), 1);
         engine.converge();
-        assertThat(host.live()).hasSize(3).noneMatch(task -> task.info().taskId().equals(old));
+        assertThat(host.live())
+                .hasSize(3)
+                .noneMatch(task -> task.info().taskId().equals(old));
         assertThat(engine.field("/state")).isEqualTo("READY");
         assertThat(host.get(EngineHost.PATH + "/c").toString()).doesNotContain("TASK_FAILED");
         assertThat(host.request("POST", path, "{}").status()).isEqualTo(404);

@@ -79,7 +79,8 @@ class InstanceVolumesTest implements SchedulerFactory {
         engine.exit(engine.task("head-0"), 1);
         engine.converge();
         var second = engine.task("head-0").info();
-        assertThat(second.resources().persistentVolumes()).isEqualTo(first.resources().persistentVolumes());
+        assertThat(second.resources().persistentVolumes())
+                .isEqualTo(first.resources().persistentVolumes());
 
         setMasters(false);
         assertThat(engine.task("head-0").info()).isEqualTo(second);
@@ -108,7 +109,8 @@ class InstanceVolumesTest implements SchedulerFactory {
         engine.start(VOLUME);
         assertThat(engine.task("head-0").info().resources().persistentVolumes()).isEqualTo(volume);
         assertThat(engine.env("head-0")).containsEntry("FIRST_START", "false");
-        assertThat(host.request("DELETE", EngineHost.PATH + "/c?purge=true", "").status()).isEqualTo(409);
+        assertThat(host.request("DELETE", EngineHost.PATH + "/c?purge=true", "").status())
+                .isEqualTo(409);
         host.request("DELETE", EngineHost.PATH + "/c?purge=true&lose=data", "");
         engine.converge();
 
@@ -119,7 +121,9 @@ class InstanceVolumesTest implements SchedulerFactory {
     private void startWithPersistentVolumes() {
         setMasters(true);
         engine.start(VOLUME);
-        assertThat(host.live()).hasSize(3).noneMatch(task -> task.info().resources().persistentVolumes().isEmpty());
+        assertThat(host.live())
+                .hasSize(3)
+                .noneMatch(task -> task.info().resources().persistentVolumes().isEmpty());
     }
 
     private void setMasters(boolean previous) {
@@ -129,6 +133,11 @@ class InstanceVolumesTest implements SchedulerFactory {
     }
 
     private VolumeSettings settings(String component) {
-        return engine.task(component + "-0").info().volumes().getFirst().settings().orElseThrow();
+        return engine.task(component + "-0")
+                .info()
+                .volumes()
+                .getFirst()
+                .settings()
+                .orElseThrow();
     }
 }

@@ -213,5 +213,4 @@ class LeavingWorkersTest {
         assertThat(cluster.gracePeriod(extra)).isEmpty();
         assertThat(extra.info().killGracePeriod()).contains(Duration.ofMinutes(10));
     }
-
 }

@@ -124,7 +124,9 @@ class LifecycleTest {
 
         failRepeatedly(code);
 
-        assertThat(host.tasks()).filteredOn(task -> task.info().name().equals("c.head-0")).hasSize(attempts);
+        assertThat(host.tasks())
+                .filteredOn(task -> task.info().name().equals("c.head-0"))
+                .hasSize(attempts);
         assertThat(engine.field("/state")).isEqualTo("FAILED");
         assertThat(engine.field("/message")).contains(message);
         engine.start("");

@@ -182,5 +182,4 @@ class StartingTogetherTest {
         cluster.run(fields);
         assertThat(host.volumes().holders()).hasSize(6);
     }
-
 }

@@ -62,13 +62,17 @@ class StoredEnginesTest implements SchedulerFactory {
     @Test
     void shouldMigrateOnceWithoutARestart() {
         host.settle(1);
-        assertThat(migrated().keySet()).hasSize(fixture.path("submitted").size() - 2).doesNotContain("cluster/" + INEXPRESSIBLE, "cluster/format");
+        assertThat(migrated().keySet())
+                .hasSize(fixture.path("submitted").size() - 2)
+                .doesNotContain("cluster/" + INEXPRESSIBLE, "cluster/format");
         assertNoRestart(Map.of());
         assertNoRestart(migrated());
 
         host.takeCalls();
         host.restart();
-        assertThat(host.takeCalls()).noneMatch(call -> call instanceof SchedulerCall.Put put && put.key().startsWith("cluster/"));
+        assertThat(host.takeCalls())
+                .noneMatch(call ->
+                        call instanceof SchedulerCall.Put put && put.key().startsWith("cluster/"));
     }
 
     @Test
@@ -95,7 +99,10 @@ class StoredEnginesTest implements SchedulerFactory {
     void shouldScaleAnEngineThatKeepsItsRecord() {
         host.request("PATCH", EngineHost.PATH + "/" + INEXPRESSIBLE, "{'count': 3}");
 
-        assertThat(host.get(EngineHost.PATH + "/" + INEXPRESSIBLE).at("/definition/components/worker/count").asInt()).isEqualTo(3);
+        assertThat(host.get(EngineHost.PATH + "/" + INEXPRESSIBLE)
+                        .at("/definition/components/worker/count")
+                        .asInt())
+                .isEqualTo(3);
     }
 
     private Map<String, Blob> migrated() {
@@ -111,9 +118,14 @@ class StoredEnginesTest implements SchedulerFactory {
         for (var cluster : clusters.all().values()) {
             for (var component : clusters.spec(cluster).components().values()) {
                 controller.skipDrain(new Turn(host.now(), 0), cluster, component.name());
-                assertThat(controller.outdated(cluster, component)).as(cluster.id()).isZero();
+                assertThat(controller.outdated(cluster, component))
+                        .as(cluster.id())
+                        .isZero();
             }
-            assertThat(clusters.instances(cluster.id())).as(cluster.id()).isNotEmpty().allMatch(Instance::ready);
+            assertThat(clusters.instances(cluster.id()))
+                    .as(cluster.id())
+                    .isNotEmpty()
+                    .allMatch(Instance::ready);
         }
     }
 }

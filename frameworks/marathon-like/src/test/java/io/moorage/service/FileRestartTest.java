@@ -50,7 +50,8 @@ class FileRestartTest {
     }
 
     private void reportStale(TaskId task) {
-        var container = new ContainerStatus(new ContainerId("c"), "", 1, Optional.empty(), List.of("f"), Optional.empty(), Optional.empty());
+        var container = new ContainerStatus(
+                new ContainerId("c"), "", 1, Optional.empty(), List.of("f"), Optional.empty(), Optional.empty());
         host.send(new TaskStatus(
                 task,
                 TaskState.TASK_RUNNING,

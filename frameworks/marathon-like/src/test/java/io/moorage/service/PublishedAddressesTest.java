@@ -123,7 +123,8 @@ class PublishedAddressesTest {
 
         host.actAs(Requester.of(
                 List.of(),
-                new LaunchPolicy(Map.of(), Optional.empty(), false, List.of(), Map.of(), Optional.of(setting), List.of())));
+                new LaunchPolicy(
+                        Map.of(), Optional.empty(), false, List.of(), Map.of(), Optional.of(setting), List.of())));
 
         assertThat(host.get("/v2/discovery/apps/closed").path("protection"))
                 .hasToString(

@@ -1,17 +1,17 @@
 package io.moorage.service;
 
-import io.moorage.api.scheduler.Start;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.api.Blob;
 import io.moorage.api.scheduler.Scheduler;
 import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.api.scheduler.SchedulerFactory;
+import io.moorage.api.scheduler.Start;
 import io.moorage.testkit.SchedulerHost;
-import io.moorage.api.Blob;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.time.Duration;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -61,7 +61,7 @@ final class RemovedUploadsTest extends FormatScenario {
 
     @Test
     void shouldKeepTheVersionsAndUploadsOfAServiceThatAnEarlierReleaseRemoved() {
- deploy("shop/db", SECOND);
+        deploy("shop/db", SECOND);
         deploy("shop/web", FIRST);
         var withUpload = versions("shop").getFirst();
         remove("shop/web");
@@ -73,8 +73,12 @@ final class RemovedUploadsTest extends FormatScenario {
 
         upgraded.advance(Duration.ofDays(30));
 
-        assertThat(upgraded.get("/v2/groups/shop/versions")).map(version -> version.asText()).isEqualTo(before);
-        assertThat(upgraded.request("PUT", "/v2/groups/shop", "{'version':'%s'}".formatted(withUpload)).status()).isEqualTo(200);
+        assertThat(upgraded.get("/v2/groups/shop/versions"))
+                .map(version -> version.asText())
+                .isEqualTo(before);
+        assertThat(upgraded.request("PUT", "/v2/groups/shop", "{'version':'%s'}".formatted(withUpload))
+                        .status())
+                .isEqualTo(200);
         assertThat(upgraded.get("/v2/apps/shop/web").toString()).contains(FIRST);
     }
 

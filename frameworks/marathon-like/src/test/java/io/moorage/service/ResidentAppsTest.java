@@ -1,9 +1,9 @@
 package io.moorage.service;
 
-import io.moorage.api.settings.Settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.scheduler.AgentFate;
+import io.moorage.api.settings.Settings;
 import io.moorage.testkit.SchedulerHost;
 import java.time.Duration;
 import java.util.Map;
@@ -110,9 +110,8 @@ class ResidentAppsTest {
             """)
     void shouldKeepVolumesUnlessTheClientExpectsTheirDeletion(String keeps, String path, boolean kept) {
         var factory = new ServiceSchedulerFactory();
- factory.configure(Settings.of(factory.settings(), Map.of("delete_keeps_volumes", keeps)));
- var old = new SchedulerHost(
-                factory, 1);
+        factory.configure(Settings.of(factory.settings(), Map.of("delete_keeps_volumes", keeps)));
+        var old = new SchedulerHost(factory, 1);
         var agent = old.addAgent("a", 4);
         var none = old.reserved(agent);
         old.request("PUT", "/v2/apps/shop/db", VALID);

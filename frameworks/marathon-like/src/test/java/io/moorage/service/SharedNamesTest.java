@@ -26,7 +26,10 @@ class SharedNamesTest {
     }
 
     private static Requester blue(IdPrefix reserved) {
-        return Requester.of(List.of(BLUE), new LaunchPolicy(Map.of(), Optional.empty(), false, List.of(reserved), Map.of(), Optional.empty(), List.of()));
+        return Requester.of(
+                List.of(BLUE),
+                new LaunchPolicy(
+                        Map.of(), Optional.empty(), false, List.of(reserved), Map.of(), Optional.empty(), List.of()));
     }
 
     private int put(String id, String fields) {

@@ -1,6 +1,5 @@
 package io.moorage.testkit;
 
-import java.util.Map;
 import io.moorage.api.demand.Demand;
 import io.moorage.api.machine.CapacitySurvey;
 import io.moorage.api.machine.KeptAgent;
@@ -10,6 +9,7 @@ import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerEvent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 

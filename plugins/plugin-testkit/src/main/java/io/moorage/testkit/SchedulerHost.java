@@ -271,8 +271,13 @@ public final class SchedulerHost {
                     && agent.unavailability.isPresent()
                     && !clock.now().isBefore(agent.askAt)
                     && !tasksOn(agent.id).isEmpty()) {
-                var offer =
-                        new InverseOffer(new OfferId("i-" + number++), FRAMEWORK, agent.id, agent.unavailability.get(), Optional.empty(), Optional.empty());
+                var offer = new InverseOffer(
+                        new OfferId("i-" + number++),
+                        FRAMEWORK,
+                        agent.id,
+                        agent.unavailability.get(),
+                        Optional.empty(),
+                        Optional.empty());
                 agent.askAt = Instant.MAX;
                 inverseOffers.put(offer.id(), agent);
                 asked.add(offer);
@@ -633,7 +638,14 @@ public final class SchedulerHost {
     public void grantNotifications(String url) {
         actAs(Requester.of(
                 List.of(),
-                new LaunchPolicy(Map.of(), Optional.empty(), false, List.of(), Map.of(Role.DEFAULT, List.of(url)), Optional.empty(), List.of())));
+                new LaunchPolicy(
+                        Map.of(),
+                        Optional.empty(),
+                        false,
+                        List.of(),
+                        Map.of(Role.DEFAULT, List.of(url)),
+                        Optional.empty(),
+                        List.of())));
     }
 
     public JsonNode get(String path) {

@@ -1,6 +1,5 @@
 package io.moorage.agent.daemon;
 
-import io.moorage.link.previous.PreviousRelease;
 import io.moorage.agent.daemon.disk.GroupSandbox;
 import io.moorage.agent.daemon.disk.MailboxFiles;
 import io.moorage.agent.daemon.executor.ExecutorApi;
@@ -52,6 +51,7 @@ import io.moorage.link.Capabilities;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
 import io.moorage.link.Withdrawal;
+import io.moorage.link.previous.PreviousRelease;
 import io.moorage.trust.NativeCrypto;
 import io.moorage.zookeeper.LeaderDetector;
 import io.vertx.core.Vertx;

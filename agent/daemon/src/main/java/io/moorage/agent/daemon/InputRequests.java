@@ -43,7 +43,14 @@ final class InputRequests {
                 return Channels.newInputStream(local.open(
                                 input.agentId(),
                                 new ToAgent.ReadFile(
-                                        0, container.frameworkId(), input.taskId(), TaskFiles.ARCHIVE, 0, 0, false, Optional.empty()))
+                                        0,
+                                        container.frameworkId(),
+                                        input.taskId(),
+                                        TaskFiles.ARCHIVE,
+                                        0,
+                                        0,
+                                        false,
+                                        Optional.empty()))
                         .channel());
             } catch (IOException unreadable) {
                 throw new NoSuchFileException(TaskFiles.ARCHIVE);

@@ -1,7 +1,5 @@
 package io.moorage.agent.daemon;
 
-import java.util.Optional;
-import io.moorage.link.Capabilities;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.agent.daemon.journal.Journal;
@@ -15,6 +13,7 @@ import io.moorage.api.ClusterId;
 import io.moorage.api.Epoch;
 import io.moorage.api.Resources;
 import io.moorage.codec.RecordCodec;
+import io.moorage.link.Capabilities;
 import io.moorage.link.ToAgent;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
@@ -52,7 +52,8 @@ class AgentLoopTest {
             await(AgentOutput.Send.class);
 
             // when
-            loop.offer(new AgentInput.FromMaster(1, EPOCH, new ToAgent.Leading("test", Capabilities.MASTER, Optional.empty(), false, "")));
+            loop.offer(new AgentInput.FromMaster(
+                    1, EPOCH, new ToAgent.Leading("test", Capabilities.MASTER, Optional.empty(), false, "")));
             await(AgentOutput.Send.class);
         }
 
@@ -71,7 +72,8 @@ class AgentLoopTest {
 
             // when
             journal.close();
-            loop.offer(new AgentInput.FromMaster(1, EPOCH, new ToAgent.Leading("test", Capabilities.MASTER, Optional.empty(), false, "")));
+            loop.offer(new AgentInput.FromMaster(
+                    1, EPOCH, new ToAgent.Leading("test", Capabilities.MASTER, Optional.empty(), false, "")));
 
             // then
             assertThat(loop.ended().get(20, TimeUnit.SECONDS)).isEqualTo("The journal is closed.");

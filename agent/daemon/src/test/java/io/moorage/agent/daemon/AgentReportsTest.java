@@ -1,6 +1,5 @@
 package io.moorage.agent.daemon;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.DrainConfig;
@@ -12,6 +11,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.pointer.JsonPointer;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;

@@ -1,7 +1,5 @@
 package io.moorage.agent.daemon;
 
-import io.moorage.link.Capabilities;
-import io.moorage.link.LaunchTerms;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -24,6 +22,8 @@ import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.link.Capabilities;
+import io.moorage.link.LaunchTerms;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
 import java.io.IOException;
@@ -75,7 +75,8 @@ class AgentTest {
             var list = master.admit();
 
             // when
-            master.say(new ToAgent.Launch(FRAMEWORK, list.agentVersion(), List.of(task("t")), LaunchTerms.UNSTATED, List.of()));
+            master.say(new ToAgent.Launch(
+                    FRAMEWORK, list.agentVersion(), List.of(task("t")), LaunchTerms.UNSTATED, List.of()));
             var accepted = master.hear(ToMaster.LaunchAccepted.class);
             var running = acknowledged(TaskState.TASK_RUNNING);
             containers.end(containers.running.keySet().iterator().next(), new ExitStatus.Exited(3));
@@ -115,7 +116,8 @@ class AgentTest {
     void shouldAdoptItsTasksAndKeepItsNameOverARestart() throws Exception {
         // given
         try (var agent = start("boot-1")) {
-            master.say(new ToAgent.Launch(FRAMEWORK, master.admit().agentVersion(), List.of(task("t")), LaunchTerms.UNSTATED, List.of()));
+            master.say(new ToAgent.Launch(
+                    FRAMEWORK, master.admit().agentVersion(), List.of(task("t")), LaunchTerms.UNSTATED, List.of()));
             acknowledged(TaskState.TASK_RUNNING);
             assertThat(agent.ended()).isNotDone();
         }
@@ -137,7 +139,8 @@ class AgentTest {
     void shouldSayThatTasksAreGoneAfterABoot() throws Exception {
         // given
         try (var agent = start("boot-1")) {
-            master.say(new ToAgent.Launch(FRAMEWORK, master.admit().agentVersion(), List.of(task("t")), LaunchTerms.UNSTATED, List.of()));
+            master.say(new ToAgent.Launch(
+                    FRAMEWORK, master.admit().agentVersion(), List.of(task("t")), LaunchTerms.UNSTATED, List.of()));
             acknowledged(TaskState.TASK_RUNNING);
             assertThat(agent.ended()).isNotDone();
         }
@@ -165,7 +168,8 @@ class AgentTest {
         };
         try (var agent = start("boot-1")) {
             // given
-            master.say(new ToAgent.Launch(FRAMEWORK, master.admit().agentVersion(), List.of(task("t")), LaunchTerms.UNSTATED, List.of()));
+            master.say(new ToAgent.Launch(
+                    FRAMEWORK, master.admit().agentVersion(), List.of(task("t")), LaunchTerms.UNSTATED, List.of()));
             assertThat(busy.await(20, TimeUnit.SECONDS)).isTrue();
 
             // when
@@ -334,7 +338,12 @@ class AgentTest {
                     "alpine", ContainerInfo.Network.HOST, List.of(), List.of(), List.of(), false, false);
 
             // when
-            master.say(new ToAgent.Launch(FRAMEWORK, list.agentVersion(), List.of(task("t", Optional.of(image))), LaunchTerms.UNSTATED, List.of()));
+            master.say(new ToAgent.Launch(
+                    FRAMEWORK,
+                    list.agentVersion(),
+                    List.of(task("t", Optional.of(image))),
+                    LaunchTerms.UNSTATED,
+                    List.of()));
             var failed = acknowledged(TaskState.TASK_FAILED);
 
             // then
@@ -356,7 +365,8 @@ class AgentTest {
                 HostView.blind(),
                 "boot-1")) {
             var list = master.admit();
-            master.say(new ToAgent.Launch(FRAMEWORK, list.agentVersion(), List.of(checked(task("t"))), LaunchTerms.UNSTATED, List.of()));
+            master.say(new ToAgent.Launch(
+                    FRAMEWORK, list.agentVersion(), List.of(checked(task("t"))), LaunchTerms.UNSTATED, List.of()));
             acknowledged(TaskState.TASK_RUNNING);
 
             // when
@@ -417,7 +427,8 @@ class AgentTest {
     void shouldServeFilesOfASandbox() throws Exception {
         try (var agent = start("boot-1")) {
             // given
-            master.say(new ToAgent.Launch(FRAMEWORK, master.admit().agentVersion(), List.of(task("t")), LaunchTerms.UNSTATED, List.of()));
+            master.say(new ToAgent.Launch(
+                    FRAMEWORK, master.admit().agentVersion(), List.of(task("t")), LaunchTerms.UNSTATED, List.of()));
             acknowledged(TaskState.TASK_RUNNING);
             var sandbox = Path.of(containers.running.values().iterator().next().sandbox());
             Files.createDirectories(sandbox);
@@ -440,7 +451,8 @@ class AgentTest {
     void shouldAnswerOldTools() throws Exception {
         try (var agent = start("boot-1")) {
             // given
-            master.say(new ToAgent.Launch(FRAMEWORK, master.admit().agentVersion(), List.of(task("t")), LaunchTerms.UNSTATED, List.of()));
+            master.say(new ToAgent.Launch(
+                    FRAMEWORK, master.admit().agentVersion(), List.of(task("t")), LaunchTerms.UNSTATED, List.of()));
             acknowledged(TaskState.TASK_RUNNING);
 
             // then

@@ -1,6 +1,5 @@
 package io.moorage.agent.daemon;
 
-import io.moorage.link.LaunchTerms;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.agent.engine.AgentConfig;
@@ -26,6 +25,7 @@ import io.moorage.codec.RecordCodec;
 import io.moorage.link.Capabilities;
 import io.moorage.link.EncodedSize;
 import io.moorage.link.Frame;
+import io.moorage.link.LaunchTerms;
 import io.moorage.link.LinkProtocol;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
@@ -159,7 +159,9 @@ class RegistrationSizeTest {
     private ToMaster.Register register() {
         handle(new AgentInput.LinkClosed(1));
         handle(new AgentInput.LinkOpened(1));
-        var registration = sent(ToMaster.Register.class, receive(new ToAgent.Leading("test", Capabilities.MASTER, Optional.empty(), false, "")))
+        var registration = sent(
+                        ToMaster.Register.class,
+                        receive(new ToAgent.Leading("test", Capabilities.MASTER, Optional.empty(), false, "")))
                 .findFirst()
                 .orElseThrow();
         var frame = new Frame(LinkProtocol.VERSION, Long.MAX_VALUE, Long.MAX_VALUE, Optional.empty(), registration);
@@ -171,7 +173,8 @@ class RegistrationSizeTest {
     }
 
     private List<AgentOutput> launch(List<TaskInfo> tasks) {
-        return receive(new ToAgent.Launch(new FrameworkId("f"), engine.image().agentVersion(), tasks, LaunchTerms.UNSTATED, List.of()));
+        return receive(new ToAgent.Launch(
+                new FrameworkId("f"), engine.image().agentVersion(), tasks, LaunchTerms.UNSTATED, List.of()));
     }
 
     private List<AgentOutput> receive(ToAgent message) {

@@ -1,7 +1,5 @@
 package io.moorage.agent.daemon;
 
-import java.util.Collections;
-import io.moorage.api.TaskLimits;
 import io.moorage.agent.daemon.http.HostView;
 import io.moorage.agent.engine.AgentImage;
 import io.moorage.agent.engine.ExecutorTimeouts;
@@ -18,6 +16,7 @@ import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.TaskLimits;
 import io.moorage.api.TaskState;
 import io.moorage.api.Value.Ranges;
 import io.moorage.api.containerizer.ContainerConfig;
@@ -34,6 +33,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -94,7 +94,37 @@ final class RunningAgent implements AutoCloseable {
     ContainerConfig launch(
             FrameworkId framework, String id, Map<String, String> labels, Optional<DiscoveryInfo> discovery)
             throws Exception {
-        var task = new TaskInfo(new TaskId(id), id, FakeMaster.AGENT, Resources.of(0.1, 32, 0), CommandInfo.shell("sleep 1000", Map.of()), Optional.empty(), Optional.empty(), Optional.empty(), new TreeMap<>(labels), discovery, Optional.empty(), Optional.empty(), TaskLimits.NONE, Optional.empty(), Blob.EMPTY, List.of(), Collections.emptySortedMap(), List.of(), List.of(), Optional.empty(), Collections.emptySortedMap(), Optional.empty(), Optional.empty(), Collections.emptySortedMap(), Collections.emptySortedMap(), Optional.empty(), false, List.of(), Optional.empty(), List.of());
+        var task = new TaskInfo(
+                new TaskId(id),
+                id,
+                FakeMaster.AGENT,
+                Resources.of(0.1, 32, 0),
+                CommandInfo.shell("sleep 1000", Map.of()),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                new TreeMap<>(labels),
+                discovery,
+                Optional.empty(),
+                Optional.empty(),
+                TaskLimits.NONE,
+                Optional.empty(),
+                Blob.EMPTY,
+                List.of(),
+                Collections.emptySortedMap(),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Collections.emptySortedMap(),
+                Optional.empty(),
+                Optional.empty(),
+                Collections.emptySortedMap(),
+                Collections.emptySortedMap(),
+                Optional.empty(),
+                false,
+                List.of(),
+                Optional.empty(),
+                List.of());
         return launch(framework, List.of(task));
     }
 

@@ -128,13 +128,16 @@ class SandboxFilesTest {
     @Test
     void shouldSayWhenThereIsNoSandbox() {
         // when
-        var content = files.read(AGENT, new ToAgent.ReadFile(1, FRAMEWORK, new TaskId("other"), "stdout", 0, 1, false, Optional.empty()));
+        var content = files.read(
+                AGENT,
+                new ToAgent.ReadFile(1, FRAMEWORK, new TaskId("other"), "stdout", 0, 1, false, Optional.empty()));
 
         // then
         assertThat(content.error()).isEqualTo("Cannot read 'stdout': this agent has no sandbox for task 'other'.");
     }
 
     private ToMaster.FileContent read(String path, long offset, int length) {
-        return files.read(AGENT, new ToAgent.ReadFile(1, FRAMEWORK, TASK, path, offset, length, false, Optional.empty()));
+        return files.read(
+                AGENT, new ToAgent.ReadFile(1, FRAMEWORK, TASK, path, offset, length, false, Optional.empty()));
     }
 }

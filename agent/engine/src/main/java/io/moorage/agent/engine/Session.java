@@ -1,6 +1,5 @@
 package io.moorage.agent.engine;
 
-import io.moorage.link.previous.PreviousRelease;
 import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.ClusterLineage;
@@ -13,6 +12,7 @@ import io.moorage.link.RegistryPosition;
 import io.moorage.link.RunningExecutor;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
+import io.moorage.link.previous.PreviousRelease;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -127,7 +127,8 @@ final class Session {
             close(turn, error);
             return false;
         }
-        if (message instanceof ToAgent.Leading leading && phase == Phase.GREETED
+        if (message instanceof ToAgent.Leading leading
+                && phase == Phase.GREETED
                 && isAheadOf(turn.image(), epoch, leading)) {
             var sentence = "This master's registry lacks changes that the agent has seen. See 'moor restore --status'.";
             turn.note(sentence);
@@ -288,7 +289,7 @@ final class Session {
     /** Sends an estimate if it is worth a message, and keeps it for the next registration. */
     void report(Turn turn, ReclaimEstimate newest) {
         estimate = Optional.of(newest);
-        if (registered() ) {
+        if (registered()) {
             reports.next(newest, turn.now()).ifPresent(report -> send(turn, new ToMaster.ReclaimReport(report)));
         }
     }

@@ -314,9 +314,16 @@ final class Statuses {
                     owner.containerId(), owner.ip().isEmpty() ? turn.ip() : owner.ip(), owner.pid()));
         }
         return held.container()
-                .map(config -> new ContainerStatus(config.containerId(), held.ip().isEmpty() ? turn.ip() : held.ip(), held.pid().orElse(0L), config.parent().map(ContainerConfig.Parent::containerId), held.staleFiles(), held.restart()
+                .map(config -> new ContainerStatus(
+                        config.containerId(),
+                        held.ip().isEmpty() ? turn.ip() : held.ip(),
+                        held.pid().orElse(0L),
+                        config.parent().map(ContainerConfig.Parent::containerId),
+                        held.staleFiles(),
+                        held.restart()
                                 .map(last ->
-                                        new ContainerStatus.Restarts(last.count(), held.restarting(), last.cause())), Optional.empty()));
+                                        new ContainerStatus.Restarts(last.count(), held.restarting(), last.cause())),
+                        Optional.empty()));
     }
 
     private static TaskStatus with(

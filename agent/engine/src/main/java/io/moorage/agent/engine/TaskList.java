@@ -175,6 +175,7 @@ final class TaskList {
     }
 
     private static ReportedTask withoutStatus(ReportedTask entry) {
-        return new ReportedTask(entry.frameworkId(), entry.task(), entry.state(), entry.role(), Optional.empty(), Optional.empty());
+        return new ReportedTask(
+                entry.frameworkId(), entry.task(), entry.state(), entry.role(), Optional.empty(), Optional.empty());
     }
 }

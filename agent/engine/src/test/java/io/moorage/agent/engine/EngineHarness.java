@@ -1,7 +1,5 @@
 package io.moorage.agent.engine;
 
-import io.moorage.link.Capabilities;
-import io.moorage.link.LaunchTerms;
 import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.ClusterId;
@@ -18,7 +16,9 @@ import io.moorage.api.TaskStatus;
 import io.moorage.api.Value;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
+import io.moorage.link.Capabilities;
 import io.moorage.link.EncodedSize;
+import io.moorage.link.LaunchTerms;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
 import java.time.Duration;
@@ -41,7 +41,8 @@ final class EngineHarness {
     static final ClusterId CLUSTER = new ClusterId("c-1");
     static final AgentId AGENT = new AgentId("c-1-A1");
     static final FrameworkId FRAMEWORK = new FrameworkId("f-1");
-    static final ToAgent.Leading LEADING = new ToAgent.Leading("test", Capabilities.MASTER, Optional.empty(), false, "");
+    static final ToAgent.Leading LEADING =
+            new ToAgent.Leading("test", Capabilities.MASTER, Optional.empty(), false, "");
 
     final List<JournalRecord> journal = new ArrayList<>();
     final List<AgentOutput> outputs = new ArrayList<>();
@@ -91,7 +92,8 @@ final class EngineHarness {
     }
 
     List<AgentOutput> launch(TaskInfo... tasks) {
-        return say(new ToAgent.Launch(FRAMEWORK, engine.image().agentVersion(), List.of(tasks), LaunchTerms.UNSTATED, List.of()));
+        return say(new ToAgent.Launch(
+                FRAMEWORK, engine.image().agentVersion(), List.of(tasks), LaunchTerms.UNSTATED, List.of()));
     }
 
     List<AgentOutput> kill(String task) {

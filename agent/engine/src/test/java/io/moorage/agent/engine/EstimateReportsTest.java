@@ -51,7 +51,9 @@ class EstimateReportsTest {
     @Test
     void shouldCorrectTheMasterAfterAShortTaskHasEnded() {
         var reclaimed = Resources.of(5, 0, 0);
-        reports.next(new ReclaimEstimate(Resources.of(14, 0, 0), reclaimed, Optional.empty(), List.of(), false), Instant.EPOCH);
+        reports.next(
+                new ReclaimEstimate(Resources.of(14, 0, 0), reclaimed, Optional.empty(), List.of(), false),
+                Instant.EPOCH);
 
         assertThat(next(10, 5, 0)).contains(reclaimed);
     }

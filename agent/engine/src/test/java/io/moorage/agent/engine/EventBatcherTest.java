@@ -94,7 +94,8 @@ class EventBatcherTest {
     void shouldLetLaunchesButNotKillsOvertakeEvents() {
         var epoch = new Epoch(new ClusterId("c"), 1);
         var framework = new FrameworkId("f");
-        var launch = new AgentInput.FromMaster(1, epoch, new ToAgent.Launch(framework, 1, List.of(), LaunchTerms.UNSTATED, List.of()));
+        var launch = new AgentInput.FromMaster(
+                1, epoch, new ToAgent.Launch(framework, 1, List.of(), LaunchTerms.UNSTATED, List.of()));
         var kill = new AgentInput.FromMaster(1, epoch, new ToAgent.Kill(framework, new TaskId("t"), Optional.empty()));
         var deadline = new AgentInput.Deadline();
         launch("a", 0);
@@ -114,7 +115,9 @@ class EventBatcherTest {
         var config = new ContainerConfig(new ContainerId("a"), framework, task, "/sandbox", new TreeMap<>(), "a");
         var image = AgentImage.EMPTY.apply(new JournalRecord.LaunchAccepted(config, LaunchTerms.UNSTATED));
         var launch = new AgentInput.FromMaster(
-                1, new Epoch(new ClusterId("c"), 1), new ToAgent.Launch(framework, 1, List.of(), LaunchTerms.UNSTATED, List.of()));
+                1,
+                new Epoch(new ClusterId("c"), 1),
+                new ToAgent.Launch(framework, 1, List.of(), LaunchTerms.UNSTATED, List.of()));
         launch("a", 0);
         launch("b", 0);
 

@@ -139,7 +139,8 @@ class GroupLifecycleTest {
         agent.launch(EngineHarness.task("other"));
         agent.started("other");
 
-        assertThat(orders(agent.say(new ToAgent.Drain(Optional.of(new DrainConfig(Optional.empty(), false)), List.of()))))
+        assertThat(orders(
+                        agent.say(new ToAgent.Drain(Optional.of(new DrainConfig(Optional.empty(), false)), List.of()))))
                 .isEmpty();
         assertThat(orders(agent.exited("other", SUCCESS)))
                 .containsExactlyInAnyOrder("signal15 main1", "signal15 main2");
@@ -231,7 +232,8 @@ class GroupLifecycleTest {
         switch (event) {
             case "kill sidecar", "kill and restart" -> agent.kill("sidecar1");
             case "kill main" -> agent.kill("main1");
-            case "drain" -> agent.say(new ToAgent.Drain(Optional.of(new DrainConfig(Optional.empty(), false)), List.of()));
+            case "drain" ->
+                agent.say(new ToAgent.Drain(Optional.of(new DrainConfig(Optional.empty(), false)), List.of()));
             default -> {}
         }
         agent.exited("main1", new ExitStatus.Exited(event.equals("main fails") ? 1 : 0));

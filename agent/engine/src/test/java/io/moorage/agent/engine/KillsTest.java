@@ -220,7 +220,8 @@ class KillsTest {
 
     private static void launchToldOfKills(EngineHarness harness) {
         var terms = new LaunchTerms(Optional.of(Role.DEFAULT), true, Optional.empty(), false);
-        harness.say(new ToAgent.Launch(FRAMEWORK, harness.engine.image().agentVersion(), List.of(task("t")), terms, List.of()));
+        harness.say(new ToAgent.Launch(
+                FRAMEWORK, harness.engine.image().agentVersion(), List.of(task("t")), terms, List.of()));
     }
 
     private static String kill(EngineHarness harness, Duration grace) {

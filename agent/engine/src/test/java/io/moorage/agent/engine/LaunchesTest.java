@@ -1,6 +1,5 @@
 package io.moorage.agent.engine;
 
-import io.moorage.link.LaunchTerms;
 import static io.moorage.agent.engine.EngineHarness.FRAMEWORK;
 import static io.moorage.agent.engine.EngineHarness.statuses;
 import static io.moorage.agent.engine.EngineHarness.task;
@@ -12,6 +11,7 @@ import io.moorage.api.Resources;
 import io.moorage.api.StatusReason;
 import io.moorage.api.TaskState;
 import io.moorage.api.Value;
+import io.moorage.link.LaunchTerms;
 import io.moorage.link.ToAgent;
 import java.time.Duration;
 import java.util.List;
@@ -126,7 +126,8 @@ class LaunchesTest {
         var harness = EngineHarness.registered();
 
         // when
-        var ordered = harness.say(new ToAgent.Launch(FRAMEWORK, 0, List.of(task("t")), LaunchTerms.UNSTATED, List.of()));
+        var ordered =
+                harness.say(new ToAgent.Launch(FRAMEWORK, 0, List.of(task("t")), LaunchTerms.UNSTATED, List.of()));
 
         // then
         assertThat(statuses(ordered).get(0).message())

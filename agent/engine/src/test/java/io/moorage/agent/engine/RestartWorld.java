@@ -1,6 +1,5 @@
 package io.moorage.agent.engine;
 
-import io.moorage.link.LaunchTerms;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.CheckInfo;
@@ -18,6 +17,7 @@ import io.moorage.api.TaskKey;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
+import io.moorage.link.LaunchTerms;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
 import java.time.Duration;
@@ -158,7 +158,8 @@ final class RestartWorld {
         var time = Optional.of(Duration.ofSeconds(random.nextInt(120)));
         var task = EngineHarness.task(id, Resources.of(random.nextInt(3) + 0.5, 10, 0))
                 .with(time, Optional.of(CHECK));
-        say(new ToAgent.Launch(framework, engine.image().agentVersion(), List.of(task), LaunchTerms.UNSTATED, List.of()));
+        say(new ToAgent.Launch(
+                framework, engine.image().agentVersion(), List.of(task), LaunchTerms.UNSTATED, List.of()));
     }
 
     private void someEnds() {

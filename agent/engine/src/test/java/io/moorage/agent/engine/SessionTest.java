@@ -1,6 +1,5 @@
 package io.moorage.agent.engine;
 
-import io.moorage.link.Capabilities;
 import static io.moorage.agent.engine.EngineHarness.sent;
 import static io.moorage.agent.engine.EngineHarness.task;
 import static io.moorage.agent.engine.EngineHarness.told;
@@ -14,6 +13,7 @@ import io.moorage.api.ExitStatus;
 import io.moorage.api.Resources;
 import io.moorage.api.RuntimeStatus;
 import io.moorage.api.TaskState;
+import io.moorage.link.Capabilities;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
 import java.util.List;
@@ -108,13 +108,16 @@ class SessionTest {
         harness.handle(new AgentInput.LinkOpened(++harness.link));
 
         // when
-        var ordered = harness.say(new ToAgent.Leading("0.4", Capabilities.sorted(List.of("capabilities", "bundles")), Optional.empty(), false, ""));
+        var ordered = harness.say(new ToAgent.Leading(
+                "0.4", Capabilities.sorted(List.of("capabilities", "bundles")), Optional.empty(), false, ""));
 
         // then
         var error = "The leading master runs a release before 0.5. Upgrade it to 0.5 first.";
-        assertThat(ordered).containsExactly(new AgentOutput.Note(error), new AgentOutput.CloseLink(harness.link, error));
+        assertThat(ordered)
+                .containsExactly(new AgentOutput.Note(error), new AgentOutput.CloseLink(harness.link, error));
         harness.register();
-        assertThat(sent(harness.outputs, ToMaster.Register.class).getLast().tasks()).hasSize(1);
+        assertThat(sent(harness.outputs, ToMaster.Register.class).getLast().tasks())
+                .hasSize(1);
     }
 
     @Test

@@ -75,7 +75,8 @@ class ShortRunsTest {
 
     private void launch(LaunchTerms terms, String... ids) {
         for (var id : ids) {
-            harness.say(new ToAgent.Launch(FRAMEWORK, harness.engine.image().agentVersion(), List.of(task(id)), terms, List.of()));
+            harness.say(new ToAgent.Launch(
+                    FRAMEWORK, harness.engine.image().agentVersion(), List.of(task(id)), terms, List.of()));
         }
     }
 

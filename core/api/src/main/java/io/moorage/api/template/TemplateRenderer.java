@@ -1,7 +1,7 @@
 package io.moorage.api.template;
 
-import io.moorage.api.Internal;
 import io.moorage.api.Blob;
+import io.moorage.api.Internal;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.template.FileTemplate.Part;
 import java.io.ByteArrayOutputStream;

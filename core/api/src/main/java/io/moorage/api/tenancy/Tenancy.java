@@ -1,8 +1,8 @@
 package io.moorage.api.tenancy;
 
-import io.moorage.api.Internal;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.FrameworkProfile;
+import io.moorage.api.Internal;
 import java.util.TreeMap;
 
 /** The framework label with which a scheduler plugin declares that it separates tenants. */

@@ -24,7 +24,17 @@ class ParameterPolicyTest {
 
     @Test
     void shouldGiveAnImageOfTypeMesosTheDefaultUserAndKeepItsType() {
-        var image = new ContainerInfo("app", ContainerInfo.Network.HOST, List.of(), List.of(), List.of(), false, false, List.of(), true, Optional.empty());
+        var image = new ContainerInfo(
+                "app",
+                ContainerInfo.Network.HOST,
+                List.of(),
+                List.of(),
+                List.of(),
+                false,
+                false,
+                List.of(),
+                true,
+                Optional.empty());
         var process = new ProcessAccess(CommandInfo.shell("true", Map.of()), Optional.of(image), Resources.NONE);
 
         var admitted = process.withDefault("shop");

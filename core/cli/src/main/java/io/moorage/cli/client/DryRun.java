@@ -13,6 +13,7 @@ public final class DryRun {
 
     /** Returns empty if the caller is read-only or the framework is not running. */
     public static Optional<Answer> request(MasterClient master, String path, JsonNode body) {
-        return Optional.of(master.post(path, Optional.of(body))).filter(answer -> !answer.forbidden() && !answer.notFound());
+        return Optional.of(master.post(path, Optional.of(body)))
+                .filter(answer -> !answer.forbidden() && !answer.notFound());
     }
 }

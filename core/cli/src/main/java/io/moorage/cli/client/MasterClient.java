@@ -1,9 +1,9 @@
 package io.moorage.cli.client;
 
-import io.moorage.link.previous.PreviousRelease;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
 import io.moorage.api.scheduler.Request;
+import io.moorage.link.previous.PreviousRelease;
 import io.moorage.trust.HostCertificates;
 import io.moorage.trust.NativeCrypto;
 import io.moorage.zookeeper.ZooKeeperAddress;
@@ -401,7 +401,8 @@ public final class MasterClient {
         if (releaseAccepted) {
             return;
         }
-        var version = askCurrentMaster("GET", "/moorage/v1/version", Optional.empty(), READ_MILLIS_MAX).json();
+        var version = askCurrentMaster("GET", "/moorage/v1/version", Optional.empty(), READ_MILLIS_MAX)
+                .json();
         if (version.has("version") && PreviousRelease.isOlder(Json.texts(version.path("capabilities")))) {
             throw FailedException.refused(
                     "Cannot use the master at %s.".formatted(address()),

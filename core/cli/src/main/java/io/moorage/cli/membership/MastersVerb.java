@@ -117,8 +117,7 @@ public final class MastersVerb extends AskingVerb implements LossConfirmation.Fl
                 confirmed = true;
                 start = System.nanoTime();
             } else if (!response.unavailable() || System.nanoTime() - start > CHANGE_TIMEOUT.toNanos()) {
-                response.orFail(
-                        failure,  "Fix the error above and retry.");
+                response.orFail(failure, "Fix the error above and retry.");
                 say("%s master %s.".formatted(action == Action.add ? "Added" : "Removed", address));
                 return response;
             }
@@ -132,8 +131,7 @@ public final class MastersVerb extends AskingVerb implements LossConfirmation.Fl
         var masters = list.masters();
         var table = new Table("MASTER", "STATE", "TERM", "LAG");
         for (var master : masters) {
-            var term =
-                    master.state().equals("SILENT")  ? "-" : String.valueOf(list.term());
+            var term = master.state().equals("SILENT") ? "-" : String.valueOf(list.term());
             table.row(
                     master.address(),
                     state(master),

@@ -171,9 +171,7 @@ public final class RebalanceVerb extends AskingVerb {
     private static JsonNode require(Answer response) {
         return response.orFail(
                         FAILURE,
-                        response.notFound()
-                                ? "Check the IDs with 'moor ps'."
-                                : "Fix the error above and retry.")
+                        response.notFound() ? "Check the IDs with 'moor ps'." : "Fix the error above and retry.")
                 .json();
     }
 }

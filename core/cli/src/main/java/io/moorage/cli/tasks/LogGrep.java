@@ -59,9 +59,7 @@ final class LogGrep {
             throw FailedException.usage(
                     "Invalid value for --grep.", response.reason(), "Example: --grep 'timeout|refused'");
         }
-        var page = request.read(response.orFail(
-                "Cannot search the logs.",
-                 "Fix the error above and retry."));
+        var page = request.read(response.orFail("Cannot search the logs.", "Fix the error above and retry."));
         page.warnings().stream().filter(warned::add).forEach(warnings);
         matches.addAll(page.matches());
         matches.sort(Comparator.comparing(match -> match.time().orElse(Instant.MIN)));

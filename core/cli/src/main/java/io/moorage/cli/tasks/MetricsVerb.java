@@ -35,9 +35,7 @@ public final class MetricsVerb extends AskingVerb {
         var response = master.send(ApiRequest.of(MetricsApi.GET_TASK_METRICS)
                 .query("workload", workload)
                 .query("role", role));
-        var text = response.orFail(
-                        "Cannot read the tasks' metrics.",
-                         "Fix the error above and retry.")
+        var text = response.orFail("Cannot read the tasks' metrics.", "Fix the error above and retry.")
                 .text();
         text.lines().forEach(this::say);
         answer(Json.object().put("text", text));

@@ -45,9 +45,7 @@ public abstract class UsageQueryVerb extends AskingVerb {
         if (response.status() == 400) {
             throw FailedException.usage("Cannot read usage.", response.reason(), "See --help for the options.");
         }
-        return response.orFail(
-                "Cannot read usage.",
-                 "Check the cluster with 'moor doctor'.");
+        return response.orFail("Cannot read usage.", "Check the cluster with 'moor doctor'.");
     }
 
     String role() {

@@ -28,8 +28,7 @@ record DockerIgnore(List<IgnoreRule> rules, String base) implements EntryFilter 
             }
             boolean negated = line.startsWith("!");
             var pattern = line.substring(negated ? 1 : 0).strip();
-            if (pattern.isEmpty()
-                    || !CLOSED.matcher(pattern).matches()) {
+            if (pattern.isEmpty() || !CLOSED.matcher(pattern).matches()) {
                 throw new IllegalArgumentException("Line %d is not a valid pattern".formatted(i + 1));
             }
             rules.add(new IgnoreRule("", segments(pattern), negated, false));

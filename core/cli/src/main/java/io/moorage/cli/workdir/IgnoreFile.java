@@ -1,16 +1,14 @@
 package io.moorage.cli.workdir;
 
-import org.apache.commons.io.input.BOMInputStream;
 import io.moorage.cli.client.FailedException;
 import io.moorage.codec.text.UserText;
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
+import org.apache.commons.io.input.BOMInputStream;
 
 /**
  * The rules of one ignore file. A damaged rule would upload what it is meant to exclude, so rules must be UTF-8. The Python
@@ -48,10 +46,7 @@ record IgnoreFile(Path file, List<IgnoreRule> rules, List<Flaw> flaws, boolean r
             throw tooLarge(file);
         }
         return new IgnoreFile(
-                file,
-                IgnoreRule.parse(base, text),
-                flaws(file, base, lines),
-                lines.size() < 2 || text.contains("\n"));
+                file, IgnoreRule.parse(base, text), flaws(file, base, lines), lines.size() < 2 || text.contains("\n"));
     }
 
     /** Returns the text of an ignore file of git, Docker or Moorage. Only its comments may be in another encoding than UTF-8. */

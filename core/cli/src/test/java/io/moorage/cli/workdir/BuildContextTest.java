@@ -7,7 +7,6 @@ import io.moorage.api.bundle.BundleEntry;
 import io.moorage.api.bundle.ImageBuild;
 import io.moorage.cli.client.FailedException;
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -151,7 +150,8 @@ class BuildContextTest {
 
         Files.writeString(context.resolve(".dockerignore"), "a.go\r\n", StandardCharsets.UTF_16);
         assertThatThrownBy(this::paths)
-                .isInstanceOfSatisfying(FailedException.class, e -> assertThat(e.why()).contains("Line 1", "UTF-8"));
+                .isInstanceOfSatisfying(
+                        FailedException.class, e -> assertThat(e.why()).contains("Line 1", "UTF-8"));
     }
 
     @ParameterizedTest

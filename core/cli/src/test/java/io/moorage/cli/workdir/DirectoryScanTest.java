@@ -1,6 +1,5 @@
 package io.moorage.cli.workdir;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -27,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DirectoryScanTest {
     private static final List<String> NAMES =
@@ -180,7 +180,8 @@ class DirectoryScanTest {
         Files.writeString(root.resolve(".gitignore"), "# private\nsecret.txt\n", charset);
 
         assertThatThrownBy(() -> files(root))
-                .isInstanceOfSatisfying(FailedException.class, e -> assertThat(e.why()).contains("Line 1", "UTF-8"));
+                .isInstanceOfSatisfying(
+                        FailedException.class, e -> assertThat(e.why()).contains("Line 1", "UTF-8"));
     }
 
     @Test

@@ -1,25 +1,21 @@
 package io.moorage.codec.text;
 
-import org.apache.commons.io.input.BOMInputStream;
-import org.apache.commons.io.IOUtils;
-import org.apache.commons.io.Charsets;
-import org.apache.commons.io.ByteOrderMark;
-import java.nio.charset.CodingErrorAction;
-import java.io.Reader;
-import java.io.InputStreamReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.Charset;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.Charsets;
+import org.apache.commons.io.IOUtils;
+import org.apache.commons.io.input.BOMInputStream;
 
 /** Decodes user-written files: UTF-8, or UTF-16 or UTF-32 with a byte order mark, with any line endings. */
 public final class UserText {
@@ -52,7 +48,10 @@ public final class UserText {
         // Bytes that cannot be decoded become NUL, so one search finds the position of either error.
         var text = normalize(IOUtils.toString(reader(new ByteArrayInputStream(bytes), "\0")));
         if (text.indexOf('\0') >= 0) {
-            throw errorAt(text, text.indexOf('\0'), "the text is not valid UTF-8 or has a NUL character; save the file as UTF-8");
+            throw errorAt(
+                    text,
+                    text.indexOf('\0'),
+                    "the text is not valid UTF-8 or has a NUL character; save the file as UTF-8");
         }
         return text;
     }
@@ -70,10 +69,17 @@ public final class UserText {
     private static Reader reader(InputStream in, String replacement) throws IOException {
         var marked = BOMInputStream.builder()
                 .setInputStream(in)
-                .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE, ByteOrderMark.UTF_32LE, ByteOrderMark.UTF_32BE)
+                .setByteOrderMarks(
+                        ByteOrderMark.UTF_8,
+                        ByteOrderMark.UTF_16LE,
+                        ByteOrderMark.UTF_16BE,
+                        ByteOrderMark.UTF_32LE,
+                        ByteOrderMark.UTF_32BE)
                 .get();
-        var decoder = Charsets.toCharset(marked.getBOMCharsetName(), StandardCharsets.UTF_8).newDecoder();
-        return new InputStreamReader(marked, decoder.onMalformedInput(CodingErrorAction.REPLACE).replaceWith(replacement));
+        var decoder = Charsets.toCharset(marked.getBOMCharsetName(), StandardCharsets.UTF_8)
+                .newDecoder();
+        return new InputStreamReader(
+                marked, decoder.onMalformedInput(CodingErrorAction.REPLACE).replaceWith(replacement));
     }
 
     /** Returns decoded text with LF line endings and without byte order marks. */

@@ -108,7 +108,7 @@ public final class AllocationIndex {
     /** Adds revocable resources to a plan, and returns the outstanding offers to rescind; of a settled index. */
     public List<MadeOffer> addRevocable(ClusterState state, Plan plan) {
         var changed = agents.takeChanged();
-        return revocable.wanted().isEmpty() || changed.isEmpty() 
+        return revocable.wanted().isEmpty() || changed.isEmpty()
                 ? List.of()
                 : new RevocableCycle(this, state, plan).run(changed);
     }

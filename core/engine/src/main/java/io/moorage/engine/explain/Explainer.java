@@ -111,7 +111,7 @@ public final class Explainer {
     }
 
     /** Answers a question of which nothing is {@link #unknown}. */
-    public Explanation explain(ClusterState state, Question question,  Instant now) {
+    public Explanation explain(ClusterState state, Question question, Instant now) {
         var planner = planners.apply(now);
         var review = new PlanReview(planner.allocator(), index);
         var asked = new Pair.Explained(state, index, recent, question.wanted(), now, planner.elsewhere());

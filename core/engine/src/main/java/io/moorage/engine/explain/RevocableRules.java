@@ -38,8 +38,7 @@ final class RevocableRules {
 
         @Override
         public boolean saysNo(Pair pair) {
-            return  !pair.agent().lendsIdleResources()
-                    || !pair.review().wantsRevocable();
+            return !pair.agent().lendsIdleResources() || !pair.review().wantsRevocable();
         }
 
         @Override

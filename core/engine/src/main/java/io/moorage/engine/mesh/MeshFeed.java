@@ -50,7 +50,7 @@ public final class MeshFeed {
     public Result.Outcome reported(View view, Command.AgentReportedMesh command) {
         var id = command.agentId();
         var live = view.agent(id, command.session());
-        if (live.isEmpty() ) {
+        if (live.isEmpty()) {
             return Result.Outcome.NOTHING;
         }
         var admission =

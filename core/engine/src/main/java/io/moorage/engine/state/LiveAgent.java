@@ -70,7 +70,7 @@ public record LiveAgent(
      * with revocable resources offers only those.
      */
     public boolean lendsIdleResources() {
-        return  !info.resources().anyRevocable();
+        return !info.resources().anyRevocable();
     }
 
     /** Returns the parts of {@link #used}: one for each active task and each executor. */

@@ -24,10 +24,9 @@ public final class VolumeAdoption {
     public static Result.Outcome handle(
             View view, VolumeController volumes, FrameworkId frameworkId, SchedulerCall.AdoptVolume call, Instant now) {
         boolean allowed = view.live()
-                        .framework(frameworkId)
-                        .filter(framework -> framework.info().roles().contains(call.role()))
-                        .isPresent()
-                ;
+                .framework(frameworkId)
+                .filter(framework -> framework.info().roles().contains(call.role()))
+                .isPresent();
         var old = view.agent(call.agentId())
                 .map(agent -> agent.info().resources())
                 .orElse(Resources.NONE)

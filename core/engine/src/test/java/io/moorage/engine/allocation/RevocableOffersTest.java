@@ -40,8 +40,7 @@ class RevocableOffersTest {
     private static final OfferTerms IDLE = OfferTerms.NONE.with(OfferTerms.Revocable.IDLE);
 
     private final Scene scene = new Scene();
-    private final FakeAgent agent =
-            new FakeAgent(scene, "a").register();
+    private final FakeAgent agent = new FakeAgent(scene, "a").register();
     private int tasks;
 
     @Test
@@ -96,7 +95,9 @@ class RevocableOffersTest {
         var plain = new FakeFramework(scene, "plain").subscribe();
 
         // then
-        assertThat(plain.offers()).isNotEmpty().noneMatch(offer -> offer.resources().anyRevocable());
+        assertThat(plain.offers())
+                .isNotEmpty()
+                .noneMatch(offer -> offer.resources().anyRevocable());
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.moorage.engine.machines;
 
-import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.AgentId;
@@ -27,6 +26,7 @@ import io.moorage.engine.scene.NewTask;
 import io.moorage.engine.scene.Scene;
 import io.moorage.engine.sharing.status.Remedy;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -74,7 +74,16 @@ class MachinePlacementTest {
         var plain = Surveyor.machine(4);
         var domain = Optional.of(new FaultDomain(region, "a"));
         return new MachineTemplate(
-                region, new AgentInfo("new", plain.ip(), 0, plain.resources(), plain.attributes(), "0", domain, Collections.emptySortedSet()));
+                region,
+                new AgentInfo(
+                        "new",
+                        plain.ip(),
+                        0,
+                        plain.resources(),
+                        plain.attributes(),
+                        "0",
+                        domain,
+                        Collections.emptySortedSet()));
     }
 
     @Test

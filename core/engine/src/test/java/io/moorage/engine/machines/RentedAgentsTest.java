@@ -98,7 +98,8 @@ class RentedAgentsTest {
                 .call(new SchedulerCall.RetireAgent(agent.id(), Retirement.DRAIN, Optional.of(Duration.ofSeconds(-1))));
 
         assertThat(agent.heard(ToAgent.Drain.class))
-                .containsExactly(new ToAgent.Drain(Optional.of(new DrainConfig(Optional.of(Duration.ZERO), true)), List.of()));
+                .containsExactly(
+                        new ToAgent.Drain(Optional.of(new DrainConfig(Optional.of(Duration.ZERO), true)), List.of()));
         end(task);
         assertThat(pools.isGone(agent)).isTrue();
     }

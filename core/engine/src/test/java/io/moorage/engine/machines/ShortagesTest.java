@@ -255,15 +255,8 @@ class ShortagesTest {
         team.submit("job", 1, 3).withGpus(share);
         pool.run(1);
         var resources = Resources.of(4, 1024, 0).with(Resources.GPUS, Value.Scalar.of(2));
-        var agent = new AgentInfo(
-                "new",
-                "0.0.0.0",
-                0,
-                resources,
-                new TreeMap<>(),
-                "0",
-                Optional.empty(),
-                new TreeSet<>());
+        var agent =
+                new AgentInfo("new", "0.0.0.0", 0, resources, new TreeMap<>(), "0", Optional.empty(), new TreeSet<>());
 
         var shortage =
                 pools.survey(new MachineTemplate("gpu", agent)).shortages().getFirst();

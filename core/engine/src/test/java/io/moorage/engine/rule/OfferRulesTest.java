@@ -50,7 +50,8 @@ class OfferRulesTest {
     private static AgentInfo agent(Optional<FaultDomain> domain, double gpus) {
         var attributes = new TreeMap<String, Value>(Map.of("rack", new Value.Text("r1"), "slots", Scalar.of(7)));
         var resources = Resources.of(1, 64, 0).with(Resources.GPUS, Scalar.of(gpus));
-        return new AgentInfo("host1.example", "10.0.0.1", 5051, resources, attributes, "1", domain, Collections.emptySortedSet());
+        return new AgentInfo(
+                "host1.example", "10.0.0.1", 5051, resources, attributes, "1", domain, Collections.emptySortedSet());
     }
 
     private static FrameworkInfo framework(OfferConstraints constraints, FrameworkCapability... capabilities) {

@@ -66,8 +66,7 @@ class ReplacementHoldsTest {
     @CsvSource({"TASK_FINISHED, 0", "TASK_FAILED, 1"})
     void shouldHoldThePlaceOfAnInitContainerOnlyIfItFails(TaskState end, int holds) {
         var scene = new Scene();
-        var agent = scene.agent("host")
-                .register();
+        var agent = scene.agent("host").register();
         var framework = new FakeFramework(scene, "pods")
                 .labelled(SharingLabels.HOLD_SECONDS, "30")
                 .subscribe();

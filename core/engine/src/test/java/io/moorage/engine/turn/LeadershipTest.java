@@ -1,11 +1,11 @@
 package io.moorage.engine.turn;
 
-import io.moorage.api.FrameworkProfile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Blob;
 import io.moorage.api.Filters;
 import io.moorage.api.FrameworkInfo;
+import io.moorage.api.FrameworkProfile;
 import io.moorage.api.Reservation;
 import io.moorage.api.ResourceOperation;
 import io.moorage.api.Resources;
@@ -92,7 +92,17 @@ class LeadershipTest {
         // given
         var owner = new FakeFramework(scene, "owner").in("web").subscribe();
         framework.stop();
-        var info = new FrameworkInfo("x".repeat(2_000_000), "", List.of(new Role("web")), Duration.ZERO, Set.of(), "", "", Map.of(), Optional.empty(), FrameworkProfile.NONE);
+        var info = new FrameworkInfo(
+                "x".repeat(2_000_000),
+                "",
+                List.of(new Role("web")),
+                Duration.ZERO,
+                Set.of(),
+                "",
+                "",
+                Map.of(),
+                Optional.empty(),
+                FrameworkProfile.NONE);
         var puts = IntStream.range(0, 3).mapToObj(i -> value("k" + i, 1_000_000));
         scene.holdCommits();
         var before = scene.state();

@@ -297,7 +297,14 @@ final class RandomDecisions {
     }
 
     private DurableChange rulesChanged() {
-        var policy = new LaunchPolicy(Map.of(role(), LaunchRules.RESTRICTED), Optional.empty(), chance(), List.of(new IdPrefix("/a", role())), Map.of(), Optional.empty(), List.of());
+        var policy = new LaunchPolicy(
+                Map.of(role(), LaunchRules.RESTRICTED),
+                Optional.empty(),
+                chance(),
+                List.of(new IdPrefix("/a", role())),
+                Map.of(),
+                Optional.empty(),
+                List.of());
         return new DurableChange.RulesChanged(new ClusterRules(
                 1 + random.nextInt(9),
                 Map.of("acls", new RuleFile(Blob.utf8(key()), "applied", "ann", instant())),

@@ -62,9 +62,7 @@ abstract class VolumeScene {
     final FakeFramework framework = new FakeFramework(scene, "db").in("shop").subscribe();
 
     final FakeAgent join(FakeAgent agent) {
-        report(agent
-                .advertises(VolumeCopy.CAPABILITY)
-                .register());
+        report(agent.advertises(VolumeCopy.CAPABILITY).register());
         return agent;
     }
 

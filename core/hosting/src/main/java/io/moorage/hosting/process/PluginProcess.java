@@ -1,6 +1,5 @@
 package io.moorage.hosting.process;
 
-import io.moorage.link.previous.PreviousRelease;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.hosting.ExtensionKind;
 import io.moorage.hosting.LoadedPlugin;
@@ -10,6 +9,7 @@ import io.moorage.hosting.UnpackedZips;
 import io.moorage.hosting.link.FromHost;
 import io.moorage.hosting.link.HostProtocol;
 import io.moorage.hosting.link.ToHost;
+import io.moorage.link.previous.PreviousRelease;
 import io.moorage.trust.KnownAuthorities;
 import java.io.IOException;
 import java.net.URI;

@@ -1,7 +1,7 @@
 package io.moorage.link.previous;
 
-import java.util.Collection;
 import io.moorage.link.Capabilities;
+import java.util.Collection;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.stream.Stream;
@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 public final class PreviousRelease {
     /** The oldest release that works beside this version. */
     public static final String VERSION = "0.5";
-
 
     /** The SPI version that a plugin host requires of its master. */
     public static final String SPI_VERSION = VERSION + ".0";

@@ -67,7 +67,10 @@ public final class AgentFiles {
     public Future<ToMaster.FileContent> read(
             AgentId agentId, FrameworkId frameworkId, TaskId taskId, String path, long offset, int length) {
         int bounded = Math.min(length, LinkProtocol.FILE_CHUNK_BYTES_MAX);
-        return ask(agentId, id -> new ToAgent.ReadFile(id, frameworkId, taskId, path, offset, bounded, false, Optional.empty()))
+        return ask(
+                        agentId,
+                        id -> new ToAgent.ReadFile(
+                                id, frameworkId, taskId, path, offset, bounded, false, Optional.empty()))
                 .map(ToMaster.FileContent.class::cast);
     }
 
@@ -76,7 +79,8 @@ public final class AgentFiles {
             AgentId agentId, TaskKey task, String path, long offset, int length) {
         return ask(
                         agentId,
-                        id -> new ToAgent.ReadFile(id, task.frameworkId(), task.taskId(), path, offset, length, true, Optional.empty()))
+                        id -> new ToAgent.ReadFile(
+                                id, task.frameworkId(), task.taskId(), path, offset, length, true, Optional.empty()))
                 .map(ToMaster.FileContent.class::cast);
     }
 

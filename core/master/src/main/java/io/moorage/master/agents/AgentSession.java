@@ -1,6 +1,5 @@
 package io.moorage.master.agents;
 
-import io.moorage.link.previous.PreviousRelease;
 import io.moorage.api.AgentId;
 import io.moorage.api.Epoch;
 import io.moorage.api.mesh.MeshStatus;
@@ -15,6 +14,7 @@ import io.moorage.link.RegistrationCheck;
 import io.moorage.link.Requirements;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
+import io.moorage.link.previous.PreviousRelease;
 import io.moorage.master.peers.ClockOffset;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
@@ -460,7 +460,8 @@ final class AgentSession implements FrameSender.Port<ToAgent> {
         }
         if (PreviousRelease.isOlder(register.info().capabilities())) {
             // Not fatal, so that the agent keeps serving its tasks until it is upgraded.
-            var error = PreviousRelease.tooOld("Agent '%s'".formatted(register.info().hostname()));
+            var error = PreviousRelease.tooOld(
+                    "Agent '%s'".formatted(register.info().hostname()));
             send(new ToAgent.Refused(error, false));
             close(error);
             return;

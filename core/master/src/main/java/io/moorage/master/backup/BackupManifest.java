@@ -1,12 +1,12 @@
 package io.moorage.master.backup;
 
-import java.util.Set;
 import io.moorage.api.ClusterId;
 import io.moorage.codec.RecordCodec;
 import io.moorage.link.Capabilities;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The first entry of a backup file.
@@ -42,7 +42,8 @@ public record BackupManifest(
 
     /** Rejects a backup that this version cannot restore completely. */
     public void checkSupported() throws IOException {
-        if (version > VERSION || !BUILT_IN.containsAll(Capabilities.missing(Set.copyOf(capabilities), Capabilities.MASTER))) {
+        if (version > VERSION
+                || !BUILT_IN.containsAll(Capabilities.missing(Set.copyOf(capabilities), Capabilities.MASTER))) {
             throw new IOException(
                     "The backup was written by a newer version of Moorage. Restore it with that version.");
         }

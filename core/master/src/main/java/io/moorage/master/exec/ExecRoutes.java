@@ -153,8 +153,7 @@ public final class ExecRoutes implements Feature {
         return new TaskKey(new FrameworkId(context.pathParam("frameworkId")), new TaskId(context.pathParam("taskId")));
     }
 
-    private void reserve(
-            Target target,  Function<String, ToAgent> invitation, Function<String, Record> response) {
+    private void reserve(Target target, Function<String, ToAgent> invitation, Function<String, Record> response) {
         var context = target.context();
         var agentId = target.agent().id();
         var checked = new AtomicLong(target.authorizedUnder().stored().version());

@@ -1,9 +1,7 @@
 package io.moorage.master.membership;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.Optional;
-import io.moorage.link.previous.PreviousRelease;
 import io.moorage.link.Capabilities;
+import io.moorage.link.previous.PreviousRelease;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.peers.PeerClient;
 import io.vertx.core.Future;
@@ -12,8 +10,10 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,7 +1,7 @@
 package io.moorage.master.membership;
 
-import io.moorage.link.previous.PreviousRelease;
 import io.moorage.engine.registry.Registry;
+import io.moorage.link.previous.PreviousRelease;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.peers.Peers;
 import io.moorage.protocol.api.MembershipApi;

@@ -1,6 +1,5 @@
 package io.moorage.master.membership;
 
-import java.util.function.Consumer;
 import io.moorage.api.ClusterId;
 import io.moorage.engine.registry.Registry;
 import io.moorage.master.peers.MasterAddress;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,7 +38,11 @@ public final class Membership {
      *
      * @param onFailure receives the reason if this master must stop
      */
-    public Membership(Registry registry, Supplier<MasterAddress> configured, Optional<MasterTrust> trust, Consumer<String> onFailure) {
+    public Membership(
+            Registry registry,
+            Supplier<MasterAddress> configured,
+            Optional<MasterTrust> trust,
+            Consumer<String> onFailure) {
         this.onFailure = onFailure;
         raft = registry instanceof RaftRegistry replicated ? Optional.of(replicated) : Optional.empty();
         peers = new Peers(() -> group().map(GroupAdmin::view), configured, trust);
@@ -62,7 +66,9 @@ public final class Membership {
         vertx.setPeriodic(MasterWatch.INTERVAL.toMillis(), timer -> {
             peers.refresh(); // Ratis does not report that a follower has lost its leader.
             watch.logChanges();
-            peers.leader().flatMap(leader -> capabilities.checkFirstLeader(leader, peers.self())).ifPresent(onFailure);
+            peers.leader()
+                    .flatMap(leader -> capabilities.checkFirstLeader(leader, peers.self()))
+                    .ifPresent(onFailure);
         });
     }
 

@@ -1,7 +1,7 @@
 package io.moorage.master.membership;
 
-import io.moorage.link.previous.PreviousRelease;
 import io.moorage.api.ClusterId;
+import io.moorage.link.previous.PreviousRelease;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.peers.MasterClientOptions;
 import io.moorage.master.peers.PeerClient;
@@ -74,7 +74,8 @@ public record PeerInfo(
                 boolean slow =
                         round == 0 && errors.stream().anyMatch(error -> cause(error) instanceof TimeoutException);
                 if (found.isPresent() && PreviousRelease.isOlder(found.get().capabilities())) {
-                    throw new IOException(PreviousRelease.tooOld("Cannot join the cluster: master " + found.get().address()));
+                    throw new IOException(PreviousRelease.tooOld(
+                            "Cannot join the cluster: master " + found.get().address()));
                 }
                 if (found.isPresent() || !(required || slow)) {
                     return found;

@@ -104,7 +104,7 @@ final class TaskMetricsRoute implements Feature {
         var free = new Semaphore(AGENTS_AT_ONCE);
         var responses = new HashMap<AgentId, Future<ToMaster.FileContent>>();
         for (var agent : hosts) {
-            if ( System.nanoTime() - lastRequestAt < 0) {
+            if (System.nanoTime() - lastRequestAt < 0) {
                 free.acquireUninterruptibly();
                 responses.put(
                         agent.id(),

@@ -66,7 +66,6 @@ public final class LedPlugins {
         return decided().plugin(id).entries();
     }
 
-
     long stateBytes() {
         long bytes = 0;
         for (var plugin : decided().plugins().values()) {

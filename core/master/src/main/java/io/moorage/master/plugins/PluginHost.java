@@ -1,7 +1,5 @@
 package io.moorage.master.plugins;
 
-import io.moorage.link.previous.PreviousRelease;
-import java.util.function.BooleanSupplier;
 import io.moorage.api.Epoch;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.FrameworkId;
@@ -22,6 +20,7 @@ import io.moorage.engine.state.Decided;
 import io.moorage.hosting.ExtensionZips;
 import io.moorage.hosting.SettingChanges;
 import io.moorage.link.previous.PreviousDefaults;
+import io.moorage.link.previous.PreviousRelease;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.loop.Published;
 import io.moorage.master.outbound.OutboundHttp;
@@ -59,6 +58,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -83,7 +83,7 @@ public final class PluginHost implements AutoCloseable {
     private final WantedPlugins wanted;
     private final PluginActions actions;
     private volatile String previousDefaults = PreviousDefaults.CURRENT;
-    private volatile  Optional<PluginReplication> replication = Optional.empty();
+    private volatile Optional<PluginReplication> replication = Optional.empty();
     private final PluginPaths paths = new PluginPaths();
     private final LedPlugins led;
     private final OutboundHttp outbound;
@@ -216,8 +216,8 @@ public final class PluginHost implements AutoCloseable {
 
     /** A leadership began, with this decided. */
     public void began(Epoch begun, Decided decided, String recordedDefaults) {
- previousDefaults = recordedDefaults;
- electedAt = clock.instant();
+        previousDefaults = recordedDefaults;
+        electedAt = clock.instant();
         led.began(begun, decided);
         expected.clear();
         expected.addAll(led.subscribedWithoutZip());

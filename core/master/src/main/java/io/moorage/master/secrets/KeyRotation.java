@@ -18,8 +18,7 @@ import java.util.Optional;
  * The route that rotates the key of secrets. The key is on the disks of a majority before its ID is committed, so every
  * majority that can elect a leader has it. A failover before the commit leaves only an unused key.
  */
-public record KeyRotation(MasterContext master, Secrets secrets)
-        implements Feature {
+public record KeyRotation(MasterContext master, Secrets secrets) implements Feature {
     @Override
     public void mount(Routes routes) {
         routes.handle(SecretApi.ROTATE_SECRET_KEY, this::rotate);

@@ -36,7 +36,8 @@ public final class StatusRoutes implements Feature {
         routes.handle(StatusApi.GET_READINESS, this::readiness);
         routes.handle(
                 StatusApi.GET_VERSION,
-                call -> call.respond(new StatusApi.Version(version, List.copyOf(PreviousRelease.advertisedByMaster()))));
+                call -> call.respond(
+                        new StatusApi.Version(version, List.copyOf(PreviousRelease.advertisedByMaster()))));
         routes.add(
                 StatusApi.GET_OPEN_API,
                 context -> context.vertx()

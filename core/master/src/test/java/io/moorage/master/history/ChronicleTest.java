@@ -219,7 +219,13 @@ class ChronicleTest {
         heard.clear();
         turn(
                 new DurableChange.AgentReadmitted(AGENT, NOW),
-                connected(new ReportedTask(FRAMEWORK, task("t"), TaskState.TASK_RUNNING, Optional.empty(), Optional.empty(), Optional.empty())));
+                connected(new ReportedTask(
+                        FRAMEWORK,
+                        task("t"),
+                        TaskState.TASK_RUNNING,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty())));
 
         // then
         assertThat(heard)
@@ -293,7 +299,13 @@ class ChronicleTest {
         heard.clear();
         turn(
                 new DurableChange.AgentReadmitted(AGENT, NOW),
-                connected(new ReportedTask(FRAMEWORK, task("t"), TaskState.TASK_RUNNING, Optional.empty(), Optional.empty(), Optional.empty())));
+                connected(new ReportedTask(
+                        FRAMEWORK,
+                        task("t"),
+                        TaskState.TASK_RUNNING,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty())));
         turn(new LiveChange.TaskForgotten(key("t"), AGENT));
 
         // then
@@ -346,8 +358,20 @@ class ChronicleTest {
 
         // when
         turn(connected(
-                new ReportedTask(FRAMEWORK, task("started"), TaskState.TASK_RUNNING, Optional.empty(), Optional.empty(), Optional.empty()),
-                new ReportedTask(FRAMEWORK, task("new"), TaskState.TASK_RUNNING, Optional.empty(), Optional.empty(), Optional.empty())));
+                new ReportedTask(
+                        FRAMEWORK,
+                        task("started"),
+                        TaskState.TASK_RUNNING,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty()),
+                new ReportedTask(
+                        FRAMEWORK,
+                        task("new"),
+                        TaskState.TASK_RUNNING,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty())));
 
         // then
         assertThat(heard)

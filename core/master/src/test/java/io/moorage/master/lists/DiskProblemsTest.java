@@ -51,7 +51,8 @@ class DiskProblemsTest {
         IntStream.range(0, 99).forEach(i -> kinds.put("kind" + i, 1L));
         var disk = new DiskAccount.FileSystem("data", Status.OK, 0, 0, 0, 0);
 
-        var account = new DiskAccount(true, Optional.empty(), Collections.nCopies(99, disk), kinds, List.of(), List.of());
+        var account =
+                new DiskAccount(true, Optional.empty(), Collections.nCopies(99, disk), kinds, List.of(), List.of());
 
         assertThat(account.fileSystems()).hasSize(DiskAccount.ENTRIES_MAX);
         assertThat(account.usedBytes()).hasSize(DiskAccount.ENTRIES_MAX);
@@ -82,7 +83,9 @@ class DiskProblemsTest {
     private void report(Status status, long freeInodes) {
         var disk = new DiskAccount.FileSystem("docker", status, 100 << 20, 8 << 20, 100, freeInodes);
         scene.submit(new Command.AgentMeasuredDisk(
-                agent.id(), agent.session(), new DiskAccount(false, Optional.empty(), List.of(disk), new TreeMap<>(), List.of(), List.of())));
+                agent.id(),
+                agent.session(),
+                new DiskAccount(false, Optional.empty(), List.of(disk), new TreeMap<>(), List.of(), List.of())));
     }
 
     private Optional<Problem> problem() {

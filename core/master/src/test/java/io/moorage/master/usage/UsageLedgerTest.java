@@ -186,7 +186,13 @@ class UsageLedgerTest {
             case 1 ->
                 cluster.connect(agent.get().tasks().values().stream()
                         .skip(1)
-                        .map(task -> new ToMaster.ReportedTask(FRAMEWORK, task.info(), task.latest(), Optional.empty(), Optional.empty(), Optional.empty()))
+                        .map(task -> new ToMaster.ReportedTask(
+                                FRAMEWORK,
+                                task.info(),
+                                task.latest(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty()))
                         .toList());
             case 2 -> cluster.turn(new LiveChange.TaskForgotten(UsageFixture.task(earlier), AGENT));
             case 3, 4 ->

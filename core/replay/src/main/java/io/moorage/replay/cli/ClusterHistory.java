@@ -132,8 +132,6 @@ record ClusterHistory(MasterClient master) {
 
     private <R> R get(ApiRequest<?, R> request) {
         var answer = master.send(request);
-        return request.read(answer.orFail(
-                FAILURE,
-                 "Use a token that may see every role."));
+        return request.read(answer.orFail(FAILURE, "Use a token that may see every role."));
     }
 }

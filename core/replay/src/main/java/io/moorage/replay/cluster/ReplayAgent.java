@@ -147,7 +147,17 @@ public final class ReplayAgent {
     }
 
     private void register() {
-        var register = new ToMaster.Register(id, Optional.empty(), "boot", info, 1, Resources.NONE, Optional.empty(), List.of(), List.of(), Optional.empty());
+        var register = new ToMaster.Register(
+                id,
+                Optional.empty(),
+                "boot",
+                info,
+                1,
+                Resources.NONE,
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                Optional.empty());
         cluster.send(new Command.RegisterAgent(session, register, Optional.empty()));
     }
 

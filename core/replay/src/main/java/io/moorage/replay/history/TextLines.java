@@ -1,17 +1,14 @@
 package io.moorage.replay.history;
 
-import java.util.Locale;
 import io.moorage.codec.text.UserText;
-import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.FilterReader;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 
@@ -62,7 +59,8 @@ public final class TextLines implements Closeable {
         var raw = Files.newInputStream(file);
         try {
             var in = file.toString().toLowerCase(Locale.ROOT).endsWith(".gz") ? new GZIPInputStream(raw) : raw;
-            return new TextLines(UserText.reader(in), charsMax, Runtime.getRuntime().maxMemory());
+            return new TextLines(
+                    UserText.reader(in), charsMax, Runtime.getRuntime().maxMemory());
         } catch (IOException e) {
             raw.close();
             throw e;

@@ -50,7 +50,8 @@ public final class TraceFiles {
     static List<String> ignoredColumns(Path path) {
         var notes = new ArrayList<String>();
         for (var file : Files.isDirectory(path) ? matching(path, "{batch,services}.csv{,.gz}") : List.of(path)) {
-            var ignored = new ArrayList<>(TraceTable.read(file, "cpus").getFirst().header());
+            var ignored =
+                    new ArrayList<>(TraceTable.read(file, "cpus").getFirst().header());
             ignored.removeAll(
                     ignored.contains(USE)
                             ? List.of("", "id", "cpus", "mem", USE)

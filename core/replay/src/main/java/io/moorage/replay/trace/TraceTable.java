@@ -1,11 +1,9 @@
 package io.moorage.replay.trace;
 
-import org.apache.commons.csv.CSVParser;
-import org.apache.commons.csv.CSVFormat;
-import java.io.UncheckedIOException;
 import io.moorage.cli.client.FailedException;
 import io.moorage.replay.history.TextLines;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -14,8 +12,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.CSVParser;
 
 /** A reader of comma-separated files that start with a header. It skips empty rows. */
 public final class TraceTable {
@@ -23,7 +22,8 @@ public final class TraceTable {
     static final int ROWS_MAX = 5_000_000;
 
     /** Empty lines stay records, so that the parser's line number is where the next record starts. */
-    private static final CSVFormat FORMAT = CSVFormat.RFC4180.builder().setIgnoreSurroundingSpaces(true).get();
+    private static final CSVFormat FORMAT =
+            CSVFormat.RFC4180.builder().setIgnoreSurroundingSpaces(true).get();
 
     private static final Pattern TOTAL = Pattern.compile("(?i)(grand |sub)?(total|sum)s?:?");
     private static final Pattern NUMBER = Pattern.compile("\\+?(\\d+\\.?\\d*|\\.\\d+)([eE][-+]?\\d+)?");
@@ -38,7 +38,9 @@ public final class TraceTable {
         long line = 1;
         try (var parser = CSVParser.parse(text(file), FORMAT)) {
             for (var record : parser) {
-                var cells = record.stream().map(cell -> cell.replace('\u00a0', ' ').strip()).toList();
+                var cells = record.stream()
+                        .map(cell -> cell.replace('\u00a0', ' ').strip())
+                        .toList();
                 if (cells.stream().anyMatch(cell -> !cell.isEmpty())) {
                     if (header.isEmpty()) {
                         header = header(file, line, cells, List.of(columns));
@@ -49,7 +51,10 @@ public final class TraceTable {
                 line = parser.getCurrentLineNumber() + 1;
             }
         } catch (UncheckedIOException strayQuote) {
-            throw invalid(file, "Line %d has a quote that is not closed right before a comma or the end of a line.".formatted(line));
+            throw invalid(
+                    file,
+                    "Line %d has a quote that is not closed right before a comma or the end of a line."
+                            .formatted(line));
         } catch (IOException e) {
             throw unreadable(file, e);
         }
@@ -91,7 +96,9 @@ public final class TraceTable {
             throw invalid(row.file(), "Line %d has more values than the header has columns.".formatted(row.line()));
         }
         if (TOTAL.matcher(row.cells().getFirst()).matches()) {
-            throw invalid(row.file(), "Line %d is a row of totals. Delete it, or rename it if it is a task.".formatted(row.line()));
+            throw invalid(
+                    row.file(),
+                    "Line %d is a row of totals. Delete it, or rename it if it is a task.".formatted(row.line()));
         }
         if (rowsAbove == ROWS_MAX) {
             throw invalid(row.file(), "It has more than the limit of %d rows.".formatted(ROWS_MAX));
@@ -141,19 +148,17 @@ public final class TraceTable {
         }
 
         private double parse(String column, String text, double min, double max) {
-            double value = text.length() <= QUOTED_CHARS_MAX && NUMBER.matcher(text).matches() ? Double.parseDouble(text) : Double.NaN;
+            double value =
+                    text.length() <= QUOTED_CHARS_MAX && NUMBER.matcher(text).matches()
+                            ? Double.parseDouble(text)
+                            : Double.NaN;
             if (value >= min && value <= max) {
                 return value;
             }
             throw invalid(
                     file,
                     "Line %d: '%s' must be a number from %s to %s, with a decimal point and no grouping; got '%s'."
-                            .formatted(
-                                    line,
-                                    column,
-                                    plain(min),
-                                    plain(max),
-                                    quote(text)));
+                            .formatted(line, column, plain(min), plain(max), quote(text)));
         }
 
         private static String plain(double number) {

@@ -85,7 +85,8 @@ class TraceFilesTest {
     void shouldRejectOtherSeparatorsAndTitles(String batch) {
         assertThatThrownBy(() -> read(batch))
                 .isInstanceOfSatisfying(
-                        FailedException.class, e -> assertThat(e.why()).contains("Line 1 has no column 'submit'", "commas", "title"));
+                        FailedException.class,
+                        e -> assertThat(e.why()).contains("Line 1 has no column 'submit'", "commas", "title"));
     }
 
     @Test

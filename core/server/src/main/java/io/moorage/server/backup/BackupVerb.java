@@ -83,9 +83,7 @@ public final class BackupVerb extends AskingVerb {
 
     private ExitCode list() {
         var status = call(
-                ApiRequest.of(BackupApi.LIST_BACKUPS),
-                "Cannot list the backups.",
-                "Fix the error above and retry.");
+                ApiRequest.of(BackupApi.LIST_BACKUPS), "Cannot list the backups.", "Fix the error above and retry.");
         if (!status.enabled()) {
             say("Automatic backups are off. Start the masters with --backups STORE.");
         } else if (status.backups().isEmpty()) {

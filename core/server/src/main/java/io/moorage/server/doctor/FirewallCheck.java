@@ -68,10 +68,10 @@ final class FirewallCheck {
 
     /** An installed plugin keeps its version when the agent is upgraded. */
     private static boolean predatesMonitoring(JsonNode agent) {
-        return  agent.path("plugins")
-                        .valueStream()
-                        .anyMatch(plugin -> plugin.path("id").asText().equals("firewall")
-                                && plugin.path("version").asText().startsWith("0.4."));
+        return agent.path("plugins")
+                .valueStream()
+                .anyMatch(plugin -> plugin.path("id").asText().equals("firewall")
+                        && plugin.path("version").asText().startsWith("0.4."));
     }
 
     static JsonNode setting(RulesApi.Rules rules) {

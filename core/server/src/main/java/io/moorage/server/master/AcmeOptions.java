@@ -1,16 +1,15 @@
 package io.moorage.server.master;
 
-import io.moorage.codec.text.UserText;
-import io.moorage.trust.Pem;
 import io.moorage.cli.client.FailedException;
+import io.moorage.codec.text.UserText;
 import io.moorage.master.acme.AcmeConfig;
+import io.moorage.trust.Pem;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package io.moorage.server.master;
 
-import io.moorage.trust.Pem;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.UserFile;
 import io.moorage.cli.command.Ttl;
@@ -10,13 +9,11 @@ import io.moorage.master.identity.OidcConfig;
 import io.moorage.master.identity.RuleContent;
 import io.moorage.master.identity.RuleKind;
 import io.moorage.master.tokens.TokenIssuer;
-import java.io.ByteArrayInputStream;
+import io.moorage.trust.Pem;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;

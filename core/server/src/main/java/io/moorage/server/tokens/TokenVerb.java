@@ -141,9 +141,7 @@ public final class TokenVerb extends OwnerVerb {
         var request = ApiRequest.of(TokenApi.CREATE_CREDENTIAL)
                 .with(new TokenApi.CredentialRequest(named("create", example), scope, Optional.of(roles)));
         var answer = send(request);
-        answer.orFail(
-                "Cannot create the credential.",
-                 "Run 'moor help token' for usage.");
+        answer.orFail("Cannot create the credential.", "Run 'moor help token' for usage.");
         answer(answer.json());
         say(request.read(answer).token());
         return ExitCode.OK;

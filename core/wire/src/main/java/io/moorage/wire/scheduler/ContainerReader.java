@@ -88,7 +88,17 @@ final class ContainerReader {
                         parameter.text("value").orElseThrow()))
                 .toList();
         var hostname = container.text("hostname").map(name -> new ContainerInfo.Parameter("hostname", name));
-        return new ContainerInfo(docker.text("image").orElseThrow(), networks.isEmpty() ? ContainerInfo.Network.valueOf(network) : ContainerInfo.Network.BRIDGE, portMappings(Stream.concat(Stream.of(docker), named(container))), volumes(container), Stream.concat(parameters.stream(), hostname.stream()).toList(), docker.flag("force_pull_image").orElse(false), docker.flag("privileged").orElse(false), networks, false, Optional.empty());
+        return new ContainerInfo(
+                docker.text("image").orElseThrow(),
+                networks.isEmpty() ? ContainerInfo.Network.valueOf(network) : ContainerInfo.Network.BRIDGE,
+                portMappings(Stream.concat(Stream.of(docker), named(container))),
+                volumes(container),
+                Stream.concat(parameters.stream(), hostname.stream()).toList(),
+                docker.flag("force_pull_image").orElse(false),
+                docker.flag("privileged").orElse(false),
+                networks,
+                false,
+                Optional.empty());
     }
 
     /** The user becomes Docker's parameter, because the launch policy and the isolators read an image's user there. */
@@ -108,7 +118,17 @@ final class ContainerReader {
         user.ifPresent(value -> parameters.add(new ContainerInfo.Parameter("user", value)));
         container.text("hostname").ifPresent(value -> parameters.add(new ContainerInfo.Parameter("hostname", value)));
         var networks = networks(container);
-        return new ContainerInfo(name, networks.isEmpty() ? ContainerInfo.Network.HOST : ContainerInfo.Network.BRIDGE, portMappings(named(container)), volumes(container), parameters, !image.flag("cached").orElse(true), false, networks, true, Optional.empty());
+        return new ContainerInfo(
+                name,
+                networks.isEmpty() ? ContainerInfo.Network.HOST : ContainerInfo.Network.BRIDGE,
+                portMappings(named(container)),
+                volumes(container),
+                parameters,
+                !image.flag("cached").orElse(true),
+                false,
+                networks,
+                true,
+                Optional.empty());
     }
 
     private static ContainerInfo.PortMapping portMapping(Message mapping) {

@@ -1,9 +1,9 @@
 package io.moorage.wire.scheduler;
 
-import io.moorage.api.FrameworkProfile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.FrameworkInfo;
+import io.moorage.api.FrameworkProfile;
 import io.moorage.api.Reservation;
 import io.moorage.api.ResourceOperation;
 import io.moorage.api.Resources;
@@ -45,8 +45,17 @@ class OperationMessagesTest {
                         Encoding.JSON,
                         accept.getBytes(StandardCharsets.UTF_8),
                         Schema.mesosV1().message("scheduler.Call.Accept"));
-        var framework =
-                new FrameworkInfo("f", "ann", List.of(new Role("r")), Duration.ZERO, Set.of(), "", "", Map.of(), Optional.empty(), FrameworkProfile.NONE);
+        var framework = new FrameworkInfo(
+                "f",
+                "ann",
+                List.of(new Role("r")),
+                Duration.ZERO,
+                Set.of(),
+                "",
+                "",
+                Map.of(),
+                Optional.empty(),
+                FrameworkProfile.NONE);
         return OperationMessages.accept(call, "f", framework, new AllButRoot());
     }
 

@@ -1,8 +1,8 @@
 package io.moorage.workload.mount;
 
-import io.moorage.api.Internal;
 import io.moorage.api.AgentId;
 import io.moorage.api.Experimental;
+import io.moorage.api.Internal;
 import io.moorage.api.Role;
 import io.moorage.api.VolumeClaim.Submission;
 import io.moorage.api.VolumeUse;

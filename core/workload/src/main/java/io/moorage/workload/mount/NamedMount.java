@@ -51,7 +51,15 @@ public record NamedMount(
     }
 
     public static NamedMount of(VolumeMount mount) {
-        return new NamedMount(mount.name(), mount.path(), mount.readOnly(), false, mount.sizeMib(), mount.settings(), Optional.empty(), Optional.empty())
+        return new NamedMount(
+                        mount.name(),
+                        mount.path(),
+                        mount.readOnly(),
+                        false,
+                        mount.sizeMib(),
+                        mount.settings(),
+                        Optional.empty(),
+                        Optional.empty())
                 .withWriter(mount.writer());
     }
 

@@ -1,8 +1,8 @@
 package io.moorage.workload.offer;
 
 import io.moorage.api.Blob;
-import io.moorage.api.Internal;
 import io.moorage.api.Id;
+import io.moorage.api.Internal;
 import io.moorage.api.TaskInfo;
 import java.lang.reflect.RecordComponent;
 import java.nio.charset.StandardCharsets;

@@ -129,8 +129,7 @@ public final class VolumeLocations {
         }
         if (offer.volumeSupport() == VolumeSupport.NONE) {
             return new Verdict.No(
-                    Verdict.Reason.CONSTRAINT,
-                    "agent %s cannot hold named volumes".formatted(offer.label()));
+                    Verdict.Reason.CONSTRAINT, "agent %s cannot hold named volumes".formatted(offer.label()));
         }
         long needed = addedDiskMib(role, mounts, offer.volumeSupport() == VolumeSupport.CLONES);
         long free = (long) Math.max(

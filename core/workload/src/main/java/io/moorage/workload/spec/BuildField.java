@@ -1,8 +1,8 @@
 package io.moorage.workload.spec;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.Internal;
 import io.moorage.api.FetchUri;
+import io.moorage.api.Internal;
 import io.moorage.api.SecretRules;
 import io.moorage.api.bundle.BundleManifest;
 import io.moorage.api.bundle.ImageBuild;
@@ -151,10 +151,23 @@ public final class BuildField {
                 spec.sizes(),
                 spec.claim(),
                 spec.constraints(),
-                new SecretSpec(files.values().stream().distinct().collect(Collectors.toMap(name -> name, name -> name)), Map.of(), files, Optional.empty(), Map.of()),
+                new SecretSpec(
+                        files.values().stream().distinct().collect(Collectors.toMap(name -> name, name -> name)),
+                        Map.of(),
+                        files,
+                        Optional.empty(),
+                        Map.of()),
                 spec.files(),
                 spec.machines(),
-                new TaskOptions(List.of(ImageBuild.RESULT), options.notifications(), options.stopTimeout(), options.origin(), Optional.empty(), List.of(), Optional.empty(), List.of()));
+                new TaskOptions(
+                        List.of(ImageBuild.RESULT),
+                        options.notifications(),
+                        options.stopTimeout(),
+                        options.origin(),
+                        Optional.empty(),
+                        List.of(),
+                        Optional.empty(),
+                        List.of()));
     }
 
     private static FetchUri context(String bundleId) {

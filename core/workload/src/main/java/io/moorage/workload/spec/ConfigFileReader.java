@@ -1,12 +1,12 @@
 package io.moorage.workload.spec;
 
-import io.moorage.workload.json.Dialect;
 import io.moorage.api.ConfigFile;
 import io.moorage.api.ConfigFileRules;
 import io.moorage.api.SecretReference;
 import io.moorage.api.SecretRules;
 import io.moorage.api.template.FileTemplate;
 import io.moorage.workload.json.Cursor;
+import io.moorage.workload.json.Dialect;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;

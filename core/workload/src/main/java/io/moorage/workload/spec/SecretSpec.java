@@ -64,6 +64,11 @@ public record SecretSpec(
     }
 
     SecretReference reference(String alias) {
-        return new SecretReference(Objects.requireNonNull(sources.get(alias), alias), Optional.empty(), Optional.empty(), Optional.ofNullable(onChange.get(alias)), Optional.empty());
+        return new SecretReference(
+                Objects.requireNonNull(sources.get(alias), alias),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.ofNullable(onChange.get(alias)),
+                Optional.empty());
     }
 }

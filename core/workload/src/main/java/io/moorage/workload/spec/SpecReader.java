@@ -1,12 +1,11 @@
 package io.moorage.workload.spec;
 
-import java.util.Collections;
 import static io.moorage.workload.json.Cursor.NAME_LENGTH_MAX;
 import static io.moorage.workload.json.Cursor.VALUE_LENGTH_MAX;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.Internal;
 import io.moorage.api.FetchUri;
+import io.moorage.api.Internal;
 import io.moorage.api.NamedNetwork;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
@@ -17,6 +16,7 @@ import io.moorage.workload.json.Dialect;
 import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.offer.Sizes;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +48,21 @@ public abstract class SpecReader {
         var container = container(workload);
         boolean hasImage = container.filter(given -> !given.image().isEmpty()).isPresent();
         var executor = executor(workload);
-        var spec = new TaskSpec(command(workload), env(workload), fetch(workload), user(workload), executor, container, network(workload), new Sizes(sizes.cpus(), sizes.mem(), sizes.disk(), otherResources(workload)), claim(workload), ConstraintReader.read(workload), new SecretReader(workload).read(hasImage, executor.isPresent(), replacesStaleTasks()), Collections.emptySortedMap(), MachineChoice.DEFAULT, TaskOptions.NONE)
+        var spec = new TaskSpec(
+                        command(workload),
+                        env(workload),
+                        fetch(workload),
+                        user(workload),
+                        executor,
+                        container,
+                        network(workload),
+                        new Sizes(sizes.cpus(), sizes.mem(), sizes.disk(), otherResources(workload)),
+                        claim(workload),
+                        ConstraintReader.read(workload),
+                        new SecretReader(workload).read(hasImage, executor.isPresent(), replacesStaleTasks()),
+                        Collections.emptySortedMap(),
+                        MachineChoice.DEFAULT,
+                        TaskOptions.NONE)
                 .withMachines(machines(workload))
                 .withOptions(options(workload, executor.isPresent())
                         .withPython(readsPython() ? PythonSpec.read(workload, hasImage) : Optional.empty()));
@@ -109,7 +123,15 @@ public abstract class SpecReader {
 
     private TaskOptions options(Cursor workload, boolean customExecutor) {
         var supported = supportedOptions();
-        return new TaskOptions(supported.contains(TaskOptions.Field.OUTPUTS) ? outputs(workload, customExecutor) : List.of(), supported.contains(TaskOptions.Field.NOTIFY) ? NotifySpec.read(workload) : Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), List.of(), Optional.empty(), List.of());
+        return new TaskOptions(
+                supported.contains(TaskOptions.Field.OUTPUTS) ? outputs(workload, customExecutor) : List.of(),
+                supported.contains(TaskOptions.Field.NOTIFY) ? NotifySpec.read(workload) : Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                List.of());
     }
 
     /**
@@ -229,7 +251,8 @@ public abstract class SpecReader {
                         entry.bool("executable", false),
                         entry.bool("extract", true),
                         entry.text(destinationField, VALUE_LENGTH_MAX).filter(path -> !path.isEmpty()),
-                        entry.get("cache").asBoolean())); // A stored engine can have any value, and restarts if it changes.
+                        entry.get("cache")
+                                .asBoolean())); // A stored engine can have any value, and restarts if it changes.
                 entry.rejectUnknown();
             }
         }

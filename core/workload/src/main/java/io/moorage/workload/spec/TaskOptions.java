@@ -34,7 +34,15 @@ public record TaskOptions(
         List<NamedMount> mounts,
         Optional<PythonSpec> python,
         List<ModelSpec> models) {
-    public static final TaskOptions NONE = new TaskOptions(List.of(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), List.of(), Optional.empty(), List.of());
+    public static final TaskOptions NONE = new TaskOptions(
+            List.of(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            Optional.empty(),
+            List.of());
 
     private static final Duration AGENT_STOP_TIMEOUT = Duration.ofSeconds(3);
 

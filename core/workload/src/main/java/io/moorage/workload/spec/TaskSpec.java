@@ -58,7 +58,21 @@ public record TaskSpec(
 
     /** Describes a shell command that runs as a process on the host's network. */
     public static TaskSpec ofShell(String line, Sizes sizes, Role role) {
-        return new TaskSpec(TaskCommand.ofShell(line), Map.of(), List.of(), Optional.empty(), Optional.empty(), Optional.empty(), NetworkSpec.HOST, sizes, RoleClaim.of(role), List.of(), SecretSpec.NONE, Collections.emptySortedMap(), MachineChoice.DEFAULT, TaskOptions.NONE);
+        return new TaskSpec(
+                TaskCommand.ofShell(line),
+                Map.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                NetworkSpec.HOST,
+                sizes,
+                RoleClaim.of(role),
+                List.of(),
+                SecretSpec.NONE,
+                Collections.emptySortedMap(),
+                MachineChoice.DEFAULT,
+                TaskOptions.NONE);
     }
 
     TaskSpec withFiles(SortedMap<String, ConfigFile> others) {

@@ -1,10 +1,10 @@
 package io.moorage.workload.volume;
 
-import io.moorage.api.Internal;
 import io.moorage.api.DataLoss;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.Experimental;
 import io.moorage.api.Filters;
+import io.moorage.api.Internal;
 import io.moorage.api.Offer;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;

@@ -1,12 +1,10 @@
 package io.moorage.workload.gang;
 
-import io.moorage.api.VolumeSupport;
-import io.moorage.api.Devices;
-import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.Devices;
 import io.moorage.api.Filters;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Offer;
@@ -16,6 +14,7 @@ import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.Value.Ranges;
+import io.moorage.api.VolumeSupport;
 import io.moorage.api.scheduler.SchedulerCall.Accept;
 import io.moorage.api.scheduler.SchedulerCall.Decline;
 import io.moorage.api.scheduler.SchedulerEvent;
@@ -28,6 +27,7 @@ import io.moorage.workload.offer.Sizes;
 import io.moorage.workload.spec.TaskSpec;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -181,6 +181,24 @@ class GangPlacerTest {
     /** Offers a part of an agent with 4 CPUs. */
     private Offer agent(String name, double cpus) {
         var ports = Resources.of(Map.of(Resources.PORTS, Ranges.of(31_000, 31_999)));
-        return new Offer(new OfferId("o" + offers++), new FrameworkId("f"), new AgentId(name), name, name + ".ip", Role.DEFAULT, ports.plus(Resources.of(cpus, 0, 0)), new TreeMap<>(), Optional.empty(), Optional.empty(), List.of(), List.of(), Optional.of(ports.plus(Resources.of(4, 0, 0))), Collections.emptySortedMap(), Optional.empty(), Devices.NONE, VolumeSupport.NONE, List.of());
+        return new Offer(
+                new OfferId("o" + offers++),
+                new FrameworkId("f"),
+                new AgentId(name),
+                name,
+                name + ".ip",
+                Role.DEFAULT,
+                ports.plus(Resources.of(cpus, 0, 0)),
+                new TreeMap<>(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                Optional.of(ports.plus(Resources.of(4, 0, 0))),
+                Collections.emptySortedMap(),
+                Optional.empty(),
+                Devices.NONE,
+                VolumeSupport.NONE,
+                List.of());
     }
 }

@@ -1,9 +1,8 @@
 package io.moorage.workload.offer;
 
-import io.moorage.api.VolumeSupport;
-import io.moorage.api.Devices;
 import io.moorage.api.AgentId;
 import io.moorage.api.CommandInfo;
+import io.moorage.api.Devices;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Offer;
 import io.moorage.api.OfferId;
@@ -13,6 +12,7 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.Unavailability;
 import io.moorage.api.Value;
+import io.moorage.api.VolumeSupport;
 import io.moorage.workload.Deliveries;
 import java.time.Duration;
 import java.util.List;
@@ -70,7 +70,25 @@ public final class Agents {
     }
 
     public static Offer heldFor(String demandId, Offer offer) {
-        return new Offer(offer.id(), offer.frameworkId(), offer.agentId(), offer.hostname(), offer.ip(), offer.role(), offer.resources(), offer.attributes(), offer.domain(), offer.unavailability(), offer.missingRuntimes(), offer.executorIds(), offer.agentResources(), offer.quotaLimits(), Optional.of(demandId), Devices.NONE, VolumeSupport.NONE, List.of());
+        return new Offer(
+                offer.id(),
+                offer.frameworkId(),
+                offer.agentId(),
+                offer.hostname(),
+                offer.ip(),
+                offer.role(),
+                offer.resources(),
+                offer.attributes(),
+                offer.domain(),
+                offer.unavailability(),
+                offer.missingRuntimes(),
+                offer.executorIds(),
+                offer.agentResources(),
+                offer.quotaLimits(),
+                Optional.of(demandId),
+                Devices.NONE,
+                VolumeSupport.NONE,
+                List.of());
     }
 
     static Offer withModels(Offer offer, String... ids) {

@@ -1,16 +1,16 @@
 package io.moorage.workload.offer;
 
-import io.moorage.api.VolumeSupport;
-import io.moorage.api.Devices;
-import java.util.Collections;
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.api.Devices;
 import io.moorage.api.Offer;
+import io.moorage.api.VolumeSupport;
 import io.moorage.workload.format.bundled.BundledFields;
 import io.moorage.workload.spec.TaskFields;
 import io.moorage.workload.spec.TaskSpec;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -32,7 +32,25 @@ class BuildPlacementTest {
                 .put("user", user);
         var spec = TaskFields.read(BundledFields.job().read(job), name -> false);
         var any = Agents.offer("o", "a", 1);
-        var offer = new Offer(any.id(), any.frameworkId(), any.agentId(), any.hostname(), any.ip(), any.role(), any.resources(), any.attributes(), any.domain(), any.unavailability(), List.of(missing.split(" ")), List.of(), Optional.empty(), Collections.emptySortedMap(), Optional.empty(), Devices.NONE, VolumeSupport.NONE, List.of());
+        var offer = new Offer(
+                any.id(),
+                any.frameworkId(),
+                any.agentId(),
+                any.hostname(),
+                any.ip(),
+                any.role(),
+                any.resources(),
+                any.attributes(),
+                any.domain(),
+                any.unavailability(),
+                List.of(missing.split(" ")),
+                List.of(),
+                Optional.empty(),
+                Collections.emptySortedMap(),
+                Optional.empty(),
+                Devices.NONE,
+                VolumeSupport.NONE,
+                List.of());
 
         var verdict = new RuntimeDecider<TaskSpec>(work -> false, TaskSpec::runtimes).decide(spec, Agents.agent(offer));
 

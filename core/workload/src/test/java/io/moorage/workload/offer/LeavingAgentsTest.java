@@ -24,7 +24,10 @@ class LeavingAgentsTest {
     private void ask(Duration after) {
         var window = new Unavailability(Deliveries.NOW.plus(after), Optional.empty());
         var turn = Deliveries.turn();
-        agents.asked(turn, List.of(new InverseOffer(new OfferId("i1"), new FrameworkId("f"), AGENT, window, Optional.empty(), Optional.empty())));
+        agents.asked(
+                turn,
+                List.of(new InverseOffer(
+                        new OfferId("i1"), new FrameworkId("f"), AGENT, window, Optional.empty(), Optional.empty())));
         assertThat(turn.toBatch().calls())
                 .containsExactly(new AcceptInverseOffers(List.of(new OfferId("i1")), LeavingAgents.ANSWER));
     }

@@ -1,7 +1,5 @@
 package io.moorage.workload.offer;
 
-import io.moorage.api.VolumeSupport;
-import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.AgentId;
@@ -19,10 +17,12 @@ import io.moorage.api.TaskInfo;
 import io.moorage.api.UnitLayout;
 import io.moorage.api.UnitPolicy;
 import io.moorage.api.Value;
+import io.moorage.api.VolumeSupport;
 import io.moorage.api.scheduler.Incarnation;
 import io.moorage.api.scheduler.Start;
 import io.moorage.workload.Deliveries;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -107,7 +107,25 @@ class PackingTest implements Placement<String, String, Sizes> {
     }
 
     private static Offer offer(String agent, double freeCpus, String zone) {
-        return new Offer(new OfferId(agent), new FrameworkId("f"), new AgentId(agent), agent, "10.0.0.1", Role.DEFAULT, Resources.of(freeCpus, freeCpus * 1024, 0), new TreeMap<>(), Optional.of(zone).filter(name -> !name.isEmpty()).map(name -> new FaultDomain("eu", name)), Optional.empty(), List.of(), List.of(), Optional.of(MACHINE), Collections.emptySortedMap(), Optional.empty(), Devices.NONE, VolumeSupport.NONE, List.of());
+        return new Offer(
+                new OfferId(agent),
+                new FrameworkId("f"),
+                new AgentId(agent),
+                agent,
+                "10.0.0.1",
+                Role.DEFAULT,
+                Resources.of(freeCpus, freeCpus * 1024, 0),
+                new TreeMap<>(),
+                Optional.of(zone).filter(name -> !name.isEmpty()).map(name -> new FaultDomain("eu", name)),
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                Optional.of(MACHINE),
+                Collections.emptySortedMap(),
+                Optional.empty(),
+                Devices.NONE,
+                VolumeSupport.NONE,
+                List.of());
     }
 
     private void play(int workloads, int tasksEach, Offer... offers) {

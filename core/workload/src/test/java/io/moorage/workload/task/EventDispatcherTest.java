@@ -70,7 +70,8 @@ class EventDispatcherTest implements EventDispatcher.Planner {
     void shouldStayUnlessAFrameworkSaysOtherwise() {
         // given
         var window = new Unavailability(Deliveries.NOW, Optional.empty());
-        var asked = new InverseOffer(new OfferId("i1"), new FrameworkId("f"), new AgentId("a"), window, Optional.empty(), Optional.empty());
+        var asked = new InverseOffer(
+                new OfferId("i1"), new FrameworkId("f"), new AgentId("a"), window, Optional.empty(), Optional.empty());
         var turn = Deliveries.turn();
         // when
         dispatcher.on(turn, new SchedulerEvent.InverseOffers(List.of(asked)));

@@ -243,8 +243,8 @@ class FirewallTest extends IsolatorContract {
     }
 
     private static final class FakeRules implements PortFilter.Rules {
-        PortFilter.Access access =
-                new PortFilter.Access(List.of(7), List.of(31_000), List.of(8), List.of("10.0.0.0/8"), List.of(), List.of(), List.of());
+        PortFilter.Access access = new PortFilter.Access(
+                List.of(7), List.of(31_000), List.of(8), List.of("10.0.0.0/8"), List.of(), List.of(), List.of());
         boolean complete = true;
         boolean enabled = true;
 

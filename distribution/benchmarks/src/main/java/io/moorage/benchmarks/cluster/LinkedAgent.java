@@ -1,6 +1,5 @@
 package io.moorage.benchmarks.cluster;
 
-import io.moorage.link.Capabilities;
 import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.ExitStatus;
@@ -12,6 +11,7 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.codec.RecordCodec;
+import io.moorage.link.Capabilities;
 import io.moorage.link.Frame;
 import io.moorage.link.FrameOrder;
 import io.moorage.link.LinkProtocol;
@@ -56,7 +56,6 @@ public final class LinkedAgent implements AutoCloseable, WebSocket.Listener {
         default boolean goOn() {
             return false;
         }
-
 
         /** Sees each message before the agent handles it. */
         default void received(ToAgent message) {}
@@ -155,8 +154,12 @@ public final class LinkedAgent implements AutoCloseable, WebSocket.Listener {
                         "bench",
                         Optional.empty(),
                         Capabilities.AGENT),
-                1, Resources.NONE, Optional.empty(),
-                had, List.of(), Optional.empty()));
+                1,
+                Resources.NONE,
+                Optional.empty(),
+                had,
+                List.of(),
+                Optional.empty()));
     }
 
     private void answer(ToAgent message, Instant at) {

@@ -1,16 +1,15 @@
 package io.moorage.benchmarks.colocation;
 
-import io.moorage.benchmarks.cluster.Jobs;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.benchmarks.cluster.Apps;
 import io.moorage.benchmarks.cluster.BenchCluster;
+import io.moorage.benchmarks.cluster.Jobs;
 import io.moorage.benchmarks.colocation.Window.Pair;
 import io.moorage.benchmarks.colocation.Window.Step;
 import io.moorage.benchmarks.report.Figures;
 import io.moorage.benchmarks.report.ProcessFigures;
 import io.moorage.benchmarks.report.Report;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Json;
 import io.moorage.server.agent.RuntimeChoice;
 import java.io.IOException;
 import java.net.URI;
@@ -21,7 +20,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.ToDoubleFunction;
@@ -117,9 +115,7 @@ public final class ColocationBenchmark {
                 .put("cpus", config.batchCpus())
                 .put("mem", "32MiB")
                 .put("revocable", true);
-        cluster.master()
-                .put(Jobs.SUBMIT, job)
-                .orFail("Cannot submit the benchmark's job.", "Check the options.");
+        cluster.master().put(Jobs.SUBMIT, job).orFail("Cannot submit the benchmark's job.", "Check the options.");
         await(
                 "No revocable task started. Reclaim needs cgroups, and so usually root.",
                 () -> !batchProcesses().isEmpty());

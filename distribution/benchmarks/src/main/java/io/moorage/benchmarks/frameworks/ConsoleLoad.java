@@ -1,11 +1,11 @@
 package io.moorage.benchmarks.frameworks;
 
-import io.moorage.benchmarks.cluster.Jobs;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskId;
 import io.moorage.api.Value;
 import io.moorage.benchmarks.cluster.BenchMaster;
+import io.moorage.benchmarks.cluster.Jobs;
 import io.moorage.benchmarks.cluster.LinkedAgent;
 import io.moorage.benchmarks.report.Report;
 import io.moorage.cli.client.FailedException;
@@ -14,7 +14,6 @@ import java.net.http.HttpClient;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
@@ -65,9 +64,7 @@ public final class ConsoleLoad implements AutoCloseable, LinkedAgent.Watcher {
                 .put("concurrency", TASKS_PER_AGENT)
                 .put("mem", "64MiB")
                 .put("disk", "1MiB");
-        master.client()
-                .put(Jobs.SUBMIT, job)
-                .orFail("Cannot submit the batch.", "Check the master's log.");
+        master.client().put(Jobs.SUBMIT, job).orFail("Cannot submit the batch.", "Check the master's log.");
         awaitLaunches(1);
         var framework = new FrameworkId(master.client()
                 .get("/moorage/v1/lists/frameworks?q=batch")

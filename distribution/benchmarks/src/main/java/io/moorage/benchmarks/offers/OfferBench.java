@@ -1,6 +1,5 @@
 package io.moorage.benchmarks.offers;
 
-import io.moorage.api.FrameworkProfile;
 import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.ClusterId;
@@ -10,6 +9,7 @@ import io.moorage.api.Filters;
 import io.moorage.api.FrameworkCapability;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.FrameworkInfo;
+import io.moorage.api.FrameworkProfile;
 import io.moorage.api.Offer;
 import io.moorage.api.OfferConstraints;
 import io.moorage.api.OfferId;
@@ -152,7 +152,17 @@ final class OfferBench {
     }
 
     void subscribe(int number, Role role) {
-        var info = new FrameworkInfo("framework" + number, "", List.of(role), Duration.ofDays(1), Set.of(FrameworkCapability.PARTITION_AWARE), "", "", terms(number, role), Optional.empty(), FrameworkProfile.NONE);
+        var info = new FrameworkInfo(
+                "framework" + number,
+                "",
+                List.of(role),
+                Duration.ofDays(1),
+                Set.of(FrameworkCapability.PARTITION_AWARE),
+                "",
+                "",
+                terms(number, role),
+                Optional.empty(),
+                FrameworkProfile.NONE);
         submit(new Command.SubscribePlugin(new PluginId("p" + number), new Incarnation(EPOCH, number), info));
     }
 
@@ -192,7 +202,16 @@ final class OfferBench {
             submit(new Command.RegisterAgent(
                     sessions,
                     new ToMaster.Register(
-                            named, Optional.empty(), "boot", info, 1, Resources.NONE, Optional.empty(), busy ? List.of(task(number)) : List.of(), List.of(), Optional.empty()),
+                            named,
+                            Optional.empty(),
+                            "boot",
+                            info,
+                            1,
+                            Resources.NONE,
+                            Optional.empty(),
+                            busy ? List.of(task(number)) : List.of(),
+                            List.of(),
+                            Optional.empty()),
                     Optional.empty()));
         }
     }
@@ -216,7 +235,13 @@ final class OfferBench {
                 Optional.empty(),
                 Optional.empty(),
                 new TreeMap<>());
-        return new ToMaster.ReportedTask(owners.get(number % owners.size()), info, TaskState.TASK_RUNNING, Optional.empty(), Optional.empty(), Optional.empty());
+        return new ToMaster.ReportedTask(
+                owners.get(number % owners.size()),
+                info,
+                TaskState.TASK_RUNNING,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     void setQuotas(Map<Role, Quota> quotas) {

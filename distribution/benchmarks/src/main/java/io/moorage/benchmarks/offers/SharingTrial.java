@@ -1,8 +1,8 @@
 package io.moorage.benchmarks.offers;
 
-import io.moorage.benchmarks.cluster.Jobs;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.benchmarks.cluster.BenchCluster;
+import io.moorage.benchmarks.cluster.Jobs;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import java.io.IOException;

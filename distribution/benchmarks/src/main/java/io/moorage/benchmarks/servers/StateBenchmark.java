@@ -1,6 +1,5 @@
 package io.moorage.benchmarks.servers;
 
-import java.util.Optional;
 import io.moorage.api.AgentId;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.FrameworkId;
@@ -23,6 +22,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
@@ -114,7 +114,10 @@ public final class StateBenchmark {
                                 new AgentId("none"),
                                 OF_TASK,
                                 CommandInfo.shell("sleep 1000", Map.of())),
-                        TaskState.TASK_RUNNING, Optional.empty(), Optional.empty(), Optional.empty()))
+                        TaskState.TASK_RUNNING,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty()))
                 .toList();
     }
 

@@ -1,13 +1,12 @@
 package io.moorage.batch.engine;
 
-import io.moorage.api.containerizer.ImageResolution;
-import io.moorage.framework.model.ImageTag;
 import io.moorage.api.AgentId;
 import io.moorage.api.DockerOptions;
 import io.moorage.api.TaskFiles;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskMailbox;
+import io.moorage.api.containerizer.ImageResolution;
 import io.moorage.api.demand.SharingLabels;
 import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.JobLimits;
@@ -15,6 +14,7 @@ import io.moorage.batch.model.JobVariable;
 import io.moorage.batch.model.Step;
 import io.moorage.batch.slot.Slot;
 import io.moorage.batch.slot.SlotScript;
+import io.moorage.framework.model.ImageTag;
 import io.moorage.framework.model.SandboxCommand;
 import io.moorage.workload.Turn;
 import io.moorage.workload.spec.TaskBuilder;

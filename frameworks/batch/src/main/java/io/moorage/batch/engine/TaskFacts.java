@@ -1,10 +1,10 @@
 package io.moorage.batch.engine;
 
-import io.moorage.framework.model.ImageTag;
 import io.moorage.api.TaskFiles;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.framework.model.ExitMessages;
+import io.moorage.framework.model.ImageTag;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.Backoff;
 import io.moorage.workload.launch.BackoffPolicy;

@@ -35,17 +35,15 @@ class SlotScriptTest {
     void shouldSurviveIndexesThatSignalTheirGroupAndReportTheFirstResult() throws Exception {
         var result = CLEANUP + "echo 1 >$MOORAGE_RESULT";
 
-        assertThat(run( 60, CLEANUP + "exit 3", result, result + "; " + CLOSE))
-                .isZero();
+        assertThat(run(60, CLEANUP + "exit 3", result, result + "; " + CLOSE)).isZero();
 
         assertThat(outbox())
                 .containsExactly("start 0", "exit 0 3", "start 1", Slot.RESULT_LINE, "exit 1 0", "start 2", "exit 2 0");
     }
 
-
     @Test
     void shouldKillTheGroupOfALateIndexWithoutAMaster() throws Exception {
-        assertThat(run( 1, "sleep 60 & echo $! >child; wait")).isEqualTo(128 + 9);
+        assertThat(run(1, "sleep 60 & echo $! >child; wait")).isEqualTo(128 + 9);
 
         assertThat(outbox()).containsExactly("start 0", "late 0");
         var child = ProcessHandle.of(
@@ -62,7 +60,7 @@ class SlotScriptTest {
         var wrapper = "trap 'echo TERM >>got; kill -USR2 $PPID' TERM; trap 'echo USR2 >>got; exit' USR2; "
                 + "kill $PPID; while [ $((n += 1)) -le 100 ]; do sleep 0.1; done";
 
-        assertThat(run( 60, "exit 3", wrapper, "true")).isEqualTo(128 + 15);
+        assertThat(run(60, "exit 3", wrapper, "true")).isEqualTo(128 + 15);
 
         assertThat(sandbox.resolve("got")).hasContent("TERM\nUSR2");
         assertThat(outbox()).containsExactly("start 0", "exit 0 3", "start 1");
@@ -81,12 +79,12 @@ class SlotScriptTest {
                 alias [=counted
                 """.formatted(TaskMailbox.INBOX, earlierTests);
 
-        assertThat(run( 60, CLOSE)).isZero();
+        assertThat(run(60, CLOSE)).isZero();
 
         assertThat(outbox()).containsExactly("start 0", "exit 0 0");
     }
 
-    private int run( int limitSeconds, String... commands) throws Exception {
+    private int run(int limitSeconds, String... commands) throws Exception {
         var json = JsonText.object().put("id", "j").put("reuse", true).put("timeoutSeconds", limitSeconds);
         json.set("env", env);
         var slot = new Slot();

@@ -1,14 +1,11 @@
 package io.moorage.engines.cluster;
 
-import io.moorage.framework.model.ImageTag;
 import io.moorage.api.TaskInfo;
-import io.moorage.api.ContainerStatus;
-import io.moorage.api.StartReport;
 import io.moorage.api.TaskStatus;
-import io.moorage.api.bundle.StoredImage;
 import io.moorage.api.containerizer.ImageResolution;
 import io.moorage.engines.model.ClusterSpec;
 import io.moorage.engines.model.Component;
+import io.moorage.framework.model.ImageTag;
 import io.moorage.workload.state.StateTable;
 import java.util.Map;
 import java.util.Optional;
@@ -25,12 +22,15 @@ record ImagePins(Clusters clusters, StateTable<Digests> table) {
     /** Returns the task with the digest of its image, or with a request for it. */
     TaskInfo pin(Cluster cluster, Component component, TaskInfo task) {
         return tag(component)
-                .map(image -> ImageTag.pin(task, Optional.ofNullable(digests(cluster).get(image)), resolution(cluster, image)))
+                .map(image -> ImageTag.pin(
+                        task, Optional.ofNullable(digests(cluster).get(image)), resolution(cluster, image)))
                 .orElse(task);
     }
 
     private static Optional<String> tag(Component component) {
-        return component.task().image()
+        return component
+                .task()
+                .image()
                 .filter(ImageTag::isMutable)
                 .filter(any -> !component.task().container().orElseThrow().forcePullImage());
     }

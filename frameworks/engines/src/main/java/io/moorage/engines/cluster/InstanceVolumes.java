@@ -26,7 +26,14 @@ record InstanceVolumes(Clusters clusters, Cluster cluster, Turn turn) {
                 .name(component.name()
                         + FormatTemplates.volumeSuffix(cluster.template()).orElse(""));
         return Optional.of(new NamedMount(
-                name, "data", false, true, component.volumeMib(), Optional.of(component.volumeSettings()), Optional.empty(), Optional.empty()));
+                name,
+                "data",
+                false,
+                true,
+                component.volumeMib(),
+                Optional.of(component.volumeSettings()),
+                Optional.empty(),
+                Optional.empty()));
     }
 
     /**
@@ -36,7 +43,9 @@ record InstanceVolumes(Clusters clusters, Cluster cluster, Turn turn) {
     boolean isPersistent(Component component, int index) {
         return clusters.volumes().find(cluster.key(component.name(), index)).isPresent()
                 || (clusters.amongPreviousMasters()
-                        && clusters.history(cluster.id(), component.name()).readyDigest().isEmpty()
+                        && clusters.history(cluster.id(), component.name())
+                                .readyDigest()
+                                .isEmpty()
                         && !exist(component, index));
     }
 

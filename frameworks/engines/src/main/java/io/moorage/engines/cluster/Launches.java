@@ -86,7 +86,8 @@ record Launches(Clusters clusters, Cluster cluster, InstanceVolumes volumes) {
         return cluster.member(
                         component,
                         index,
-                        component.revocable() && clusters.evictions().of(key) < Evictions.MAX, volumes.isPersistent(component, index))
+                        component.revocable() && clusters.evictions().of(key) < Evictions.MAX,
+                        volumes.isPersistent(component, index))
                 .withPreferredPorts(history.ports())
                 .withExcludedAgents(history.setupErrors().stream()
                         .collect(Collectors.toMap(ComponentHistory.Failure::agentId, error -> "had a setup error")));

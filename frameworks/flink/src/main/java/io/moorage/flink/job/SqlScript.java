@@ -83,7 +83,8 @@ final class SqlScript {
         var text = SET_START.matcher(collected.toString().strip()).replaceFirst("");
         collected.setLength(0);
         if (text.contains("\uFFFD") || text.contains("\0")) {
-            throw new IllegalArgumentException("Line %d: the statement is not valid UTF-8. Save the file as UTF-8.".formatted(line));
+            throw new IllegalArgumentException(
+                    "Line %d: the statement is not valid UTF-8. Save the file as UTF-8.".formatted(line));
         }
         if (!text.isEmpty()) {
             statements.add(new Statement(line, VARIABLE.matcher(text).replaceAll(match -> {

@@ -75,6 +75,7 @@ class SqlScriptTest {
     @Test
     void shouldRejectAStatementInAnotherEncoding() {
         assertThat(parse("-- caf\uFFFD\nSELECT 1")).hasSize(1);
-        assertThatThrownBy(() -> parse("SELECT 1;\nSELECT 'caf\uFFFD'")).hasMessageStartingWith("Line 2: the statement is not valid UTF-8");
+        assertThatThrownBy(() -> parse("SELECT 1;\nSELECT 'caf\uFFFD'"))
+                .hasMessageStartingWith("Line 2: the statement is not valid UTF-8");
     }
 }

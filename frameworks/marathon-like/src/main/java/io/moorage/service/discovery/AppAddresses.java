@@ -45,19 +45,26 @@ final class AppAddresses {
         var ports = new ArrayList<ServiceAddresses.Port>();
         for (int index : tcp) {
             var port = all.get(index);
-            ports.add(new ServiceAddresses.Port(port.name().filter(ServiceAddresses.Port::isValidName).orElse(""), owners.entrySet().stream()
+            ports.add(new ServiceAddresses.Port(
+                    port.name().filter(ServiceAddresses.Port::isValidName).orElse(""),
+                    owners.entrySet().stream()
                             .filter(owner -> owner.getValue() == index)
                             .map(Map.Entry::getKey)
                             .sorted()
                             .limit(ServiceAddresses.STABLE_PORTS_MAX)
-                            .toList(), instances.stream()
+                            .toList(),
+                    instances.stream()
                             .flatMap(instance -> instance.serving(port, index).stream())
                             .filter(endpoint -> Address.isValidHost(endpoint.host()) && isPort(endpoint.number()))
                             .map(endpoint -> new Address(endpoint.host(), endpoint.number()))
                             .sorted(Address.ORDER)
                             .distinct()
                             .limit(ServiceAddresses.ADDRESSES_MAX / tcp.size())
-                            .toList(), isPublished(definition, index) ? TaskEnvironment.hostPortNames(definition, index) : List.of(), otherPorts && index == tcp.getFirst(), Optional.empty(), Map.of()));
+                            .toList(),
+                    isPublished(definition, index) ? TaskEnvironment.hostPortNames(definition, index) : List.of(),
+                    otherPorts && index == tcp.getFirst(),
+                    Optional.empty(),
+                    Map.of()));
         }
         if (EntryPort.isNeeded(definition)) {
             var entries = instances.stream()

@@ -76,7 +76,8 @@ final class EventLog {
         var light = JsonText.print(event.json());
         var data = light;
         if (event.json().get("plan") instanceof ObjectNode plan) {
-            // Some of Marathon's clients fail without these groups. Their members are omitted, or every event would list all apps.
+            // Some of Marathon's clients fail without these groups. Their members are omitted, or every event would
+            // list all apps.
             plan.putObject("original").put("id", "/");
             plan.putObject("target").put("id", "/").set("version", plan.get("version"));
             data = JsonText.print(event.json());

@@ -199,7 +199,15 @@ public final class ServiceReader {
                 SecretSpec.NONE,
                 new TreeMap<>(),
                 first.machines(),
-                new TaskOptions(List.of(), NotifyField.read(service), Optional.empty(), first.options().origin(), Optional.empty(), List.of(), Optional.empty(), List.of())
+                new TaskOptions(
+                                List.of(),
+                                NotifyField.read(service),
+                                Optional.empty(),
+                                first.options().origin(),
+                                Optional.empty(),
+                                List.of(),
+                                Optional.empty(),
+                                List.of())
                         .withMounts(mounts)
                         .withModels(specs.stream()
                                 .flatMap(spec -> spec.options().models().stream())

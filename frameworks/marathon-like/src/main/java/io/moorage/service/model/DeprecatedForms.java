@@ -139,7 +139,9 @@ final class DeprecatedForms {
             var mappings = app.withObjectProperty("container").putArray("portMappings");
             for (var port : ports) {
                 int number = port.integer("number", 0, 0, AppLimits.PORT_MAX);
-                mappings.add(((ObjectNode) port.node()).retain("name", "protocol", "labels").put("containerPort", number));
+                mappings.add(((ObjectNode) port.node())
+                        .retain("name", "protocol", "labels")
+                        .put("containerPort", number));
             }
         }
     }

@@ -46,7 +46,15 @@ public record ReadinessCheck(
 
     /** Returns the check of a task whose ports, in the order of their definitions, are given. */
     public CheckInfo toCheck(Networking networking, List<Integer> ports) {
-        var check = new CheckInfo(new HealthCheck.Http(protocol.name().toLowerCase(Locale.ROOT), ports.get(portIndex(networking)), path), failuresMax.isPresent() ? Duration.ZERO : FIRST_ATTEMPT, Duration.ofSeconds(intervalSeconds), Duration.ofSeconds(timeoutSeconds), preserveLastResponse ? readyStatuses : List.of(), false, Optional.empty(), Optional.empty());
+        var check = new CheckInfo(
+                new HealthCheck.Http(protocol.name().toLowerCase(Locale.ROOT), ports.get(portIndex(networking)), path),
+                failuresMax.isPresent() ? Duration.ZERO : FIRST_ATTEMPT,
+                Duration.ofSeconds(intervalSeconds),
+                Duration.ofSeconds(timeoutSeconds),
+                preserveLastResponse ? readyStatuses : List.of(),
+                false,
+                Optional.empty(),
+                Optional.empty());
         return failuresMax
                 .map(failures -> check.withQuickStart().withFailureThreshold(failures, readyStatuses))
                 .orElse(continuous ? check.withFailureThreshold(FAILURES_TO_WITHDRAW, readyStatuses) : check);

@@ -43,7 +43,8 @@ class PodReaderTest {
         assertThat(second.spec().fetch().getFirst().cache()).isTrue();
         assertThat(second.spec().user()).contains("web");
         assertThat(second.spec().secrets())
-                .isEqualTo(new SecretSpec(Map.of("s", "db"), Map.of("P", "s"), Map.of("k", "s"), Optional.of("s"), Map.of()));
+                .isEqualTo(new SecretSpec(
+                        Map.of("s", "db"), Map.of("P", "s"), Map.of("k", "s"), Optional.of("s"), Map.of()));
         assertThat(second.spec().command().arguments()).containsExactly("now");
         assertThat(second.spec().container().orElseThrow().parameters())
                 .containsExactly(new ContainerInfo.Parameter("entrypoint", "run"));

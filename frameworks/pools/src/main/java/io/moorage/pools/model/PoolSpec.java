@@ -1,6 +1,5 @@
 package io.moorage.pools.model;
 
-import java.util.Collections;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.Resources;
@@ -11,6 +10,7 @@ import io.moorage.api.machine.MachineTemplate;
 import io.moorage.api.machine.ProviderAccount;
 import io.moorage.workload.Entropy;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -102,7 +102,15 @@ public record PoolSpec(
         var values = new TreeMap<String, Value>();
         agentAttributes(type, "new").forEach((name, text) -> values.put(name, new Value.Text(text)));
         var resources = type.machineType().resources().with(Resources.PORTS, DEFAULT_PORTS);
-        var agent = new AgentInfo(idPrefix(type) + "new", "0.0.0.0", 0, resources, values, "", domain, Collections.emptySortedSet())
+        var agent = new AgentInfo(
+                        idPrefix(type) + "new",
+                        "0.0.0.0",
+                        0,
+                        resources,
+                        values,
+                        "",
+                        domain,
+                        Collections.emptySortedSet())
                 .withRuntimes(RUNTIMES.stream()
                         .map(name -> new RuntimeStatus(name, runtimes.contains(name), ""))
                         .toList());

@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 
 /** The last access of a container, which applies after a restart of the agent until a master responds. */
 record AccessFile(Path path) {
-    static final Access OWN_USER = new Access(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+    static final Access OWN_USER =
+            new Access(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
 
     private static final String VERSION = "1";
 

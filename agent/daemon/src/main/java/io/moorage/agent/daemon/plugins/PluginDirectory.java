@@ -1,7 +1,7 @@
 package io.moorage.agent.daemon.plugins;
 
-import io.moorage.codec.text.UserText;
 import io.moorage.codec.DiskFiles;
+import io.moorage.codec.text.UserText;
 import io.moorage.hosting.PluginFolder;
 import io.moorage.hosting.PluginRefusedException;
 import io.moorage.hosting.PluginZip;

@@ -153,7 +153,8 @@ class ReclaimLoopTest {
 
         assertThat(inputs)
                 .containsExactly(
-                        new AgentInput.Estimated(new ReclaimEstimate(SMALL, SMALL, Optional.empty(), List.of(), false).withPaused(true)),
+                        new AgentInput.Estimated(
+                                new ReclaimEstimate(SMALL, SMALL, Optional.empty(), List.of(), false).withPaused(true)),
                         new AgentInput.Evict(new Eviction(id, "b?", true)));
     }
 

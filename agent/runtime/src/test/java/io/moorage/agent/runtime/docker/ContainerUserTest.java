@@ -203,7 +203,17 @@ class ContainerUserTest {
                         .withVariable(
                                 "IDS",
                                 launch.uid().orElseThrow() + " " + launch.gid().orElseThrow()));
-        var image = new ContainerInfo(withAccounts, ContainerInfo.Network.NONE, List.of(), List.of(), DockerParametersTest.parse(parameter), false, false, List.of(), true, Optional.empty());
+        var image = new ContainerInfo(
+                withAccounts,
+                ContainerInfo.Network.NONE,
+                List.of(),
+                List.of(),
+                DockerParametersTest.parse(parameter),
+                false,
+                false,
+                List.of(),
+                true,
+                Optional.empty());
 
         assertThat(agent.output(shell("echo $IDS; echo $(id -u) $(id -g); touch file && echo $LOGNAME")
                         .container(Optional.of(image))))

@@ -134,7 +134,8 @@ class HealthCheckerTest {
         assumeTrue(NetworkInterface.getByInetAddress(loopback) != null, "This host has no IPv6 loopback address.");
         try (var open = new ServerSocket(0, 50, loopback)) {
             var probe = new HealthCheck.Tcp(open.getLocalPort());
-            var task = task(new HealthCheck(probe, Duration.ZERO, LATE, LATE, Duration.ZERO, 1, true, false, false, Optional.empty()));
+            var task = task(new HealthCheck(
+                    probe, Duration.ZERO, LATE, LATE, Duration.ZERO, 1, true, false, false, Optional.empty()));
 
             // when
             checker.watch(task, "");
@@ -151,7 +152,19 @@ class HealthCheckerTest {
         try (var server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             server.setSoTimeout(60_000);
             var probe = new HealthCheck.Http("http", server.getLocalPort(), "/");
-            checker.watch(task(new HealthCheck(probe, Duration.ZERO, SOON, LATE, Duration.ZERO, 0, false, ignore, false, Optional.empty())), "");
+            checker.watch(
+                    task(new HealthCheck(
+                            probe,
+                            Duration.ZERO,
+                            SOON,
+                            LATE,
+                            Duration.ZERO,
+                            0,
+                            false,
+                            ignore,
+                            false,
+                            Optional.empty())),
+                    "");
 
             // when
             respond(server, 102);
@@ -449,7 +462,8 @@ class HealthCheckerTest {
         server.start();
         try {
             var probe = new HealthCheck.Http("http", server.getAddress().getPort(), "/");
-            var check = new CheckInfo(probe, Duration.ZERO, SOON, LATE, List.of(200), false, Optional.empty(), Optional.empty());
+            var check = new CheckInfo(
+                    probe, Duration.ZERO, SOON, LATE, List.of(200), false, Optional.empty(), Optional.empty());
             checker.watch(
                     container(TaskInfo.builder(new TaskId("t"), new AgentId("a"))
                             .build()

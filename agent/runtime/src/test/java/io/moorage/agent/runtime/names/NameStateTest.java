@@ -1,6 +1,5 @@
 package io.moorage.agent.runtime.names;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.agent.runtime.discovery.AddressBook;
@@ -17,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -204,7 +204,8 @@ class NameStateTest {
 
     @Test
     void shouldOpenTheOtherPortsOfAPublicServiceOnlyToItsTeamAndNamedRoles() throws IOException {
-        var ports = List.of(new ServiceAddresses.Port("", List.of(80), List.of(), List.of(), true, Optional.empty(), Map.of()));
+        var ports = List.of(
+                new ServiceAddresses.Port("", List.of(80), List.of(), List.of(), true, Optional.empty(), Map.of()));
         var counts = new ArrayList<Integer>();
         for (var service : List.of(
                 new ServiceAddresses("/web", RED, List.of(Role.DEFAULT), ports),

@@ -1,8 +1,5 @@
 package io.moorage.agent.runtime.process;
 
-import io.moorage.api.FrameworkId;
-import io.moorage.api.ContainerId;
-import java.util.TreeMap;
 import static io.moorage.agent.runtime.extension.ExtendedRuntime.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -16,8 +13,10 @@ import io.moorage.agent.runtime.contract.TaskOutput;
 import io.moorage.agent.runtime.extension.ExtendedRuntime;
 import io.moorage.agent.runtime.health.SandboxCommands;
 import io.moorage.api.CommandInfo;
+import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.ExitStatus;
+import io.moorage.api.FrameworkId;
 import io.moorage.api.TaskInfoBuilder;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
@@ -30,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterAll;
@@ -304,10 +304,12 @@ class PrivateViewTest {
     void shouldKeepTheTmpOfARunningGroupAcrossRestartsOfTheAgent(boolean shared) throws Exception {
         var file = PrivateView.TMP.resolve(UUID.randomUUID().toString());
         var line = "echo mine >%s; echo; exec sleep 600".formatted(file);
-        var withoutView = "chown -R %s .; exec setpriv --reuid 1900000011 --regid 1900000011 --clear-groups sh -c '%s'".formatted(RED, line);
+        var withoutView = "chown -R %s .; exec setpriv --reuid 1900000011 --regid 1900000011 --clear-groups sh -c '%s'"
+                .formatted(RED, line);
         var started = agent.events.started(agent.launch(shared ? shell(withoutView) : as(RED, line)));
         TaskOutput.awaitLine(agent.sandbox(started.containerId()).resolve("stdout"));
-        var group = new ContainerConfig.Parent(new ContainerId(UUID.randomUUID().toString()), directory.toString(), List.of());
+        var group = new ContainerConfig.Parent(
+                new ContainerId(UUID.randomUUID().toString()), directory.toString(), List.of());
         var main = member(started.containerId(), agent.launched.removeLast().token(), "", group);
         agent.launched.add(main);
         var read = "cat " + file;
@@ -321,13 +323,17 @@ class PrivateViewTest {
                 assertThat(ExecResult.of(exec).stdout()).isEqualTo("mine\n");
                 var outside = new SandboxCommands(HostUsers.named(), any -> Optional.empty(), Optional.of(views));
                 for (var probes : List.of(agent.plugins.probes(), outside)) {
-                    assertThat(probes.run(main, CommandInfo.shell(read, Map.of()), TIMEOUT).problem()).isEmpty();
+                    assertThat(probes.run(main, CommandInfo.shell(read, Map.of()), TIMEOUT)
+                                    .problem())
+                            .isEmpty();
                 }
                 var id = UUID.randomUUID().toString();
                 var sidecar = member(new ContainerId(id), id.replace("-", ""), read, group);
                 agent.runtime.launch(sidecar);
-                assertThat(agent.events.exited(sidecar.containerId()).exit()).isEqualTo(new ExitStatus.Exited(shared ? 0 : 1));
-                assertThat(agent.output(as(RED, "test -e %s || echo absent".formatted(file)))).containsExactly("absent");
+                assertThat(agent.events.exited(sidecar.containerId()).exit())
+                        .isEqualTo(new ExitStatus.Exited(shared ? 0 : 1));
+                assertThat(agent.output(as(RED, "test -e %s || echo absent".formatted(file))))
+                        .containsExactly("absent");
             }
             assertThat(Files.exists(file)).isEqualTo(shared);
         } finally {
@@ -337,8 +343,15 @@ class PrivateViewTest {
     }
 
     private static ContainerConfig member(ContainerId id, String token, String line, ContainerConfig.Parent group) {
-        return new ContainerConfig(id, new FrameworkId("f"), as(RED, line).build(), agent.sandbox(id).toString(), List.of(),
-                new TreeMap<>(Map.of("PATH", "/usr/bin:/bin")), token, Optional.of(group));
+        return new ContainerConfig(
+                id,
+                new FrameworkId("f"),
+                as(RED, line).build(),
+                agent.sandbox(id).toString(),
+                List.of(),
+                new TreeMap<>(Map.of("PATH", "/usr/bin:/bin")),
+                token,
+                Optional.of(group));
     }
 
     @Test

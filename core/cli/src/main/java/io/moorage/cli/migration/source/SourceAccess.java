@@ -1,9 +1,9 @@
 package io.moorage.cli.migration.source;
 
-import io.moorage.codec.text.UserText;
-import io.moorage.trust.Pem;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.codec.text.UserText;
+import io.moorage.trust.Pem;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.security.cert.CertificateFactory;
 import java.util.Base64;
 import java.util.Locale;
 import java.util.Optional;

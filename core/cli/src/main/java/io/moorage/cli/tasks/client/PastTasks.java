@@ -123,9 +123,7 @@ public final class PastTasks {
     }
 
     private static Answer checked(Answer answer) {
-        return answer.orFail(
-                "Cannot read the task history.",
-                 "Fix the error above and retry.");
+        return answer.orFail("Cannot read the task history.", "Fix the error above and retry.");
     }
 
     private <R> ApiRequest<Empty, R> request(Operation<Empty, R> operation) {

@@ -282,8 +282,7 @@ public final class BatchRunVerb extends AskingVerb {
             var remedy = BatchJobs.isTaken(answer) && id.isPresent()
                     ? "A retry needs the same command and flags. For a new run, use another --id."
                     : "Fix the error above and retry.";
-            return answer.orFail("Cannot submit the command.", remedy)
-                    .json();
+            return answer.orFail("Cannot submit the command.", remedy).json();
         });
         if (id.isPresent() && !submitted.path("created").asBoolean()) {
             note("Job %s exists already; following it, with the files of its first run.".formatted(id.orElseThrow()));

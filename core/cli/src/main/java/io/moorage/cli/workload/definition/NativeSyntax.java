@@ -44,7 +44,8 @@ final class NativeSyntax {
     /** Rejects {@code build} and a local image in the older syntax. Without its image, a command would run on the host. */
     static void rejectImageSources(Definition definition) {
         if (!definition.readsSharedFields()
-                || (definition.kind() == Definition.Kind.OTHER && !definition.kindName().equals("engine"))) {
+                || (definition.kind() == Definition.Kind.OTHER
+                        && !definition.kindName().equals("engine"))) {
             return;
         }
         for (var task : Definition.tasks(definition.json())) {

@@ -56,9 +56,8 @@ final class ServiceRun implements AppSubmission {
     public JsonNode preview() {
         var plan = dryRun();
         if (plan.isEmpty()) {
-            verb.warn(
-                    "'%s' was not validated: you have no write access, or the master cannot run services."
-                            .formatted(id));
+            verb.warn("'%s' was not validated: you have no write access, or the master cannot run services."
+                    .formatted(id));
         }
         var diff = plan.map(known -> FieldDiff.ofDryRun(known, definition.json()))
                 .orElseGet(() -> FieldDiff.between(current.map(App::json).orElse(Json.object()), definition.json()));

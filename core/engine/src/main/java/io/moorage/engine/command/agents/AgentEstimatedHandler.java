@@ -13,7 +13,7 @@ public final class AgentEstimatedHandler implements Handler<Command.AgentEstimat
     public Result handle(View view, Command.AgentEstimated command, Instant now) {
         var estimate = command.estimate();
         return view.agent(command.agentId(), command.session())
-                .filter(agent ->  !agent.estimate().equals(estimate))
+                .filter(agent -> !agent.estimate().equals(estimate))
                 .map(agent -> new Result.Draft()
                         .change(new LiveChange.ReclaimEstimated(agent.id(), estimate))
                         .build())

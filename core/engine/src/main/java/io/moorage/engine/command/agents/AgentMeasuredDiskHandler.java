@@ -13,7 +13,7 @@ public final class AgentMeasuredDiskHandler implements Handler<Command.AgentMeas
     @Override
     public Result handle(View view, Command.AgentMeasuredDisk command, Instant now) {
         return view.agent(command.agentId(), command.session())
-                .filter(agent ->  !agent.disk().equals(Optional.of(command.account())))
+                .filter(agent -> !agent.disk().equals(Optional.of(command.account())))
                 .map(agent -> new Result.Draft()
                         .change(new LiveChange.DiskMeasured(agent.id(), command.account()))
                         .build())

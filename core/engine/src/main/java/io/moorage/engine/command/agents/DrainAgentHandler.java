@@ -1,6 +1,5 @@
 package io.moorage.engine.command.agents;
 
-import java.util.List;
 import io.moorage.api.DrainConfig;
 import io.moorage.engine.change.DurableChange.AgentDrainStarted;
 import io.moorage.engine.change.OfferEnd.Cause;
@@ -16,6 +15,7 @@ import io.moorage.engine.state.LiveAgent;
 import io.moorage.link.ToAgent;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -35,7 +35,7 @@ public final class DrainAgentHandler implements Handler<DrainAgent> {
     /** Starts the drain, or changes its settings. The log names the actor as the one who ordered it. */
     public static Result.Outcome drain(
             View view, AdmittedAgent agent, DrainConfig config, Duration timeToMove, String actor, Instant now) {
-        var moveUntil = DrainMoves.deadline( agent, timeToMove, now);
+        var moveUntil = DrainMoves.deadline(agent, timeToMove, now);
         if (agent.drain()
                 .filter(known ->
                         known.config().equals(config) && known.moveUntil().equals(moveUntil))

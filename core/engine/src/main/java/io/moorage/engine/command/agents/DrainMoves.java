@@ -26,7 +26,7 @@ public final class DrainMoves {
 
     /** Returns the end of the phase, if there is to be one. Repeating a drain can only shorten it. */
     static Optional<Instant> deadline(AdmittedAgent agent, Duration time, Instant now) {
-        if (!time.isPositive() ) {
+        if (!time.isPositive()) {
             return Optional.empty();
         }
         var requested = now.plus(time);

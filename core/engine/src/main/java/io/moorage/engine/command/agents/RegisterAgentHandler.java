@@ -1,6 +1,5 @@
 package io.moorage.engine.command.agents;
 
-import java.util.List;
 import io.moorage.api.AgentId;
 import io.moorage.api.ClusterLineage;
 import io.moorage.api.Resources;
@@ -42,6 +41,7 @@ import io.moorage.link.ToMaster;
 import io.moorage.link.ToMaster.ReportedTask;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -42,7 +42,8 @@ final class UpdateFrameworkHandler {
                 .map(framework -> call.info()
                         .withDefaultAddress(
                                 framework.info().hostname(), framework.info().webuiUrl()))
-                .map(given -> PreviousDefaults.label(plugin.orElseThrow(), given, RecordedDefaults.of(view.decided(), false)))
+                .map(given ->
+                        PreviousDefaults.label(plugin.orElseThrow(), given, RecordedDefaults.of(view.decided(), false)))
                 .orElse(call.info());
         draft.change(new FrameworkSubscribed(id, info, plugin));
         var over = view.live().offers().offeredTo(id).stream()

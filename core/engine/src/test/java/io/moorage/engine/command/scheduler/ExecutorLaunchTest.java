@@ -33,8 +33,7 @@ class ExecutorLaunchTest {
     private static final ExecutorInfo EXECUTOR = executor(0.5);
 
     private final Scene scene = new Scene();
-    private final FakeAgent agent = scene.agent("host1")
-            .register();
+    private final FakeAgent agent = scene.agent("host1").register();
     private final FakeFramework framework = scene.framework("web");
 
     @Test

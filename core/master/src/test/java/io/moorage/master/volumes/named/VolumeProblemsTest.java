@@ -85,8 +85,7 @@ class VolumeProblemsTest {
     @Test
     void shouldReportAVolumeThatCouldNotGrow() {
         var scene = new Scene();
-        var agent =
-                new FakeAgent(scene, "one").register();
+        var agent = new FakeAgent(scene, "one").register();
         scene.submit(new Command.AgentReportedVolumes(
                 agent.id(), agent.session(), new ToMaster.VolumeReport(1, AgentVolumes.NONE)));
         var framework = new FakeFramework(scene, "db").subscribe();

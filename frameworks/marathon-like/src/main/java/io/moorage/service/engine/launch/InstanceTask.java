@@ -165,7 +165,17 @@ public final class InstanceTask {
             int failuresMax) {
         boolean scheduler = check.protocol().countedByScheduler();
         int delay = check.firstDelaySeconds();
-        var built = new HealthCheck(probe(check, hostPorts, task), Duration.ofSeconds(delay), Duration.ofSeconds(check.intervalSeconds()), Duration.ofSeconds(check.timeoutSeconds()), Duration.ofSeconds(check.gracePeriodSeconds()), failuresMax, check.ipv6() && IpProtocolRules.problem(check, app).isEmpty(), check.ignoreHttp1xx() && scheduler, false, Optional.empty());
+        var built = new HealthCheck(
+                probe(check, hostPorts, task),
+                Duration.ofSeconds(delay),
+                Duration.ofSeconds(check.intervalSeconds()),
+                Duration.ofSeconds(check.timeoutSeconds()),
+                Duration.ofSeconds(check.gracePeriodSeconds()),
+                failuresMax,
+                check.ipv6() && IpProtocolRules.problem(check, app).isEmpty(),
+                check.ignoreHttp1xx() && scheduler,
+                false,
+                Optional.empty());
         return check.isNative() && delay == 0 ? built.withQuickStart() : built;
     }
 

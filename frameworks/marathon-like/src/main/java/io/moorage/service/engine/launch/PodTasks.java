@@ -117,7 +117,12 @@ public record PodTasks(App app, Instance instance, List<Integer> hostPorts) {
                 .filter(alias -> secrets.onChange().get(alias) instanceof ConfigFile.Restart)
                 .flatMap(alias -> Stream.ofNullable(secrets.sources().get(alias)))
                 .sorted()
-                .map(name -> new SecretReference(name, Optional.empty(), Optional.empty(), Optional.of(new ConfigFile.Restart()), Optional.empty()));
+                .map(name -> new SecretReference(
+                        name,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.of(new ConfigFile.Restart()),
+                        Optional.empty()));
     }
 
     /** Only the field {@code kind} decides, whatever labels the user has set. */
