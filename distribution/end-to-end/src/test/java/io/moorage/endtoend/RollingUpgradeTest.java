@@ -1,5 +1,6 @@
 package io.moorage.endtoend;
 
+import io.moorage.cli.client.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -116,7 +117,8 @@ class RollingUpgradeTest {
                 .toList()) {
             assertThat(version.isRelease(cluster.server(host).pid())).isTrue();
         }
-        api = new ClusterApi(cluster);
+        var administrator = cluster.tenant("*");
+        api = new ClusterApi(cluster.masters(), () -> administrator, cluster::logs);
         workloads = new UpgradeWorkloads(cluster, hostFile);
         workloads.start();
         cluster.team().await(REQUEST, "Served by busybox");
@@ -176,7 +178,8 @@ class RollingUpgradeTest {
             assertThat(workloads.writersOf(writer)).as(phase).hasSize(1);
         }
         var acknowledged = awaitChanges();
-        assertThat(api.read("/v2/apps").findValuesAsText("id")).as(phase).containsAll(acknowledged);
+        var apps = Json.read(api.send(api.leader(), "GET", "/v2/apps", "").body());
+        assertThat(apps.findValuesAsText("id")).as(phase).containsAll(acknowledged);
         assertThat(changes.output().lines()).as(phase).allMatch(line -> line.matches("(201|503|000) .*"));
         assertThat(api.read("/moorage/v1/masters").findValuesAsText("state"))
                 .as(phase)
