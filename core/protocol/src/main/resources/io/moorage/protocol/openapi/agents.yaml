@@ -27,7 +27,7 @@ components:
         reclaim: {$ref: '#/components/schemas/Reclaim'}
         disk: {$ref: '#/components/schemas/DiskAccount'}
     DiskAccount:
-      description: The space on an agent's disks. Absent while the agent or a master is older than 0.5.
+      description: The space on an agent's disks. Absent until the agent has reported it.
       type: object
       required: [managed, fileSystems, usedBytes]
       properties:

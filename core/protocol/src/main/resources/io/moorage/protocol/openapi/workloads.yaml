@@ -27,7 +27,7 @@ paths:
       summary: 'Create or replace a workload in the format `moorage: 1`, or convert a definition to it'
       description: >-
         An omitted field has its default, and an unchanged definition changes nothing. A job or workflow goes to the kind
-        `batch`, or with a `schedule` to `cron`. A master before release 0.5 responds with 405.
+        `batch`, or with a `schedule` to `cron`.
       parameters:
         - {name: dryRun, in: query, description: 'Only validates the definition, and returns `before` and `after`.', schema: {type: boolean}}
         - {name: force, in: query, description: Overrides a running deployment., schema: {type: boolean}}
