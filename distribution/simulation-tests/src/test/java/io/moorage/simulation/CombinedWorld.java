@@ -73,6 +73,7 @@ final class CombinedWorld {
         reclaim = world.chance(0.35);
         guaranteed = world.chance(0.3);
         crowded = world.chance(0.35);
+        world.below(3); // The fixed seeds of CombinedWorldsTest depend on this draw.
         cluster.host(SharedPool.SERVICE, new ServiceSchedulerFactory())
                 .host(BatchWatch.BATCH, new BatchSchedulerFactory())
                 .host(PoolWorld.POOLS, provider);

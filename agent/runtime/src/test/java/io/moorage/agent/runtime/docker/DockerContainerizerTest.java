@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.docker;
 
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.dockerjava.api.model.HostConfig;
@@ -345,9 +346,16 @@ class DockerContainerizerTest extends ContainerizerContract {
         var host = hostConfig(task);
         assertThat(host.getMemory()).isEqualTo(64L << 20);
         assertThat(host.getMemorySwap()).isEqualTo(64L << 20);
-        assertThat(host.getCpuShares()).isEqualTo(512);
+        assertThat(host.getCpuShares()).isIn(converted(512));
         assertThat(host.getPidsLimit()).isEqualTo(32_768);
         assertThat(host.getLogConfig().getConfig()).containsEntry("max-file", "5");
+    }
+
+    /** With cgroup v2, the agent requests the shares that the engine's runtime turns into the right weight. */
+    private static List<Integer> converted(long shares) {
+        return Stream.of(CpuWeights.Conversion.values())
+                .map(conversion -> Math.toIntExact(conversion.request(shares)))
+                .toList();
     }
 
     private HostConfig hostConfig(ContainerConfig task) {
@@ -376,7 +384,7 @@ class DockerContainerizerTest extends ContainerizerContract {
         // then
         var host = hostConfig(task);
         assertThat(host.getMemory()).isEqualTo(128L << 20);
-        assertThat(host.getCpuShares()).isEqualTo(512);
+        assertThat(host.getCpuShares()).isIn(converted(512));
         assertThat(host.getCpuQuota()).isEqualTo(6_400_000);
     }
 
@@ -429,8 +437,9 @@ class DockerContainerizerTest extends ContainerizerContract {
         // then
         var created = engine.call(docker -> docker.inspectContainerCmd(owner).exec());
         assertThat(created.getHostConfig())
-                .extracting("memory", "memorySwap", "cpuShares", "cpuQuota")
-                .containsExactly(32L << 20, 32L << 20, 50, 150_000L);
+                .extracting("memory", "memorySwap", "cpuQuota")
+                .containsExactly(32L << 20, 32L << 20, 150_000L);
+        assertThat(created.getHostConfig().getCpuShares()).isIn(converted(50));
         assertThat(created.getConfig().getExposedPorts())
                 .extracting(Object::toString)
                 .containsExactly("53/udp");
