@@ -88,7 +88,11 @@ class SnapshotStoreTest {
                         .path("code")
                         .asText());
         startAgent("west", "~/new.secret");
-        assertThat(team.run("volume recover orders --to west --yes").text()).contains("recovers from snapshot");
+        // The agent is rejected until it has reported its volumes. The command then reports the damaged snapshot as a failure.
+        Await.until(
+                "the recovery starts",
+                () -> team.run("volume recover orders --to west --yes").text(),
+                text -> text.contains("recovers from snapshot"));
         Outages.AWAIT_LONG
                 .reporting(() -> team.output("volume describe orders"))
                 .until(
