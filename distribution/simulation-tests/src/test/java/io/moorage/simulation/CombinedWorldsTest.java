@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 class CombinedWorldsTest {
     /** The first ten found faults of the product. A change of the draws needs new seeds. */
     private static final List<Long> FIXED_SEEDS = List.of(
-            1958L, 3194L, 4513L, 2799L, 2627L, 1567L, 178L, 461L, 765L, 1142L, 1228L, 1365L, 1258L, 75L, 4219L, 25L);
+            1958L, 3194L, 4513L, 2799L, 2627L, 1567L, 178L, 461L, 765L, 1142L, 1228L, 1365L, 1258L, 75L, 4219L, 25L,
+            61L);
 
     private static final int SEEDS = 5_000;
 
