@@ -16,7 +16,7 @@ from pathlib import Path
 from unittest import mock
 
 import moorage
-from moorage import _bundle, _outputs, _requirements, _settings
+from moorage import _bundle, _keywords, _outputs, _requirements, _settings
 
 PROJECT = """
 git config --global core.excludesFile '~/excludes'; echo .env > excludes; git init -q p; cd p
@@ -271,3 +271,9 @@ class LocalTest(unittest.TestCase):
     def test_bad_settings_are_explained(self):
         for master, message in (None, "No master is configured"), ("a:b", "Invalid master"), ("zk://a/b", "zk://"):
             self.assertRaisesRegex(moorage.MoorageError, message, moorage.Client, master)
+
+    def test_text_in_place_of_a_list_is_refused(self):
+        wrong = {"matrix": {"MODEL": "small"}, "uris": "/srv/data", "args": "a b", "constraints": ["rack:IS:a"]}
+        for name, value in wrong.items():
+            with self.assertRaisesRegex(moorage.MoorageError, f"'{name}.*' must be a list"):
+                _keywords.definition({"image": "busybox", name: value})

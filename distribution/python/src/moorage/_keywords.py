@@ -48,6 +48,13 @@ def _given(fields: Mapping[str, Any]) -> dict[str, Any]:
     return {name: value for name, value in fields.items() if value is not None}
 
 
+def _list(name: str, value: Any) -> list[Any]:
+    """A loop over text would take each character for an element."""
+    if not isinstance(value, list):
+        raise MoorageError(f"Cannot submit the job: '{name}' must be a list; got {value!r}.")
+    return value
+
+
 def _inherit(workflow: Mapping[str, Any], step: Mapping[str, Any]) -> dict[str, Any]:
     fields = {**_format.plain(workflow), **step}
     if workflow.get("env") and step.get("env") is not None:
@@ -62,10 +69,10 @@ def _job(fields: Mapping[str, Any]) -> dict[str, Any]:
     if "args" in job:
         if "command" in job:
             raise MoorageError("Cannot submit the job: 'args' cannot be combined with a command.")
-        if arguments := job.pop("args"):
+        if arguments := _list("args", job.pop("args")):
             job["command"] = arguments
     if "matrix" in job:
-        job["matrix"] = {name: [_text(value) for value in values] for name, values in job["matrix"].items()}
+        job["matrix"] = {name: list(map(_text, _list(f"matrix.{name}", one))) for name, one in job["matrix"].items()}
     secrets = _Secrets(job.pop("secrets", {}))
     _retries(job)
     _fetch(job)
@@ -110,7 +117,7 @@ def _retries(job: dict[str, Any]) -> None:
 def _fetch(job: dict[str, Any]) -> None:
     names = {"uri": "url", "destPath": "path"}
     files = [{names.get(key, key): value for key, value in file.items()} for file in job.get("fetch", ())]
-    for uri in job.pop("uris", ()):
+    for uri in _list("uris", job.pop("uris", [])):
         if all(file.get("url") != uri for file in files):
             files.append({"url": uri})
     job["fetch"] = files
@@ -132,7 +139,8 @@ def _network(job: dict[str, Any]) -> None:
 def _constraints(job: dict[str, Any]) -> None:
     """With these keywords, IS compares text, and UNLIKE needs the attribute."""
     rules = []
-    for field, operator, *value in job.get("constraints", ()):
+    for rule in _list("constraints", job.get("constraints", [])):
+        field, operator, *value = _list("constraints[]", rule)
         exact = operator.upper() == "IS" and any(re.match(r"[-+.\d]", str(text)) for text in value)
         rules.append([field, "EQUALS" if exact else operator, *value])
         if operator.upper() == "UNLIKE":
