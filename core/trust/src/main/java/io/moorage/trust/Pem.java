@@ -11,9 +11,12 @@ import java.util.List;
 public final class Pem {
     private Pem() {}
 
-    /** Starts each block on its own line. Parsers skip a block after a byte order mark or a missing newline without an error. */
+    /**
+     * Removes comments, and starts each block on its own line. Parsers skip a block after a byte order mark or a missing
+     * newline without an error.
+     */
     public static String separate(String text) {
-        return text.replaceAll("\uFEFF?-----BEGIN ", "\n-----BEGIN ");
+        return text.replaceAll("(?m)^[\uFEFF \t]*#.*", "").replaceAll("\uFEFF?-----BEGIN ", "\n-----BEGIN ");
     }
 
     /** Returns the certificates of the text, which may be none. */

@@ -67,6 +67,19 @@ class OperatorCertificateTest {
     }
 
     @Test
+    void shouldSkipABlockThatIsCommentedOut() throws Exception {
+        // given
+        var files = generate("own", EC);
+        var current = Files.readString(files.certificate());
+        var text = Files.readString(generate("old", EC).certificate()).replaceAll("(?m)^", "# ") + current;
+        Files.writeString(files.certificate(), text);
+
+        // then
+        assertThat(chain(load(files))[0]).isEqualTo(Certificates.parse(current));
+        assertThat(Pem.certificates(text)).containsExactly(Certificates.parse(current));
+    }
+
+    @Test
     void shouldNameTheEncodingOfAFileInUtf16() throws Exception {
         var files = generate("own", EC);
         Files.writeString(files.certificate(), Files.readString(files.certificate()), StandardCharsets.UTF_16);
