@@ -76,7 +76,7 @@ final class ReconciliationTest {
         pools.start("'max': 3, 'joinTimeoutSeconds': 60");
         pools.run(70);
         assertThat(pools.cloud).isEmpty();
-        assertThat(pools.field("message")).contains("did not join");
+        assertThat(pools.field("message")).contains("did not join within 'joinTimeout'");
         pools.run(30);
         assertThat(pools.creates)
                 .extracting(ProviderCall.CreateMachine::machineId)

@@ -57,7 +57,7 @@ class RemediesTest {
                         "of framework 'team0' in role 'batch' (3 cpus",
                         "expected to start by 2026-01-01T00:01:");
         assertThat(text("small", Sight.ALL))
-                .contains("are held for 'large' in role 'ml'", "'timeoutSeconds' ends before 2026-01-01T00:01:");
+                .contains("are held for 'large' in role 'ml'", "'timeout' ends before 2026-01-01T00:01:");
         assertThat(text("small", TENANT)).endsWith("are held for other work.");
         assertThat(remedies(TENANT).demands())
                 .extracting(work -> work.demand().id())
@@ -76,7 +76,7 @@ class RemediesTest {
         pool.run(6);
 
         assertThat(describe("small", Sight.ALL).remedy()).isEqualTo("blocked");
-        assertThat(text("small", Sight.ALL)).contains("'timeoutSeconds' ends before 2026-01-01T00:01:");
+        assertThat(text("small", Sight.ALL)).contains("'timeout' ends before 2026-01-01T00:01:");
         assertThat(text("small", TENANT)).endsWith("are held for other work.");
     }
 

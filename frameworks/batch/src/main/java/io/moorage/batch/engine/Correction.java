@@ -48,7 +48,7 @@ public final class Correction {
         var given = steps.getFirst();
         if (!given.role().equals(old.role()) || !given.forgetAfterSeconds().equals(old.forgetAfterSeconds())) {
             return Result.refused(
-                    Kind.CONFLICT, "Cannot change the 'role' or 'forgetAfterSeconds' of workflow '%s'.", workflow.id());
+                    Kind.CONFLICT, "Cannot change the 'role' or 'forgetAfter' of workflow '%s'.", workflow.id());
         }
         return new Correction(workflow, steps).check(workflow.id());
     }

@@ -49,7 +49,7 @@ public record JobCapacity(BatchState state) {
                 () -> own.get().count())) {
             return Result.refused(
                     Kind.INVALID,
-                    "The limit of %d jobs has been reached. Remove a job first, or set 'forgetAfterSeconds'.",
+                    "The limit of %d jobs has been reached. Remove a job first, or set 'forgetAfter'.",
                     JOBS.max());
         }
         long tasks = jobs.stream().mapToLong(JobDefinition::tasks).sum();

@@ -156,7 +156,7 @@ record Reconciler(Fleet fleet, ProviderCalls calls, Turn turn, Pool pool) {
             enter(rental, Rental.Phase.TERMINATING);
         } else if (ended(rental) || rental.isOverdue(pool.spec(), now)) {
             if (rental.phase() == Rental.Phase.STARTING) {
-                var cause = ended(rental) ? "ended before it joined" : "did not join within 'joinTimeoutSeconds'";
+                var cause = ended(rental) ? "ended before it joined" : "did not join within 'joinTimeout'";
                 var hint = listing()
                         .reason(rental.id())
                         .orElse(" Check that the machines run the agent and can reach the masters.");
