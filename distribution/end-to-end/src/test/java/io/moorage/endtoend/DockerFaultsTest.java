@@ -46,6 +46,8 @@ class DockerFaultsTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("faults")
     void shouldReplaceTheTaskOfAHostThatStaysAwayAndStopTheSurplusWhenItIsBack() throws Exception {
         network = new OneNetwork(IMPATIENT_SECONDS);
         network.post(app("lone", 1, ""));

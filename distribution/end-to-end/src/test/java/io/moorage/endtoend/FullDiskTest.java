@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The disk of a master is full: it can decide nothing, so its process ends, for whoever keeps it running to know. */
 @Tag("root")
-@Tag("gate")
+@Tag("full")
 @Tag("faults")
 class FullDiskTest {
     private static final ObjectMapper JSON = new ObjectMapper();

@@ -107,6 +107,8 @@ class KillEachProcessTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("faults")
     void shouldTellTheSignalOfATaskThatEndedWhileNoAgentRan() throws Exception {
         // given
         cluster.services().create(sleeper());

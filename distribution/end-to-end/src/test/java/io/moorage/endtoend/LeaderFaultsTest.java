@@ -172,7 +172,13 @@ class LeaderFaultsTest {
                     .isTrue();
             FaultCluster.await(
                     "the standby is missed",
-                    () -> client(leader).get("/moorage/v1/masters").text().contains("SILENT"));
+                    () -> client(leader)
+                            .get("/moorage/v1/masters")
+                            .json()
+                            .path("masters")
+                            .valueStream()
+                            .filter(master -> master.path("address").asText().equals(addresses.get(standby)))
+                            .anyMatch(master -> master.path("state").asText().equals("SILENT")));
             FaultCluster.await(
                     "the job is deleted",
                     () -> client(leader).delete(BATCH + "/deleted").notFound());

@@ -133,6 +133,8 @@ class TaskDiskTest {
 
     @Test
     @Tag("root")
+    @Tag("full")
+    @Tag("faults")
     void shouldStopTheTenantThatFillsTheDiskAndSpareTheOthers(@TempDir Path disk) throws Exception {
         assumeTrue(shell(disk, "mount -t tmpfs -o size=100m tmpfs \"$PWD\"") == 0, "Mounting requires root.");
         try (var cluster = new LocalCluster("marathon-like", "batch")

@@ -47,7 +47,7 @@ class UpPowerLossTest {
     }
 
     static IntStream masterCounts() {
-        return Boolean.getBoolean("moorage.test.full") ? IntStream.of(1, 3) : IntStream.of(3);
+        return Boolean.getBoolean("moorage.test.full") ? IntStream.of(1, 3) : IntStream.of(1);
     }
 
     @ParameterizedTest

@@ -32,9 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(value = 60, unit = TimeUnit.MINUTES)
 class VolumeSurvivalTest {
-    private static final boolean FULL = Boolean.getBoolean("moorage.test.full");
-    private static final int MOVES = Integer.getInteger("moorage.test.volumeRounds", FULL ? 20 : 3);
-    private static final int LOSSES = Integer.getInteger("moorage.test.volumeRounds", FULL ? 20 : 2);
+    private static final int ROUNDS =
+            Integer.getInteger("moorage.test.volumeRounds", Boolean.getBoolean("moorage.test.full") ? 20 : 1);
     private static final long SEED = Long.getLong("moorage.test.volumeSeed", 1);
     private static final String VOLUME = "/moorage/v1/named-volumes/orders";
 
@@ -64,7 +63,7 @@ class VolumeSurvivalTest {
     @Order(1)
     void shouldKeepEveryCommitThroughMovesWithCrashes() throws Exception {
         var random = new Random(SEED);
-        for (int round = 1; round <= MOVES; round++) {
+        for (int round = 1; round <= ROUNDS; round++) {
             load.start();
             var before = ready();
             var source = holder(before);
@@ -109,7 +108,7 @@ class VolumeSurvivalTest {
     @Test
     @Order(2)
     void shouldKeepTheCommitsUpToTheSnapshotThroughDestroyedHosts() throws Exception {
-        for (int round = 1; round <= LOSSES; round++) {
+        for (int round = 1; round <= ROUNDS; round++) {
             load.start();
             var volume = ready();
             var snapshotAt = Instant.now();
