@@ -40,7 +40,7 @@ public final class Master implements AutoCloseable {
     private static final long CLOSE_SECONDS_MAX = 60;
 
     private final MasterResources resources;
-    private final MasterFeatures features;
+    final MasterFeatures features;
     private final CompletableFuture<String> ended = new CompletableFuture<>();
     private final AtomicBoolean closing = new AtomicBoolean();
     private volatile List<Operation<?, ?>> operations = List.of();

@@ -214,7 +214,7 @@ final class HostedPlugin {
                 && host.led().leadsIn(incarnation.epoch());
     }
 
-    void created(PluginRunner runner, Incarnation incarnation, SchedulerDescription told) {
+    void created(PluginRunner runner, Incarnation incarnation, SchedulerDescription told, boolean previousMasters) {
         Optional<Command> first;
         synchronized (this) {
             if (!wants(runner, incarnation)) {
@@ -223,7 +223,7 @@ final class HostedPlugin {
             first = pin;
             pin = Optional.empty();
             stage.subscribing();
-            amongPreviousMasters = host.reportsPreviousMasters(id);
+            amongPreviousMasters = previousMasters;
             ended = false;
             reason = "";
             conversation.begin(incarnation);

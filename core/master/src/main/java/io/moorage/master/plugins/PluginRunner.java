@@ -138,6 +138,7 @@ final class PluginRunner {
         if (closed || !owner.wants(this, incarnation)) {
             return;
         }
+        boolean previousMasters = host.reportsPreviousMasters(source.id());
         try {
             var step = owner.conversation().clock().restart(incarnation);
             var start = new Start(
@@ -152,7 +153,7 @@ final class PluginRunner {
             owner.notCreated(this, incarnation, sentence);
             return;
         }
-        owner.created(this, incarnation, Objects.requireNonNull(description));
+        owner.created(this, incarnation, Objects.requireNonNull(description), previousMasters);
     }
 
     /** Deals with the events that wait, for a while, and submits at once what is said to all of them; returns what comes next. */
