@@ -98,6 +98,19 @@ class InstanceVolumesTest implements SchedulerFactory {
     }
 
     @Test
+    void shouldGiveAnAddedInstanceAPersistentVolumeWhileAPreviousMasterCanTakeOver() {
+        startWithPersistentVolumes();
+
+        engine.scale(3, "");
+        engine.converge();
+
+        assertThat(host.live())
+                .hasSize(4)
+                .noneMatch(task -> task.info().resources().persistentVolumes().isEmpty());
+        assertThat(host.volumes().holders()).isEmpty();
+    }
+
+    @Test
     void shouldKeepPersistentVolumesUntilAPurge() {
         startWithPersistentVolumes();
         var volume = engine.task("head-0").info().resources().persistentVolumes();

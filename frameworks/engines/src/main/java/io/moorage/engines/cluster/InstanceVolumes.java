@@ -38,15 +38,17 @@ record InstanceVolumes(Clusters clusters, Cluster cluster, Turn turn) {
 
     /**
      * Returns whether an instance launches with a persistent volume. A master of the previous release finds no other, and would
-     * start the instance empty. A component that has been ready may have named volumes that are not known here yet.
+     * start the instance empty.
      */
     boolean isPersistent(Component component, int index) {
         return clusters.volumes().find(cluster.key(component.name(), index)).isPresent()
-                || (clusters.amongPreviousMasters()
-                        && clusters.history(cluster.id(), component.name())
-                                .readyDigest()
-                                .isEmpty()
-                        && !exist(component, index));
+                || (clusters.amongPreviousMasters() && !mayHaveNamedVolumes(component) && !exist(component, index));
+    }
+
+    /** Such volumes may not be known here yet. */
+    private boolean mayHaveNamedVolumes(Component component) {
+        return !clusters.history(cluster.id(), component.name()).readyDigest().isEmpty()
+                && clusters.volumes().withPrefix(cluster.id() + "/").isEmpty();
     }
 
     /** Starts to adopt the persistent volumes that no task uses. */
