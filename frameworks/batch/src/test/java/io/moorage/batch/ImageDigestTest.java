@@ -37,11 +37,52 @@ class ImageDigestTest {
         var first = launch();
 
         // when
+        reportDigest(first);
+        host.world().restart();
+        host.world().update(first.taskId(), TaskState.TASK_FINISHED);
+
+        // then
+        assertThat(ImageResolution.of(first.command().environment()).isPresent())
+                .isEqualTo(pinned);
+        assertThat(launch().container().orElseThrow().image()).isEqualTo(pinned ? "app:1@" + DIGEST : "app:1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"app:1, true", "app:2, false"})
+    void shouldKeepTheDigestOfACorrectedStepOnlyForTheSameImage(String image, boolean pinned) {
+        // given
+        host.addAgent("a", 4);
+        submitWorkflow("app:1", "broken");
+        var first = launch();
+        reportDigest(first);
+        host.world().update(first.taskId(), TaskState.TASK_FINISHED);
+        host.world().update(launch().taskId(), TaskState.TASK_FAILED);
+
+        // when
+        assertThat(submitWorkflow(image, "fixed")).contains("Earlier steps keep their results");
+        host.world().restart();
+
+        // then
+        assertThat(launch().container().orElseThrow().image()).isEqualTo(pinned ? image + "@" + DIGEST : image);
+    }
+
+    private String submitWorkflow(String image, String command) {
+        var step = "{'array':2,'concurrency':1,'retries':0,'image':'%s','command':'%s'}".formatted(image, command);
+        var response = host.world()
+                .request(
+                        "PUT",
+                        "/moorage/v1/workloads/batch",
+                        "{'moorage':1,'kind':'workflow','id':'w','steps':{'s':%s}}".formatted(step));
+        assertThat(response.status()).as(response.body().toUtf8()).isBetween(200, 201);
+        return response.body().toUtf8();
+    }
+
+    private void reportDigest(TaskInfo task) {
         var container = new ContainerStatus(new ContainerId("c"), "", 1)
                 .withStart(new StartReport(Optional.of(DIGEST), new TreeMap<>()));
         host.world()
                 .send(new TaskStatus(
-                        first.taskId(),
+                        task.taskId(),
                         TaskState.TASK_RUNNING,
                         StatusSource.EXECUTOR,
                         Optional.empty(),
@@ -53,13 +94,6 @@ class ImageDigestTest {
                         Optional.empty(),
                         Optional.of(container),
                         Optional.empty()));
-        host.world().restart();
-        host.world().update(first.taskId(), TaskState.TASK_FINISHED);
-
-        // then
-        assertThat(ImageResolution.of(first.command().environment()).isPresent())
-                .isEqualTo(pinned);
-        assertThat(launch().container().orElseThrow().image()).isEqualTo(pinned ? "app:1@" + DIGEST : "app:1");
     }
 
     private TaskInfo launch() {

@@ -199,6 +199,10 @@ public final class BatchState {
             var workflow = workflowOf(job);
             workflow.ifPresent(own -> own.remove(job));
             roles.remove(job.definition().claim());
+            if (!definition.spec().image().equals(job.definition().spec().image())) {
+                job.imageDigest(Optional.empty());
+                changedCourses.add(job.id());
+            }
             job.redefine(definition);
             roles.add(definition.claim());
             workflow.ifPresent(own -> own.add(job));
