@@ -59,6 +59,13 @@ KEYWORDS = [
             {"name": "test", "after": ["build"], "array": 3, "container": {"docker": {"image": "alpine"}}},
         ],
     },
+    {
+        "command": "true",
+        "container": {"docker": {"image": "busybox", "forcePullImage": True}},
+        "steps": [{"name": "own", "image": "alpine"}, {"name": "inherited"}],
+    },
+    {"command": "true", "container": {"volumes": [{"containerPath": "d", "hostPath": "/srv", "mode": None}]}},
+    {"command": "true", "image": "busybox", "networks": [{"mode": "container/bridge", "name": None}]},
 ]
 
 

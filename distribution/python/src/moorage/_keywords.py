@@ -61,6 +61,8 @@ def _inherit(workflow: Mapping[str, Any], step: Mapping[str, Any]) -> dict[str, 
         fields["env"] = {**workflow["env"], **step["env"]}
     if "image" in ((step.get("container") or {}).get("docker") or {}) and "image" not in step:
         fields.pop("image", None)
+    if fields.get("image") and (docker := (fields.get("container") or {}).get("docker")):
+        docker["image"] = fields["image"]
     return _given(fields)
 
 
@@ -124,7 +126,7 @@ def _fetch(job: dict[str, Any]) -> None:
 
 
 def _network(job: dict[str, Any]) -> None:
-    networks = job.pop("networks", [])
+    networks = [_given(network) for network in job.pop("networks", [])]
     modes = [network.pop("mode", "container").lower() for network in networks]
     if networks == [{}] and modes[0] in ("host", "container/bridge"):
         job["network"] = "host" if modes == ["host"] else "own"
@@ -160,7 +162,7 @@ def _container(job: dict[str, Any], secrets: _Secrets) -> None:
         if "pullConfig" in docker:
             image["login"] = secrets.source(docker.pop("pullConfig")["secret"])
         job["image"] = {**image, **docker}
-    for volume in container.pop("volumes", ()):
+    for volume in map(_given, container.pop("volumes", ())):
         path, mode = volume.pop("containerPath"), volume.pop("mode", "RW")
         if path in job.get("volumes", ()) or path in job.get("files", ()):
             raise MoorageError(f"Cannot submit the job: two volumes or files have the path '{path}'.")
