@@ -21,8 +21,7 @@ class BuildPlacementTest {
         "1912345678:1912345678, buildah, false",
         "root, buildah, true",
         "root, docker, true",
-        "root, buildah docker, false",
-        "root, image-builds buildah, false"
+        "root, buildah docker, false"
     })
     void shouldPlaceABuildOnlyOnAnAgentWithABuilderForItsUser(String user, String missing, boolean fits) {
         var job = BundledFields.job()

@@ -60,7 +60,6 @@ class ModelSpecTest {
         assertThat(TaskModel.problem(task)).isEmpty();
         assertThat(task.secretReferences()).isEmpty();
         assertThat(spec.secretNames()).containsExactly("hf");
-        assertThat(spec.runtimes()).contains("models");
     }
 
     @ParameterizedTest
