@@ -20,6 +20,9 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 class PeerInfoTest {
+    private static final String MEMBER = """
+            {"clusterId": "c", "address": "m:1", "masters": ["m:1"], "capabilities": ["%s"]}""";
+
     private final Vertx vertx = Vertx.vertx();
 
     @AfterEach
@@ -34,13 +37,21 @@ class PeerInfoTest {
             switch (requests.incrementAndGet()) {
                 case 1 -> request.connection().close();
                 case 2 -> request.response().setStatusCode(503).end();
-                default -> request.response().end("{\"clusterId\":\"c\",\"address\":\"m:1\",\"masters\":[\"m:1\"]}");
+                default -> request.response().end(MEMBER.formatted("named-volumes"));
             }
         });
 
         var info = PeerInfo.discover(master, Optional.empty(), true).orElseThrow();
 
         assertThat(info.members()).containsExactly(new MasterAddress("m", 1));
+    }
+
+    @Test
+    void shouldNotJoinAMasterThatIsTooOld() {
+        var master = serve(request -> request.response().end(MEMBER.formatted("secrets")));
+
+        assertThatThrownBy(() -> PeerInfo.discover(master, Optional.empty(), true))
+                .hasMessageContainingAll("Cannot join the cluster: master m:1", "Upgrade it to 0.5 first.");
     }
 
     @Test
