@@ -234,7 +234,8 @@ class ChangingVerbsTest {
         assertThat(json.path("changes")).hasSize(3);
         assertThat(json.path("replacesInstances").asBoolean()).isTrue();
         assertThat(json.path("fits").asBoolean()).isTrue();
-        assertThat(master.requests()).allMatch(request -> request.startsWith("GET ") || request.startsWith("POST /v2/dry-run?"));
+        assertThat(master.requests())
+                .allMatch(request -> request.startsWith("GET ") || request.startsWith("POST /v2/dry-run?"));
     }
 
     @Test

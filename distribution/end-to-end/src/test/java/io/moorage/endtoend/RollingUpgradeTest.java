@@ -1,9 +1,9 @@
 package io.moorage.endtoend;
 
-import io.moorage.cli.client.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.cli.client.Json;
 import io.moorage.link.Capabilities;
 import io.moorage.testing.MoorProcess;
 import java.io.IOException;

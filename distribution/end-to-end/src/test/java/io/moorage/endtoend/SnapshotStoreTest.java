@@ -88,7 +88,8 @@ class SnapshotStoreTest {
                         .path("code")
                         .asText());
         startAgent("west", "~/new.secret");
-        // The agent is rejected until it has reported its volumes. The command then reports the damaged snapshot as a failure.
+        // The agent is rejected until it has reported its volumes. The command then reports the damaged snapshot as a
+        // failure.
         Await.until(
                 "the recovery starts",
                 () -> team.run("volume recover orders --to west --yes").text(),

@@ -322,8 +322,7 @@ public final class Remedies {
                 .flatMap(Remedy::expectedStart);
         return cause(
                 inTheWay.isEmpty() ? "The tasks wait for an offer." : inTheWay,
-                gapEnd.map(at -> "A job whose 'timeout' ends before %s may use held resources."
-                                .formatted(seconds(at)))
+                gapEnd.map(at -> "A job whose 'timeout' ends before %s may use held resources.".formatted(seconds(at)))
                         .orElse(""));
     }
 

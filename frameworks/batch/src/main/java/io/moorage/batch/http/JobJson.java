@@ -129,8 +129,7 @@ final class JobJson {
                             ? "Waiting for %d task on an unreachable agent."
                             : "Waiting for %d tasks on unreachable agents.")
                     .formatted(unreachable));
-            sentences.add(
-                    "If an agent will not return, run 'moor mark-gone AGENT'. 'lostAfter' limits this wait.");
+            sentences.add("If an agent will not return, run 'moor mark-gone AGENT'. 'lostAfter' limits this wait.");
         }
         if (job.brokenGang()) {
             sentences.add("The gang has lost a member. Waiting for the others to terminate.");

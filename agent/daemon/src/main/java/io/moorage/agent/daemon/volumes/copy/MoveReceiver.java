@@ -57,8 +57,9 @@ public final class MoveReceiver {
     private void receivePasses(OutputStream confirmations) throws IOException {
         int version = in.readInt();
         if (version != ChangeEncoder.VERSION) {
-            throw new IOException("the source sends format %d, but this agent reads format %d; upgrade both agents to one version"
-                    .formatted(version, ChangeEncoder.VERSION));
+            throw new IOException(
+                    "the source sends format %d, but this agent reads format %d; upgrade both agents to one version"
+                            .formatted(version, ChangeEncoder.VERSION));
         }
         int kind;
         do {
