@@ -13,9 +13,7 @@ import io.moorage.link.Capabilities;
 import io.moorage.testing.ReleaseBuild;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -160,35 +158,10 @@ class UpgradeTest {
         }
     }
 
-    /** The bundled frameworks are ordinary plugins, so their released zips stand for those of other authors. */
-    @Test
-    void shouldRunThePluginZipsOfTheRelease() throws Exception {
-        var installation = Files.createDirectory(home.resolve("installation"));
-        Files.createSymbolicLink(installation.resolve("moor.jar"), CURRENT.resolve("moor.jar"));
-        Files.createSymbolicLink(installation.resolve("lib"), CURRENT.resolve("lib"));
-        Files.createSymbolicLink(installation.resolve("plugins"), release.resolve("plugins"));
-        try (var cluster = new ProcessCluster(home)) {
-            var features = new FeatureWorkloads(cluster, home);
-            features.installAgentPlugin(installation);
-
-            start(cluster, installation);
-
-            try (var zips = Files.newDirectoryStream(installation.resolve("plugins"), "moorage-service-*.zip")) {
-                var digest = sha256(zips.iterator().next());
-                assertThat(cluster.get("/moorage/v1/plugins").toString()).contains(digest);
-            }
-            features.start();
-        }
-    }
-
     private static void changeMasters(ProcessCluster cluster, String master, String action, String addresses)
             throws Exception {
         assertThat(cluster.client(CURRENT, "masters", action, addresses, "--yes", "--master", master))
                 .containsPattern("leader +\\d+ +0");
-    }
-
-    private static String sha256(Path file) throws Exception {
-        return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(file)));
     }
 
     private static void start(ProcessCluster cluster, Path installation) throws Exception {

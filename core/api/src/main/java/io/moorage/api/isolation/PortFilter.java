@@ -73,6 +73,14 @@ public interface PortFilter extends Isolator {
             List<Integer> metricsPorts,
             List<Integer> monitoringUsers,
             List<String> monitoringAddresses) {
+        /** Admits no monitoring. An upgraded agent still runs its copy of the previous release's firewall, which calls this. */
+        public Access(
+                List<Integer> users,
+                List<Integer> publishedPorts,
+                List<Integer> ingressUsers,
+                List<String> ingressAddresses) {
+            this(users, publishedPorts, ingressUsers, ingressAddresses, List.of(), List.of(), List.of());
+        }
 
         public Access {
             metricsPorts = List.copyOf(metricsPorts);
