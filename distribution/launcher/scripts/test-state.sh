@@ -20,6 +20,7 @@ ManualLengthTest    ^docs/
 MonitoringTest      ^docs/operate/monitoring[.]md
 GuidesTest          ^docs/guides/
 DocumentedDefinitionsTest .
+ShippedDefinitionsTest .
 PluginTutorialsTest ^docs/extend/your-first-
 TenantIsolationTest ^docs/workloads/spark[.]md
 TABLE

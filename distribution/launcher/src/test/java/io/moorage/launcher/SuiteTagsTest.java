@@ -89,7 +89,8 @@ class SuiteTagsTest {
         var poms = new TreeSet<Path>();
         for (var file : sources()) {
             var text = Files.readString(file);
-            if (text.contains("java.home\")") && !file.toString().contains("/vm-tests/")) {
+            // The quick tier has no class of these modules.
+            if (text.contains("java.home\")") && !file.toString().matches(".*/(vm|architecture)-tests/.*")) {
                 poms.add(Path.of(file.toString().replaceFirst("/src/test/.*", "/pom.xml")));
             }
         }
