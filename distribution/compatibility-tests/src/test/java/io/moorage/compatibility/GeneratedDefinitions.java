@@ -33,6 +33,11 @@ final class GeneratedDefinitions {
                 for (int more = i < parts.size() ? 0 : 1 + random.nextInt(FIELDS_MAX - 1); more > 0; more--) {
                     body.setAll(parts.get(random.nextInt(parts.size())).<ObjectNode>deepCopy());
                 }
+                // Only Marathon's and Chronos' formats still ignore such a value.
+                if (kind.path("url").asText().endsWith("/batch")
+                        && !body.path("files").isObject()) {
+                    body.remove("files");
+                }
                 all.add(new Submission(
                         kind.path("url").asText(), kind.path("readUrl").asText() + id, body));
             }

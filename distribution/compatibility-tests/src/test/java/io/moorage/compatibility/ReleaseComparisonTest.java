@@ -47,8 +47,7 @@ class ReleaseComparisonTest {
         runCommands(current, release);
 
         current.client(release, "rehearse", "--export", "old.jsonl.gz");
-        current.client(CURRENT, "rehearse", "--export", "new.jsonl.gz");
-        assertThat(current.client(release, "rehearse", "--from", "new.jsonl.gz", "--agents", "+1"))
+        assertThat(current.client(CURRENT, "rehearse", "--from", "old.jsonl.gz", "--agents", "+1"))
                 .contains("CHANGED");
     }
 
