@@ -16,8 +16,6 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          # The upgrade test builds the last release from the history.
-          fetch-depth: 0
           persist-credentials: false
       - uses: actions/setup-java@v5
         with: {distribution: temurin, java-version: 25}
