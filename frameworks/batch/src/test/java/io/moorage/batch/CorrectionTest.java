@@ -134,7 +134,7 @@ class CorrectionTest {
                 "'a'       | 'renamed'                       | 409 | remove step 'a': it has succeeded",
                 "'id':'ci' | 'id':'ci','mem':999             | 409 | change 'mem' of step 'a'",
                 "'id':'ci' | 'id':'ci','role':'other'        | 409 | Cannot change the 'role'",
-                "'id':'ci' | 'id':'ci','forgetAfterSeconds':1 | 409 | 'forgetAfterSeconds'",
+                "'id':'ci' | 'id':'ci','forgetAfterSeconds':1 | 409 | 'forgetAfter'",
                 "test      | typo                            | 409 | already exists with the same definition",
                 "'id':'ci' | 'id':'other'                    | 422 | must be 'ci'",
                 "'c'       | 'taken'                         | 409 | 'ci--taken' already exists",
