@@ -81,7 +81,7 @@ check_python() {
 run_checks() {
   # shellcheck source=/dev/null # ./moor names it too.
   . "$root/distribution/launcher/scripts/test.sh"
-  local setup=yes full='' suite='' module=$RULES_MODULE pattern='' build_directory=target/check
+  local setup=yes full='' tier='' tier_list='' suite='' module=$RULES_MODULE pattern='' build_directory=target/check
   local code=0 left_out reasons warnings
   case $* in
     "") ;;

@@ -166,6 +166,7 @@ public abstract class TurnScheduler implements Scheduler, IoListener {
      * @hidden
      */
     @Internal
+    @SuppressWarnings("InvalidBlockTag") // Javadoc allows this tag on a method.
     protected final ClaimReporter volumeClaims() {
         return volumes.claims();
     }

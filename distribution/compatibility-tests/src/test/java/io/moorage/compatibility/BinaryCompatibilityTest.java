@@ -31,7 +31,12 @@ class BinaryCompatibilityTest {
         var released = new TreeMap<>(Archives.read(Release.last().fixture(ApiSignatures.API)));
         // The changelog lists this removal. Compiled plugins have their own copy of a constant.
         var type = "io/moorage/api/ContainerInfo.class";
-        released.put(type, ApiSignatures.edit(released.get(type), file -> file.getFields().removeIf(field -> field.getName().equals("IMAGE_USERS_CAPABILITY"))));
+        released.put(
+                type,
+                ApiSignatures.edit(
+                        released.get(type),
+                        file -> file.getFields()
+                                .removeIf(field -> field.getName().equals("IMAGE_USERS_CAPABILITY"))));
 
         assertThat(incompatibilities(jar("released", released), jar("current", ApiSignatures.read())))
                 .as("Changes that break released plugins; see docs/operate/upgrades.md")

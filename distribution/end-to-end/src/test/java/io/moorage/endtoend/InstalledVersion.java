@@ -8,13 +8,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 
 /** Chooses the version that {@code moor} starts on the hosts of a test. Running processes keep theirs. */
 final class InstalledVersion {
-    /** Runs the release with the start-up caches of its build. */
-    private static final String LAUNCHER = """
-            #!/bin/sh
-            mkdir -p ~/.moor && ln -sfT '%1$s/home/.moor/cache' ~/.moor/cache
-            MOOR_NO_CACHE= exec '%1$s/moor' "$@"
-            """;
-
     private final Path directory;
     private final Path build;
 
@@ -24,7 +17,12 @@ final class InstalledVersion {
         build = ReleaseBuild.directory().toRealPath();
         Files.move(directory.resolve("moorage"), directory.resolve("current"));
         var launcher = Files.createDirectory(directory.resolve("release")).resolve("moor");
-        Files.writeString(launcher, LAUNCHER.formatted(build));
+        // Runs the release with the start-up caches of its build.
+        Files.writeString(launcher, """
+            #!/bin/sh
+            mkdir -p ~/.moor && ln -sfT '%1$s/home/.moor/cache' ~/.moor/cache
+            MOOR_NO_CACHE= exec '%1$s/moor' "$@"
+            """.formatted(build));
         Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwxr-xr-x"));
         selectRelease();
     }

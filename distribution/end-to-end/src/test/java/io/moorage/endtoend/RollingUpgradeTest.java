@@ -29,13 +29,6 @@ class RollingUpgradeTest {
     private static final String REQUEST =
             "curl -sS -m 30 -H 'Host: web.localhost' " + MultiHostCluster.GATEWAY + ":8000";
 
-    /** Creates apps through all masters in turn, and prints each status and ID. */
-    private static final String CHANGES = """
-            bash -c 'while :; do for master in %s; do sleep 1; id=/load-$((++n))
-              curl -s -m 15 -o /dev/null -w "%%{http_code} $id\\n" -X PUT -H "Authorization: Bearer $MOOR_TOKEN" \\
-                -H "Content-Type: application/json" -d "{\\"cmd\\": \\"true\\", \\"instances\\": 0}" https://$master/v2/apps$id
-            done; done'""";
-
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
 
@@ -124,7 +117,12 @@ class RollingUpgradeTest {
         cluster.team().await(REQUEST, "Served by busybox");
         requests = load("requests", "sh -c \"while sleep 0.3; do %s; done\"".formatted(REQUEST));
         var masters = cluster.masters().stream().map(MultiHostCluster::endpoint).toList();
-        changes = load("changes", CHANGES.formatted(String.join(" ", masters)));
+        // Creates apps through all masters in turn, and prints each status and ID.
+        changes = load("changes", """
+            bash -c 'while :; do for master in %s; do sleep 1; id=/load-$((++n))
+              curl -s -m 15 -o /dev/null -w "%%{http_code} $id\\n" -X PUT -H "Authorization: Bearer $MOOR_TOKEN" \\
+                -H "Content-Type: application/json" -d "{\\"cmd\\": \\"true\\", \\"instances\\": 0}" https://$master/v2/apps$id
+            done; done'""".formatted(String.join(" ", masters)));
         workloads.assertWorking();
         // The writers, two web servers and the engine's worker.
         tasks = Outages.AWAIT_LONG.until(

@@ -155,7 +155,6 @@ final class DefinitionTest {
 
     @Test
     void shouldExplainInvalidTypesInTheFormat() {
-        var pool = "{'moorage': 1, 'kind': 'pool', 'id': 'p', 'provider': 'fake', 'max': 1, 'types': {%s}}";
         Map.of(
                         "", "type",
                         "'Big': {'cpus': 1, 'mem': '1GiB', 'pricePerHour': 0}", "lower-case",
@@ -163,7 +162,9 @@ final class DefinitionTest {
                         "'a': {'cpus': 1, 'mem': '1GiB', 'gpus': 0.5, 'pricePerHour': 0}", "whole number",
                         "'a': {'cpus': 1, 'mem': '1GiB', 'resources': {'mem': 1}, 'pricePerHour': 0}", "custom")
                 .forEach((types, message) -> {
-                    var response = pools.host.request("PUT", PoolHost.PATH, pool.formatted(types));
+                    var pool = "{'moorage': 1, 'kind': 'pool', 'id': 'p', 'provider': 'fake', 'max': 1, 'types': {%s}}"
+                            .formatted(types);
+                    var response = pools.host.request("PUT", PoolHost.PATH, pool);
                     assertThat(response.status()).as(types).isEqualTo(422);
                     assertThat(response.body().toUtf8()).contains(message);
                 });

@@ -31,6 +31,7 @@ public final class KnownVolumes {
      * @hidden
      */
     @Internal
+    @SuppressWarnings("InvalidBlockTag") // Javadoc allows this tag on a method.
     public ClaimReporter claims() {
         return claims;
     }

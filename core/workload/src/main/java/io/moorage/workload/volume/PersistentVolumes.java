@@ -83,6 +83,7 @@ public final class PersistentVolumes {
      * @hidden
      */
     @Internal
+    @SuppressWarnings("InvalidBlockTag") // Javadoc allows this tag on a method.
     public Adoptions adoptions() {
         return adoptions;
     }
@@ -93,6 +94,7 @@ public final class PersistentVolumes {
      * @hidden
      */
     @Internal
+    @SuppressWarnings("InvalidBlockTag") // Javadoc allows this tag on a method.
     public ExtraReservations extra() {
         return extra;
     }
