@@ -111,9 +111,10 @@ class FollowingVerbsTest {
     }
 
     @Test
-    void shouldRepeatAndDropNothingWhileAnAgentIsAwayOnAMasterWithoutHistory() throws IOException {
+    void shouldRepeatAndDropNothingWhileAnAgentIsAwayForACallerWithoutHistory() throws IOException {
         // given
         service();
+        master.answer(HISTORY, 403, "{}");
         var live = "{\"tasks\":[{\"id\":\"%s\",\"slave_id\":\"A1\",\"state\":\"TASK_RUNNING\"}]}".formatted(FIRST);
         master.answer("GET /tasks", 200, live)
                 .answer("GET /tasks", 200, live)

@@ -126,7 +126,7 @@ class OutageNotificationsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = ".*VOLUME")
+    @EnumSource(names = {"SERVICE_WITH_VOLUME", "POD_WITH_VOLUME"})
     void shouldNameTheStateOfAVolumesAgentAndReportTheRecovery(Kind kind) {
         var workload = new NotifyingWorkload(kind).submit("").work(70);
         workload.host.addAgent("b", 16);
@@ -269,7 +269,7 @@ class OutageNotificationsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = ".*VOLUME")
+    @EnumSource(names = {"SERVICE_WITH_VOLUME", "POD_WITH_VOLUME"})
     void shouldReportALostVolumeOnceAndShowItUntilTheWorkloadIsRemoved(Kind kind) {
         var workload = new NotifyingWorkload(kind).submit("").work(70);
         workload.host.addAgent("b", 16);
@@ -303,5 +303,17 @@ class OutageNotificationsTest {
         workload.submit(",'onVolumeLoss':'replace'").work(80);
         assertThat(workload.events()).containsExactly("failure", "waiting", "recovery");
         assertThat(workload.lastMessage()).contains("'data' on it is lost");
+    }
+
+    @Test
+    void shouldReportTheLostVolumeOfAnEngineOnce() {
+        var workload = new NotifyingWorkload(Kind.ENGINE_WITH_VOLUME).submit("").work(70);
+        var volume = workload.host.volumes().holders().firstKey();
+
+        workload.host.volumes().report(volume, "LOST", "Its agent is gone.");
+        workload.work(70).host.restart();
+
+        assertThat(workload.work(70).events()).containsExactly("failure");
+        assertThat(workload.lastMessage()).contains("has lost volume '%s'".formatted(volume));
     }
 }

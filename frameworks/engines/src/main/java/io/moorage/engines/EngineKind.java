@@ -91,6 +91,10 @@ record EngineKind(Clusters clusters, Controller controller, Notifier notifier, L
 
     /** Describes a cluster to the notifier. Offers do not show why the agent of a volume is missing. */
     Optional<Observation> observe(Turn turn, String id) {
+        // The definition does not have the names of the instances' volumes.
+        clusters.find(id)
+                .ifPresent(cluster -> notifier.watchVolumes(
+                        id, cluster.volumeUses(clusters.spec(cluster)).stream().flatMap(use -> use.names().stream())));
         return listEntry(turn, id)
                 .map(ListEntry::observation)
                 .map(seen -> seen.outage().isPresent() || stall(turn, id).isEmpty()

@@ -256,7 +256,7 @@ class DockerContainerizerTest extends ContainerizerContract {
                 new ExecutorId("pod"), Resources.NONE.with(Resources.PORTS, Value.Ranges.of(hostPort, hostPort)));
         var parent = new ContainerConfig.Parent(
                 new ContainerId("pod"),
-                directory.toString(),
+                directory.resolve("pod").toString(),
                 List.of(new ContainerInfo.PortMapping(hostPort, 80, "tcp")));
         return new ContainerConfig(
                 alone.containerId(),
