@@ -60,7 +60,12 @@ selected_files() {
   done
 }
 
-selected_files_with_tag() { selected_files | (cd "$root" && xargs grep -l "@Tag(\"$1\")" /dev/null) || true; }
+# In a class with the tag "gate", the tools of single methods are those of its long form.
+selected_files_with_tag() {
+  local start=
+  [ "$tier" != gate ] || start=^
+  selected_files | (cd "$root" && xargs grep -l "$start@Tag(\"$1\")" /dev/null) || true
+}
 
 # Sets setup, gate, ci_part, full, rerun, status_only, seeds, suites, module and pattern.
 parse_test_arguments() {
@@ -170,7 +175,12 @@ run_selection() {
   fi
   select_tags
   # Quick tests keep the CPUs busy, and a second JVM for a module would only load and compile the same code again.
-  if [ "$tier" = quick ]; then options+=(-T3); else options+=(-T2 "-DforkCount=$(fork_count "$pattern")"); fi
+  # Most classes with the tag "gate" start several hosts, and four of them at once would starve each other.
+  case $tier in
+    quick) options+=(-T3) ;;
+    gate) options+=(-T1 -DforkCount=2) ;;
+    *) options+=(-T2 "-DforkCount=$(fork_count "$pattern")") ;;
+  esac
   options+=(-pl "${module// /,}" -am package)
   rm -rf "$root"/*/*/target/surefire-reports
   say "moor: running Maven with the JDK in $java_home (log: .build/test.log)."

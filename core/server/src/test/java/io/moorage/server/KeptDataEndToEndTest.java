@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Undeclared volumes, Compose's directories and tags, from the command line to a real engine and registry. */
+@Tag("gate")
 @Tag("docker")
 @Tag("registry")
 class KeptDataEndToEndTest {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a user does with cron jobs and batches on the page, and that the server did it. */
-@Tag("system")
+@Tag("gate")
 class JobsAndBatchesTest extends DetailPageTest {
     @RegisterExtension
     static final SharedCluster SHARED = new SharedCluster();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The page of a master that asks who looks. */
-@Tag("system")
+@Tag("gate")
 @Tag("browser")
 class SignInTest extends PageTest {
     @BeforeAll

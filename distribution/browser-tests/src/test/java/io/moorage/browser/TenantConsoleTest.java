@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The navigation, the numbers and the manual, as a user with a confined token sees them. */
-@Tag("system")
+@Tag("gate")
 @Tag("browser")
 class TenantConsoleTest extends DetailPageTest {
     private static final Path GUIDES = Path.of("../../core/ui/src/main/web/manual/guides.ts");

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A folder with a Dockerfile runs, with each builder. {@link BuildLimitsTest} has the rarer cases. */
+@Tag("gate")
 @Tag("root")
 @Tag("docker")
 @Tag("hosts")

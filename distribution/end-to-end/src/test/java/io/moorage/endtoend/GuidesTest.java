@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the commands of every guide as they are printed, and compares their output with the guide's. */
+@Tag("gate")
 @Tag("root")
 @Tag("hosts")
 class GuidesTest {

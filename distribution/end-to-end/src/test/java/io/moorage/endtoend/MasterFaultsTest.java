@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.testing.Fault;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("faults")
 class MasterFaultsTest {
     @Test
+    @Timeout(value = 1, unit = TimeUnit.DAYS) // DriverProcess has a limit that depends on the number of faults.
     void shouldStayConsistent(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path home) throws Exception {
         DriverProcess.run(
                 FaultDriver.class,

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Health checks, DNS and a failover on a {@link MultiHostCluster}, with a team's confined token. */
+@Tag("gate")
 @Tag("root")
 @Tag("docker")
 @Tag("hosts")

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a project's own files demand reaches the installation on the agent. */
+@Tag("gate")
 @Tag("root")
 @Tag("uv")
 class PythonProjectFilesTest {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What keeps a service's requests, instances and data, through the CLI on one real cluster. */
-@Tag("system")
+@Tag("gate")
 @Tag("root")
 class ServiceSafetyTest {
     private static final String SERVER = """
