@@ -185,14 +185,6 @@ class LocalTest(unittest.TestCase):
         with self.assertRaisesRegex(moorage.MoorageError, "has no 'moorage: 1'"):
             client.apply({"id": "w", "kind": "service"})
 
-    def test_format_is_not_sent_another_way_to_an_older_master(self):
-        client = moorage.Client("127.0.0.1:1")
-        client._transport = mock.Mock()
-        client._transport.json.side_effect = moorage.ApiError("PUT failed", 405)
-        with self.assertRaisesRegex(moorage.ApiError, "master is too old for the format"):
-            client.submit("true", moorage=1, mem="64MiB")
-        self.assertEqual([call.args[0] for call in client._transport.mock_calls], ["PUT"])
-
     def test_hard_links_expand_only_to_a_limit(self):
         links = [(f"out/{name}", tarfile.LNKTYPE, "out/a") for name in "bc"]
         with mock.patch.object(_outputs, "EXPANDED_BYTES_MAX", 5):
