@@ -100,12 +100,12 @@ class SnapshotStoreTest {
                         "the volume is restored",
                         () -> team.output("volume list").contains("ready"));
 
-        // then it has the newest snapshot that is intact
+        // then it has the newest snapshot that is intact, and each snapshot that was tried has begun a generation
         assertThat(data("west").resolve("table")).hasBinaryContent(content);
         assertThat(Json.read(team.output("volume describe orders -o json"))
                         .findValue("generation")
                         .asLong())
-                .isEqualTo(2);
+                .isEqualTo(3);
         team.output("volume snapshot orders");
         var password = Files.readString(home.resolve("export/password")).strip();
         assertThat(processes).noneMatch(process -> process.output().contains(password));
