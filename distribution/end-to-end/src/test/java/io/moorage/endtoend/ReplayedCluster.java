@@ -1,5 +1,6 @@
 package io.moorage.endtoend;
 
+import io.moorage.cli.client.Json;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.moorage.cli.client.MasterAddress;
@@ -91,7 +92,7 @@ final class ReplayedCluster implements AutoCloseable {
         try {
             for (var kind : List.copyOf(agents.keySet())) {
                 if (reregistered.remove(kind) || !kinds.contains(kind)) {
-                    client.post("/moorage/v1/agents/%s/gone".formatted(id(kind)), Optional.empty());
+                    markGone(kind);
                     agents.remove(kind).process().killHard();
                 }
             }
@@ -105,6 +106,13 @@ final class ReplayedCluster implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         await("the agents are free", () -> kinds.stream().allMatch(kind -> free(slave(kind))));
+    }
+
+    /** Mesos' call needs no confirmation for the volumes that a recording has left on the agent. */
+    private void markGone(Kind kind) {
+        var call = Json.object().put("type", "MARK_AGENT_GONE");
+        call.putObject("mark_agent_gone").putObject("agent_id").put("value", id(kind));
+        client.post("/api/v1", Optional.of(call));
     }
 
     private Agent start(Kind kind) throws IOException {

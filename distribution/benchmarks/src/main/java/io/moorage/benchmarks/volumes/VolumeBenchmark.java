@@ -146,7 +146,7 @@ public final class VolumeBenchmark {
     private void recover(long roundBefore) throws Exception {
 
         var source = service.directory();
-        var recovery = timed(() -> cluster.moor("volume", "recover", NAME, "--force"));
+        var recovery = timed(() -> cluster.moor("volume", "recover", NAME, "--force", "--yes"));
         service.writeUntilReplaced(recovery);
         report.single("recoverySeconds", "recovery", recovery.get() / 1e9, "s");
         verifyReplacement(source, roundBefore);
