@@ -90,7 +90,7 @@ record StoredProject(Map<String, JsonNode> apps, Function<String, JsonNode> defi
         return app.at("/resourceLimits").size() == 2 && app.path("container").has("docker");
     }
 
-    /** Rejects a definition that would replace another project's service, or leave data behind. */
+    /** Rejects a definition that would replace another project's service, or leave data behind. {@code takeOver} allows only the former. */
     void checkReplacement(Service service, String source, boolean takeOver) {
         var stored = service.stored();
         var app = app(service.id());
@@ -101,6 +101,7 @@ record StoredProject(Map<String, JsonNode> apps, Function<String, JsonNode> defi
                         .map(label -> source(label.asText()))
                         .orElse(app.isMissingNode() || isFromCompose(app) ? source : "")
                 : stored.path("source").asText();
+        var unsaved = stored.isMissingNode() && isFromCompose(app) ? onlyInContainer(service, app) : List.<String>of();
         if (!old.equals(source) && !takeOver) {
             throw FailedException.refused(
                     what,
@@ -112,27 +113,24 @@ record StoredProject(Map<String, JsonNode> apps, Function<String, JsonNode> defi
                             : "It does not come from a Compose file.",
                     "For another project, set another 'name' at the top of the file. For the same project, retry with --take-over.");
         } else if (app.has("residency")) {
+            // The adoption replaces the container.
             throw FailedException.refused(
                     what,
                     "It has persistent volumes, whose data the file's named volumes would lack.",
-                    adoptionSteps(service.id(), app));
-        } else if (stored.isMissingNode() && isFromCompose(app) && !takeOver) {
-            service.json().path("volumes").forEachEntry((path, volume) -> {
-                if (volume.has("name")) {
-                    throw FailedException.refused(
-                            what,
-                            "What it has written to '%s' is only in its container, and the volume '%s' would lack that."
-                                    .formatted(path, firstVolume(volume)),
-                            "To save the data, run 'moor exec %s -- tar -cC %s . > data.tar'. Then retry with --take-over."
-                                    .formatted(service.id(), path));
-                }
-            });
+                    (unsaved.isEmpty() ? "" : saveStep(service, unsaved) + " ") + adoptionSteps(service.id(), app));
+        } else if (!unsaved.isEmpty()) {
+            // A flag would also cover the project's other services, so each one must be removed.
+            throw FailedException.refused(
+                    what,
+                    "What it has written to '%s' is only in its container, and the file's volumes would lack that."
+                            .formatted(String.join("', '", unsaved)),
+                    "%s Then run 'moor rm %s' and retry.".formatted(saveStep(service, unsaved), service.id()));
         } else if (!stored.path("source").asText().startsWith(SOURCE_PREFIX)) {
             stored.path("volumes").forEachEntry((path, volume) -> {
                 var name = firstVolume(volume);
                 if (!name.isEmpty()
                         && !name.equals(
-                                firstVolume(service.json().path("volumes").path(path)))) {
+                                firstVolume(volumes(service).path(path)))) {
                     throw FailedException.refused(
                             what,
                             "Its data at '%s' is in the volume '%s', which the file does not mount there."
@@ -144,11 +142,40 @@ record StoredProject(Map<String, JsonNode> apps, Function<String, JsonNode> defi
         }
     }
 
-    private static String adoptionSteps(String id, JsonNode app) {
-        var mounts = app.at("/container/volumes")
+    /** Returns the paths at which the file has a named volume, and the app has no persistent one. */
+    private static List<String> onlyInContainer(Service service, JsonNode app) {
+        return volumes(service)
+                .propertyStream()
+                .filter(volume -> volume.getValue().has("name"))
+                .map(Map.Entry::getKey)
+                .filter(path -> !persistentPaths(app).contains(path))
+                .toList();
+    }
+
+    /** In a pod, the service that owns the network is one of the containers. */
+    private static JsonNode volumes(Service service) {
+        return service.json()
+                .path("containers")
+                .optional(Service.label(service.name()))
+                .orElse(service.json())
+                .path("volumes");
+    }
+
+    private static List<String> persistentPaths(JsonNode app) {
+        return app.at("/container/volumes")
                 .valueStream()
                 .filter(volume -> volume.has("persistent"))
                 .map(volume -> volume.path("containerPath").asText())
+                .toList();
+    }
+
+    private static String saveStep(Service service, List<String> paths) {
+        return "Save the container's data with 'moor exec %s -- tar -c %s > %s.tar'."
+                .formatted(service.id(), String.join(" ", paths), service.name());
+    }
+
+    private static String adoptionSteps(String id, JsonNode app) {
+        var mounts = persistentPaths(app).stream()
                 .map(path -> "the volume at '%s' as {name: %s-0, external: true}"
                         .formatted(path, new OwnVolumes(id).name(path)))
                 .collect(Collectors.joining(", and "));

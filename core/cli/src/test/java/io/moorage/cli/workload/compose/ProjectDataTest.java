@@ -63,7 +63,7 @@ class ProjectDataTest {
         "init: false, false, false",
         "volumes: [/d], false, true",
         "volumes: [./absent:/d], false, true",
-        "volumes: [/d], true, false"
+        "volumes: [/d], true, true"
     })
     void shouldReplaceAnAppWithoutVolumesUnlessItsContainerHasTheData(
             String settings, boolean takeOver, boolean rejected) {
@@ -73,7 +73,30 @@ class ProjectDataTest {
         var failure = replace(translation, translation.web(settings), takeOver);
 
         assertThat(failure.map(FailedException::remedy).orElse(""))
-                .matches(rejected ? ".*tar -cC /d .*--take-over." : "");
+                .matches(rejected ? ".*tar -c /d > web.tar.*'moor rm /p/web' and retry." : "");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "  side: {image: s, network_mode: 'service:web'}"})
+    void shouldNameAllDataInAContainerUntilItsServiceIsRemoved(String others) {
+        var translation = new Translation(directory);
+        translation.storeApp("");
+        var web = translation.web("volumes: [/d, /e]", others);
+
+        assertThat(replace(translation, web, true).orElseThrow().remedy()).contains("tar -c /d /e >");
+
+        translation.stored.clear();
+        assertThat(replace(translation, web, false)).isEmpty();
+    }
+
+    @Test
+    void shouldSaveTheDataInAContainerBeforeAnAdoptionReplacesIt() {
+        var translation = new Translation(directory);
+        translation.storeApp("{'containerPath': '/var/db', 'persistent': {'size': 1024}}");
+
+        var failure = replace(translation, translation.web("volumes: ['a:/var/db', /d]", "volumes: {a: }"), true);
+
+        assertThat(failure.orElseThrow().remedy()).containsSubsequence("tar -c /d > web.tar", "moor volume adopt");
     }
 
     @ParameterizedTest
