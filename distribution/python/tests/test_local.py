@@ -224,6 +224,34 @@ class LocalTest(unittest.TestCase):
         self.assertEqual(received, ["Bearer one", "Bearer two", "Bearer two"])
         self.assertRaisesRegex(moorage.MoorageError, "MOOR_TOKEN_FILE", moorage.Client)
 
+    def test_master_before_the_previous_release_gets_one_error(self):
+        received = []
+
+        class Master(http.server.BaseHTTPRequestHandler):
+            capability = ""
+
+            def do_GET(self):
+                received.append(self.path)
+                body = f'{{"jobs": [], "version": "1", "capabilities": ["{self.capability}"]}}'
+                self.wfile.write(b"HTTP/1.0 200 OK\r\n\r\n" + body.encode())
+
+            def do_PUT(self):
+                self.rfile.read(int(self.headers["Content-Length"]))
+                self.wfile.write(b'HTTP/1.0 405 Method Not Allowed\r\n\r\n{"message": "No PUT."}')
+
+        with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Master) as server:
+            threading.Thread(target=server.serve_forever, args=[0.01], daemon=True).start()
+            for capability, error, checks in (("secrets", "release before 0.5", 2), ("named-volumes", "No PUT", 1)):
+                Master.capability = capability
+                received.clear()
+                client = moorage.Client(f"http://127.0.0.1:{server.server_port}")
+                client.jobs()
+                self.assertNotIn("/moorage/v1/version", received)
+                for _ in range(2):
+                    self.assertRaisesRegex(moorage.MoorageError, error, client.submit, "true")
+                self.assertEqual(received.count("/moorage/v1/version"), checks)
+            server.shutdown()
+
     def test_token_goes_only_to_a_master_of_its_cluster(self):
         new = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes"
         self.shell(f"for n in our other; do {new} -subj /CN=$n -keyout $n.key -out $n.pem; done")

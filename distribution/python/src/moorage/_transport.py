@@ -14,7 +14,7 @@ import weakref
 from typing import Any, NamedTuple, cast
 from urllib.parse import quote, urlencode
 
-from . import _settings
+from . import _previous, _settings
 from ._errors import ApiError, MoorageError, UnavailableError
 from ._settings import Address
 
@@ -62,6 +62,7 @@ class Transport:
         self._authorities = _settings.authorities()
         self._cluster: str | None = None
         self._reached = False
+        self._release_accepted = False
         self._local = threading.local()
         self._lock = threading.Lock()
         known = _settings.known_clusters()
@@ -94,6 +95,8 @@ class Transport:
                     response = self._send(method, target, data) if ready.status == 200 else ready
                 if response.status < 300:
                     return response
+                if response.status in (400, 404, 405, 422):
+                    self._check_release(address)
                 if response.status not in (502, 503, 504):
                     raise ApiError(f"{method} {target.partition('?')[0]} failed: {_reason(response)}", response.status)
                 problem = _reason(response)
@@ -111,6 +114,12 @@ class Transport:
                 raise UnavailableError(f"Cannot use the master {address}: {problem.rstrip('.')}.")
             if attempts >= len(self._masters):
                 time.sleep(RETRY_SECONDS)
+
+    def _check_release(self, address: Address) -> None:
+        """An outdated master rejects what it does not know, and its own error would mislead."""
+        if not self._release_accepted:
+            _previous.check_master(str(address), self._send("GET", url("version"), None).body)
+            self._release_accepted = True
 
     def _fail_over(self, failed: Address) -> None:
         self._local.link = None
