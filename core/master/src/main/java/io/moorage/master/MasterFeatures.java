@@ -542,7 +542,7 @@ final class MasterFeatures {
         host.reachedAt(config.http().hostname(), this::port);
         host.describeMaster(
                 resources.scheme(), config.limits().engine().allocation().domain(), archive.isPresent());
-        host.amongPreviousMastersIf(membership::includesPrevious);
+        host.readOtherMastersFrom(membership::otherCapabilities);
         host.load();
     }
 

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /** Connects the master's events and requests to the clusters. */
 final class EnginesScheduler extends BundledScheduler {
-    /** The master sets this key while another one runs the previous release. Plugins cannot import it from {@code PreviousRelease}. */
+    /** For {@code PreviousRelease}: the master sets this key, {@code PreviousMasters.SETTING}, while another one may run 0.5. */
     static final String PREVIOUS_MASTERS = "previous_masters";
 
     private static final String TEMPLATES_PATH = EnginesSchedulerFactory.PATH + "/templates/";

@@ -6,7 +6,12 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.stream.Stream;
 
-/** What this version sends, and how it recognizes older peers, so that a cluster can roll from release 0.5. */
+/**
+ * What this version sends, and how it recognizes older peers, so that a cluster can roll from release 0.5.
+ *
+ * <p>The published API, the plugins and the Python client cannot depend on this package. Their code for the same purpose names this
+ * class in a comment, so search for the name too.
+ */
 public final class PreviousRelease {
     /** The oldest release that works beside this version. */
     public static final String VERSION = "0.5";
@@ -32,23 +37,7 @@ public final class PreviousRelease {
             volume-paths
             """;
 
-    /**
-     * The key that the engines plugin finds in its configuration while a master {@link #isPrevious}. Such a master would start an
-     * engine's instance empty if its volume had become a named one.
-     */
-    public static final String MASTERS_SETTING = "previous_masters";
-
     private PreviousRelease() {}
-
-    /** Returns whether a master that advertises these capabilities runs {@link #VERSION}. It has none until it has responded. */
-    public static boolean isPrevious(Collection<String> advertised) {
-        return !advertised.isEmpty() && !advertised.contains(Capabilities.WITNESSES);
-    }
-
-    /** Returns whether the plugin with this ID reads {@link #MASTERS_SETTING}. */
-    public static boolean readsMastersSetting(String plugin) {
-        return plugin.equals("engines");
-    }
 
     /** Returns whether a master or agent that advertises these capabilities runs a release before {@link #VERSION}. */
     public static boolean isOlder(Collection<String> advertised) {

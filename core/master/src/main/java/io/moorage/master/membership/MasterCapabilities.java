@@ -65,8 +65,8 @@ final class MasterCapabilities {
                 : Optional.empty();
     }
 
-    boolean includePrevious() {
-        return others.get().stream().map(this::of).anyMatch(PreviousRelease::isPrevious);
+    List<Set<String>> ofOthers() {
+        return others.get().stream().map(this::of).toList();
     }
 
     /** The capabilities that every master has. */

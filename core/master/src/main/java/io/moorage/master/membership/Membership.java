@@ -86,9 +86,9 @@ public final class Membership {
         return peers;
     }
 
-    /** Returns whether another master is known to run the previous release. */
-    public boolean includesPrevious() {
-        return capabilities.includePrevious();
+    /** Returns the capabilities of each other master. A master has none until it has responded. */
+    public List<Set<String>> otherCapabilities() {
+        return capabilities.ofOthers();
     }
 
     /** The capabilities that every master has. */

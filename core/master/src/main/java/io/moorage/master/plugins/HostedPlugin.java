@@ -1,5 +1,6 @@
 package io.moorage.master.plugins;
 
+import io.moorage.link.previous.PreviousMasters;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.PluginId;
 import io.moorage.api.scheduler.Incarnation;
@@ -229,9 +230,8 @@ final class HostedPlugin {
             conversation.begin(incarnation);
         }
         first.ifPresent(command -> host.submit(incarnation.epoch(), command));
-        host.submit(
-                incarnation.epoch(),
-                new Command.SubscribePlugin(id, incarnation, host.subscription(id, told.framework())));
+        var framework = PreviousMasters.label(id, host.subscription(id, told.framework()), previousMasters);
+        host.submit(incarnation.epoch(), new Command.SubscribePlugin(id, incarnation, framework));
         host.paths().keep(this, told.servedPaths());
         synchronized (this) {
             if (stage.isCurrent(incarnation) && stage.subscribed()) {

@@ -20,7 +20,7 @@ import io.moorage.engine.state.Decided;
 import io.moorage.hosting.ExtensionZips;
 import io.moorage.hosting.SettingChanges;
 import io.moorage.link.previous.PreviousDefaults;
-import io.moorage.link.previous.PreviousRelease;
+import io.moorage.link.previous.PreviousMasters;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.loop.Published;
 import io.moorage.master.outbound.OutboundHttp;
@@ -58,7 +58,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -100,7 +99,8 @@ public final class PluginHost implements AutoCloseable {
     private volatile @Nullable NodeProviders providers;
     private volatile Supplier<List<ExtensionZips.Loaded>> loadedProviders = List::of;
     private volatile Optional<AllocatorHost> allocator = Optional.empty();
-    private volatile BooleanSupplier previousMasters = () -> false;
+    private volatile Supplier<List<Set<String>>> otherMasters = List::of;
+    private volatile Optional<FrameworkInfo> enginesAtElection = Optional.empty();
     private volatile Supplier<Map<String, String>> address = Map::of;
 
     /** @param onChange called from any thread when a plugin's state changed */
@@ -217,6 +217,10 @@ public final class PluginHost implements AutoCloseable {
     /** A leadership began, with this decided. */
     public void began(Epoch begun, Decided decided, String recordedDefaults) {
         previousDefaults = recordedDefaults;
+        enginesAtElection = decided.plugin(PreviousMasters.PLUGIN)
+                .frameworkId()
+                .flatMap(decided::framework)
+                .map(framework -> framework.info());
         electedAt = clock.instant();
         led.began(begun, decided);
         expected.clear();
@@ -538,18 +542,18 @@ public final class PluginHost implements AutoCloseable {
         own.put(IoCall.SendHttp.ALLOWED_CONFIG_KEY, outbound.allowedFor(source.id()));
         own.putAll(PreviousDefaults.pluginSettings(previousDefaults));
         if (reportsPreviousMasters(source.id())) {
-            own.put(PreviousRelease.MASTERS_SETTING, "true");
+            own.put(PreviousMasters.SETTING, "true");
         }
         return SettingChanges.overlay(own, source.settings());
     }
 
-    /** Sets the test for another master of the previous release. Call it before {@link #load}. */
-    public void amongPreviousMastersIf(BooleanSupplier test) {
-        previousMasters = test;
+    /** Sets the source of each other master's capabilities. Call it before {@link #load}. */
+    public void readOtherMastersFrom(Supplier<List<Set<String>>> capabilities) {
+        otherMasters = capabilities;
     }
 
     boolean reportsPreviousMasters(PluginId id) {
-        return PreviousRelease.readsMastersSetting(id.value()) && previousMasters.getAsBoolean();
+        return id.equals(PreviousMasters.PLUGIN) && PreviousMasters.canLead(otherMasters.get(), enginesAtElection);
     }
 
     Duration callbackTimeout() {

@@ -20,6 +20,7 @@ import io.moorage.engine.rule.LegalConstraints;
 import io.moorage.engine.rule.OfferRules;
 import io.moorage.engine.state.RecordedDefaults;
 import io.moorage.link.previous.PreviousDefaults;
+import io.moorage.link.previous.PreviousMasters;
 import java.util.Optional;
 
 /**
@@ -39,7 +40,7 @@ final class UpdateFrameworkHandler {
         var plugin = before.flatMap(framework -> framework.plugin());
         // A plugin does not know the address that the master gave it when it subscribed.
         var info = before.filter(framework -> plugin.isPresent())
-                .map(framework -> call.info()
+                .map(framework -> PreviousMasters.keepLabel(framework.info(), call.info())
                         .withDefaultAddress(
                                 framework.info().hostname(), framework.info().webuiUrl()))
                 .map(given ->
