@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 
 /** What a master says. Every one may come twice; its frame carries the epoch, and an agent refuses an older one. */
 public sealed interface ToAgent extends LinkMessage {
-    /** Answers {@link ToMaster.Hello}: this master leads in the frame's epoch, and began to at {@code start}. Only the previous release reads {@code clusterDefaults}. */
+    /** Answers {@link ToMaster.Hello}: this master leads in the frame's epoch, and began to at {@code start}. Only {@code PreviousRelease} reads {@code clusterDefaults}. */
     @TypeName("Leading")
     record Leading(
             String masterVersion,

@@ -47,7 +47,8 @@ public interface PortFilter extends Isolator {
         /** Returns whether the agent knows that services are protected. */
         boolean enabled();
 
-        /** Returns true. The firewall plugin of 0.5 calls this, and stays on an upgraded agent until it is installed again. */
+        /** Returns true. */
+        // For PreviousRelease: its firewall plugin calls this, and stays on an upgraded agent until it is installed again.
         default boolean failsClosed() {
             return true;
         }
@@ -73,7 +74,8 @@ public interface PortFilter extends Isolator {
             List<Integer> metricsPorts,
             List<Integer> monitoringUsers,
             List<String> monitoringAddresses) {
-        /** Admits no monitoring. An upgraded agent still runs its copy of the previous release's firewall, which calls this. */
+        /** Admits no monitoring. */
+        // For PreviousRelease: its firewall plugin calls this.
         public Access(
                 List<Integer> users,
                 List<Integer> publishedPorts,

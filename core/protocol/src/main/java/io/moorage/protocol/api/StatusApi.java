@@ -65,6 +65,7 @@ public final class StatusApi {
             String name,
             String state,
 
+            // This field and the next are for PreviousRelease.
             @Field("A constant for the previous release's CLI.")
             String defaults,
 

@@ -27,7 +27,7 @@ public final class EarlierGangs {
 
     private EarlierGangs() {}
 
-    /** Marks a record as one that needs no migration. Release 0.5 reads the value too. */
+    /** Marks a record as one that needs no migration. {@code PreviousRelease} reads the value too. */
     static ObjectNode mark(ObjectNode record) {
         return record.put(FIELD, "0.5");
     }

@@ -65,7 +65,7 @@ record VolumeMigration(ServiceState state, Turn turn) {
                 .toList();
         // Volumes that turn up later must not displace those that the service has by then.
         name(app, ordered, users, ordered.stream().noneMatch(attached::contains));
-        // A master of release 0.5 would read the short form as persistent volumes, and create empty ones.
+        // For PreviousRelease: its master would read the short form as persistent volumes, and create empty ones.
         state.put(state.app(app.id()).orElseThrow());
         return ordered.size();
     }

@@ -21,6 +21,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Turns the anonymous volumes of services' containers that an agent of release 0.5 created into kept directories, when such a
  * container ends or gets a successor. Blocks; thread-safe.
+ *
+ * <p>This reads stored data, and does not expire with {@code PreviousRelease}: a container can run through any number of upgrades.
  */
 final class EarlierVolumes {
     private static final Logger LOG = LoggerFactory.getLogger(EarlierVolumes.class);
