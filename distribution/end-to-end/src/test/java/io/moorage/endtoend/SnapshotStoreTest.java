@@ -88,17 +88,14 @@ class SnapshotStoreTest {
                         .path("code")
                         .asText());
         startAgent("west", "~/new.secret");
-        // The agent is rejected until it has reported its volumes. The command then reports the damaged snapshot as a
-        // failure.
-        Await.until(
-                "the recovery starts",
-                () -> team.run("volume recover orders --to west --yes").text(),
-                text -> text.contains("recovers from snapshot"));
-        Outages.AWAIT_LONG
-                .reporting(() -> team.output("volume describe orders"))
-                .until(
-                        "the volume is restored",
-                        () -> team.output("volume list").contains("ready"));
+        var recovery = Outages.AWAIT_LONG.until(
+                "the agent has reported its volumes",
+                () -> team.run("volume recover orders --to west --yes --timeout 180"),
+                result -> !result.text().matches("(?s).*(not yet reported its volumes|is unknown, disconnected).*"));
+        assertThat(recovery.exitCode()).as(recovery.text()).isZero();
+        assertThat(recovery.text())
+                .containsPattern("Snapshot \\w{8} is damaged. Volume 'orders' recovers from snapshot \\w{8} ")
+                .contains("Recovered volume 'orders'");
 
         // then it has the newest snapshot that is intact, and each snapshot that was tried has begun a generation
         assertThat(data("west").resolve("table")).hasBinaryContent(content);

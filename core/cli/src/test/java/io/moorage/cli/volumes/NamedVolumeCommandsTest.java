@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class NamedVolumeCommandsTest {
     private static final String SNAPSHOT = "{'id':'0123456789','at':'2026-11-22T09:00:00Z'}";
     private static final String FAILURE = "'events':[{'number':1,'kind':'%s','message':'The disk is full.'}]";
+    private static final String RESTIC_ERROR = "{'number':1,'kind':'RESTORE_FAILED','message':'pack 12 not found'}";
 
     @TempDir
     private Path home;
@@ -44,6 +45,39 @@ class NamedVolumeCommandsTest {
         states("'events':[]", FAILURE.formatted(event));
 
         assertFails(1, "The disk is full.", "volume", action, "db");
+    }
+
+    @Test
+    void shouldWaitWhileARecoveryGoesOnToTheNextSnapshot() {
+        var next = "{'number':2,'kind':'RECOVERED','message':'Snapshot ab is damaged. It recovers from cd.'}";
+        states("'events':[]");
+        restoring(RESTIC_ERROR, RESTIC_ERROR, RESTIC_ERROR + "," + next);
+        states("'events':[%s,%s]".formatted(RESTIC_ERROR, next));
+
+        var result = terminal.run("volume", "recover", "db");
+
+        assertThat(result.output())
+                .containsOnlyOnce("checks the snapshot")
+                .containsOnlyOnce("Snapshot ab is damaged. It recovers from cd.\n")
+                .contains("Recovered volume 'db'");
+        assertThat(result.output() + result.errors()).doesNotContain("pack 12");
+        assertThat(result.exitCode()).isZero();
+    }
+
+    @Test
+    void shouldFailARecoveryWhenNoSnapshotIsLeft() {
+        states("'events':[]");
+        restoring(RESTIC_ERROR, RESTIC_ERROR + ",{'number':2,'kind':'LOST','message':'All are damaged.'}");
+
+        assertFails(1, "All are damaged.", "volume", "recover", "db");
+    }
+
+    @Test
+    void shouldFailARecoveryFromANamedSnapshotThatCannotBeRestored() {
+        states("'events':[]");
+        restoring(RESTIC_ERROR);
+
+        assertFails(1, "pack 12", "volume", "recover", "db", "--snapshot", "ab");
     }
 
     @Test
@@ -163,6 +197,16 @@ class NamedVolumeCommandsTest {
                     "GET",
                     "named-volumes/db",
                     "{'name':'db','role':'red','state':'READY','usedBytes':1,%s}".formatted(state));
+        }
+    }
+
+    /** Sets the events in successive reads of a volume that an agent restores. */
+    private void restoring(String... events) {
+        for (var list : events) {
+            answer(
+                    "GET",
+                    "named-volumes/db",
+                    "{'name':'db','role':'red','state':'RESTORING','agentId':'c-A0','events':[%s]}".formatted(list));
         }
     }
 

@@ -217,7 +217,7 @@ public final class VolumePlacement {
 
     private Optional<String> mismatch(LiveAgent agent) {
         if (agent.volumes().isEmpty()) {
-            return Optional.of("has not reported support for named volumes");
+            return Optional.of("has just connected and not yet reported its volumes, so retry in a few seconds");
         }
         // After a restore of the masters, the agent could mistake such a copy for the one that it is to build.
         if (group.stream()

@@ -122,15 +122,20 @@ final class VolumeRecovery {
         if (returned.size() == group.size()) {
             return returned;
         }
-        boolean damaged = volume.source().orElse(null) instanceof VolumeSource.Snapshot from
-                && find(view, from).map(VolumeSnapshot::damaged).orElse(true);
-        if (!damaged) {
+        if (damagedSource(view, volume).isEmpty()) {
             return List.of();
         }
         if (defaultSource(volume, group).isPresent()) {
             return fromSnapshots(view, group, now);
         }
         return volume.lost() ? List.of() : List.of(lose(volume, "all its snapshots are damaged", now));
+    }
+
+    private static Optional<VolumeSource.Snapshot> damagedSource(View view, NamedVolume volume) {
+        return volume.source().orElse(null) instanceof VolumeSource.Snapshot from
+                        && find(view, from).map(VolumeSnapshot::damaged).orElse(true)
+                ? Optional.of(from)
+                : Optional.empty();
     }
 
     private static Optional<NamedVolume> backToLastHolder(View view, NamedVolume volume, Instant now) {
@@ -283,8 +288,14 @@ final class VolumeRecovery {
                 .event(
                         now,
                         Kind.RECOVERED,
-                        "Volume '%s' %s%s"
-                                .formatted(volume.name(), describe(view, source, now), newerCopy(view, volume, source)))
+                        "%sVolume '%s' %s%s"
+                                .formatted(
+                                        damagedSource(view, volume)
+                                                .map(from -> "Snapshot %.8s is damaged. ".formatted(from.snapshotId()))
+                                                .orElse(""),
+                                        volume.name(),
+                                        describe(view, source, now),
+                                        newerCopy(view, volume, source)))
                 .build();
     }
 

@@ -423,6 +423,9 @@ class VolumeRecoveryTest extends VolumeScene {
         ask(new VolumeChange.Verified(id, Set.of(older), Set.of(newer), "it is missing"));
         assertThat(volume("data").source()).contains(new VolumeSource.Snapshot(id, older));
         assertThat(volume("data").holder()).contains(two.id());
+        assertThat(event("data", Kind.RECOVERED))
+                .startsWith("Snapshot %.8s is damaged. Volume 'data' recovers from snapshot %.8s of"
+                        .formatted(newer, older));
 
         ask(new VolumeChange.Verified(id, Set.of(), Set.of(older), "it is missing"));
         assertThat(event("data", Kind.LOST)).contains("all its snapshots are damaged");

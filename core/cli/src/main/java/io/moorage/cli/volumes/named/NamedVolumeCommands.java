@@ -1,5 +1,6 @@
 package io.moorage.cli.volumes.named;
 
+import io.moorage.protocol.api.NamedVolumeApi.VolumeEvent;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Outage;
 import io.moorage.cli.command.Verb;
@@ -41,7 +42,7 @@ public record NamedVolumeCommands(Verb verb, NamedVolumeClient client, Optional<
 
     public void create(VolumeCreateRequest request) throws InterruptedException {
         client.change(NamedVolumeApi.CREATE_NAMED_VOLUME, request);
-        await("create", 0, "RESTORE_FAILED", NamedVolumeCommands::usable).ifPresent(volume -> {
+        await("create", firstEvent(0, "RESTORE_FAILED"), NamedVolumeCommands::usable).ifPresent(volume -> {
             verb.say("Created volume '%s' in role '%s'%s.".formatted(volume.name(), volume.role(), where(volume)));
             VolumeNotes.warn(verb, volume);
         });
@@ -64,8 +65,7 @@ public record NamedVolumeCommands(Verb verb, NamedVolumeClient client, Optional<
                                 .noneMatch(known -> known.id().equals(snapshot.id()));
         await(
                         "snapshot",
-                        lastEvent(before),
-                        "SNAPSHOT_FAILED",
+                        firstEvent(lastEvent(before), "SNAPSHOT_FAILED"),
                         volume -> !volume.snapshotPending()
                                 || volume.newestSnapshot().filter(isNew).isPresent())
                 .ifPresent(volume -> {
@@ -89,7 +89,7 @@ public record NamedVolumeCommands(Verb verb, NamedVolumeClient client, Optional<
                     .formatted(client.name(), where(result(client.read()).volume())));
             return;
         }
-        await("move", lastEvent(before), "MOVE_FAILED", volume -> volume.move().isEmpty() && usable(volume))
+        await("move", firstEvent(lastEvent(before), "MOVE_FAILED"), volume -> volume.move().isEmpty() && usable(volume))
                 .ifPresent(volume -> {
                     if (volume.agentId().equals(before.volume().agentId())) {
                         throw failure("move", "The move was canceled.");
@@ -101,11 +101,8 @@ public record NamedVolumeCommands(Verb verb, NamedVolumeClient client, Optional<
     public void recover(Function<Optional<List<String>>, VolumeRecoverRequest> request) throws InterruptedException {
         var before = client.read();
         client.giveUp(verb, NamedVolumeApi.RECOVER_NAMED_VOLUME, request);
-        client.read().events().stream()
-                .filter(event ->
-                        event.number() > lastEvent(before) && event.kind().equals("RECOVERED"))
-                .forEach(event -> verb.say(event.message()));
-        await("recover", lastEvent(before), "RESTORE_FAILED", NamedVolumeCommands::usable)
+        var progress = new RecoveryProgress(verb, client, request.apply(Optional.empty()), lastEvent(before));
+        await("recover", progress::follow, NamedVolumeCommands::usable)
                 .ifPresent(volume -> verb.say("Recovered volume '%s'%s.".formatted(volume.name(), where(volume))));
     }
 
@@ -132,7 +129,7 @@ public record NamedVolumeCommands(Verb verb, NamedVolumeClient client, Optional<
                 timeout);
         var after = restored.client.read();
         long known = lastEvent(after.volume().id().equals(before.volume().id()) ? before : after);
-        restored.await("restore", known, "RESTORE_FAILED", NamedVolumeCommands::usable)
+        restored.await("restore", firstEvent(known, "RESTORE_FAILED"), NamedVolumeCommands::usable)
                 .ifPresent(volume -> verb.say("Restored volume '%s'%s.".formatted(volume.name(), where(volume))));
     }
 
@@ -145,12 +142,22 @@ public record NamedVolumeCommands(Verb verb, NamedVolumeClient client, Optional<
                 .orElse("Deleted the destroyed volume '%s' (%s).".formatted(volume.name(), volume.id())));
     }
 
-    /** Returns the volume once it is done, or empty without a timeout. Only events after {@code lastEvent} fail the command. */
+    private static Function<NamedVolumeDetail, Optional<VolumeEvent>> firstEvent(long after, String kind) {
+        return detail -> detail.events().stream()
+                .filter(event -> event.number() > after && event.kind().equals(kind))
+                .findFirst();
+    }
+
+    /**
+     * Returns the volume once it is done, or empty without a timeout.
+     *
+     * @param follow gets each state that is read, and returns the event that fails the command
+     */
     private Optional<NamedVolumeRow> await(
-            String action, long lastEvent, String failureKind, Predicate<NamedVolumeRow> done)
+            String action, Function<NamedVolumeDetail, Optional<VolumeEvent>> follow, Predicate<NamedVolumeRow> done)
             throws InterruptedException {
         if (timeout.isEmpty()) {
-            result(client.read());
+            var unused = follow.apply(result(client.read()));
             verb.say("Requested. To follow it: " + client.command("describe"));
             return Optional.empty();
         }
@@ -160,11 +167,9 @@ public record NamedVolumeCommands(Verb verb, NamedVolumeClient client, Optional<
         while (true) {
             var detail = outage.bridge(client::read);
             var volume = detail.volume();
-            for (var event : detail.events()) {
-                if (event.number() > lastEvent && event.kind().equals(failureKind)) {
-                    throw failure(action, event.message());
-                }
-            }
+            follow.apply(detail).ifPresent(event -> {
+                throw failure(action, event.message());
+            });
             if (volume.state().equals("LOST") || volume.state().equals("DESTROYED")) {
                 throw failure(action, "The volume is %s.".formatted(volume.status()));
             }
