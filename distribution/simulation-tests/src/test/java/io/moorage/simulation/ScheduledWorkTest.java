@@ -1,5 +1,12 @@
 package io.moorage.simulation;
 
+import io.moorage.api.containerizer.ImageResolution;
+import io.moorage.api.TaskStatus;
+import io.moorage.api.StatusSource;
+import io.moorage.api.StartReport;
+import io.moorage.api.ContainerStatus;
+import io.moorage.api.ContainerId;
+import java.util.TreeMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -87,6 +94,37 @@ class ScheduledWorkTest {
                         .asText())
                 .isEqualTo("succeeded");
         assertThat(cron.live("report")).hasSize(1);
+    }
+
+    @Test
+    void shouldKeepTheImageOfAnArraysFirstSuccessfulRunUntilItsWorkChanges() {
+        var work = ARRAY + "'retries':0,'image':'app:1',";
+        apply(work + EACH_MINUTE.formatted(""));
+        after(5);
+
+        assertThat(runWith('a', TaskState.TASK_FAILED)).containsExactly("app:1", "app:1");
+        assertThat(runWith('b', TaskState.TASK_FINISHED)).containsExactly("app:1", "app:1");
+        after(5);
+        cron.restart();
+        apply(work + EACH_MINUTE.formatted(",'missedRuns':'skip'"));
+        assertThat(runWith('c', TaskState.TASK_FINISHED)).containsOnly("app:1@" + digest('b'));
+
+        // A run of the earlier version ends after the change.
+        after(60);
+        apply(work + "'concurrency':1," + EACH_MINUTE.formatted(""));
+        end('c', TaskState.TASK_FINISHED);
+        assertThat(runWith('d', TaskState.TASK_FINISHED)).containsExactly("app:1");
+    }
+
+    @Test
+    void shouldKeepTheImageOfEachStepExceptForAForcedPull() {
+        apply("'kind':'workflow','image':'app:1','steps':{'a':{'command':'x'},'b':{'command':'x','image':'other:1'},"
+                + "'c':{'command':'x','image':{'name':'app:1','pull':'always'}}}," + EACH_MINUTE.formatted(""));
+        after(5);
+
+        assertThat(runWith('a', TaskState.TASK_FINISHED)).containsExactlyInAnyOrder("app:1", "other:1", "app:1");
+        assertThat(runWith('b', TaskState.TASK_FINISHED))
+                .containsExactlyInAnyOrder("app:1@" + digest('a'), "other:1@" + digest('a'), "app:1");
     }
 
     @Test
@@ -391,6 +429,43 @@ class ScheduledWorkTest {
             }
         }
         return List.copyOf(batch.live());
+    }
+
+    /** Runs the next slot, and returns the images of its tasks. */
+    private List<String> runWith(char digit, TaskState state) {
+        var images = after(60).stream()
+                .map(task -> task.info().container().orElseThrow().image())
+                .toList();
+        end(digit, state);
+        return images;
+    }
+
+    /** Ends the tasks. Those that ask their agent to resolve a tag first report a digest. */
+    private void end(char digit, TaskState state) {
+        var container = new ContainerStatus(new ContainerId("c"), "", 1)
+                .withStart(new StartReport(Optional.of(digest(digit)), new TreeMap<>()));
+        for (var task : List.copyOf(batch.live())) {
+            if (ImageResolution.of(task.info().command().environment()).isPresent()) {
+                batch.send(new TaskStatus(
+                        task.info().taskId(),
+                        TaskState.TASK_RUNNING,
+                        StatusSource.EXECUTOR,
+                        Optional.empty(),
+                        "",
+                        Optional.empty(),
+                        batch.now(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.of(container),
+                        Optional.empty()));
+            }
+        }
+        finish(state);
+    }
+
+    private static String digest(char digit) {
+        return "sha256:" + String.valueOf(digit).repeat(64);
     }
 
     private void finish(TaskState state) {

@@ -144,7 +144,7 @@ public final class Job {
     }
 
     /** The image of its first task that started, which all later tasks run. */
-    Optional<String> imageDigest() {
+    public Optional<String> imageDigest() {
         return imageDigest;
     }
 

@@ -1,5 +1,7 @@
 package io.moorage.batch.http;
 
+import io.moorage.batch.model.Step;
+import io.moorage.framework.model.ImageTag;
 import io.moorage.batch.engine.BatchEngine;
 import io.moorage.batch.engine.Job;
 import io.moorage.batch.engine.Outcome;
@@ -38,6 +40,9 @@ record BatchListEntry(BatchEngine engine, List<Job> jobs, Instant now) {
         // The cron framework sets this variable, and reports the run's result as its own job's.
         if (first.definition().spec().env().containsKey("MOORAGE_RUN_TIME")) {
             entry.column("trigger", "schedule");
+            jobs.forEach(job -> entry.column(
+                    ImageTag.COLUMN + job.definition().step().map(Step::name).orElse(ImageTag.NO_STEP),
+                    job.imageDigest().orElse("")));
         }
         if (first.removing()) {
             return entry.status(Status.STOPPING, "");

@@ -1,5 +1,6 @@
 package io.moorage.cron.engine;
 
+import io.moorage.framework.model.ImageTag;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
 import io.moorage.api.TaskId;
@@ -100,8 +101,8 @@ public final class BatchRuns {
     }
 
     private void call(Turn turn, Instance run) {
-        var work = state.job(run.run().job())
-                .flatMap(job -> job.definition().batchWork())
+        var job = state.job(run.run().job());
+        var work = job.flatMap(found -> found.definition().batchWork())
                 .filter(any -> !run.running() && run.stopping().isEmpty() && !fromBackup(run));
         if (work.isPresent()) {
             var definition = work.get()
@@ -109,7 +110,8 @@ public final class BatchRuns {
                             run.host(),
                             run.run().due(),
                             run.run().origin().rootTime(),
-                            run.run().input().parameters());
+                            run.run().input().parameters(),
+                            state.images().launch(job.orElseThrow(), run.taskId()));
             send(
                     turn,
                     run,
@@ -206,6 +208,9 @@ public final class BatchRuns {
         if (row.isMissingNode()) {
             missing(turn, run);
         } else if (status.equals(ListEntry.Status.SUCCEEDED.label())) {
+            state.job(run.run().job())
+                    .flatMap(job -> state.images().update(job, run.taskId(), digests(row), true))
+                    .ifPresent(state::put);
             end(turn, run, Outcome.SUCCEEDED, "");
         } else if (status.equals(ListEntry.Status.FAILED.label())) {
             end(turn, run, Outcome.FAILED, row.path("message").asText());
@@ -217,6 +222,15 @@ public final class BatchRuns {
                 wake(run, turn.now());
             }
         }
+    }
+
+    private static Map<String, String> digests(JsonNode row) {
+        return row.path("details")
+                .propertyStream()
+                .filter(column -> column.getKey().startsWith(ImageTag.COLUMN))
+                .collect(Collectors.toMap(
+                        column -> column.getKey().substring(ImageTag.COLUMN.length()),
+                        column -> column.getValue().asText()));
     }
 
     private void missing(Turn turn, Instance run) {

@@ -1,5 +1,7 @@
 package io.moorage.cron.engine;
 
+import java.util.Map;
+import io.moorage.framework.model.ImageTag;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.workload.Turn;
@@ -51,8 +53,12 @@ final class InstanceFacts implements InstanceListener<Instance> {
     }
 
     private void noteImage(Instance instance, TaskStatus status) {
+        var digests = ImageTag.reportedDigest(status)
+                .map(digest -> Map.of(ImageTag.NO_STEP, digest))
+                .orElse(Map.of());
+        boolean succeeded = status.state() == TaskState.TASK_FINISHED;
         state.job(instance.run().job())
-                .flatMap(job -> state.images().update(job, status))
+                .flatMap(job -> state.images().update(job, status.taskId(), digests, succeeded))
                 .ifPresent(state::put);
     }
 

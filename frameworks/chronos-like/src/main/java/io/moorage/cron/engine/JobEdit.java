@@ -1,5 +1,6 @@
 package io.moorage.cron.engine;
 
+import java.util.Map;
 import io.moorage.cron.model.Counters;
 import io.moorage.cron.model.JobDefinition;
 import io.moorage.cron.model.Trigger.Scheduled;
@@ -26,9 +27,8 @@ final class JobEdit {
         var old = stored.get();
         var job = given.trigger() instanceof Scheduled trigger ? reschedule(now, old, given, trigger) : old.with(given);
         var progress = EarlySlots.ahead(job, now) ? job.progress().rewound(now, List.of()) : job.progress();
-        var digest =
-                progress.imageDigest().filter(any -> old.definition().spec().equals(given.spec()));
-        return job.with(progress.with(counters).retainParents(job.parents()).imageDigest(digest));
+        var digests = old.definition().hasSameWorkAs(given) ? progress.imageDigests() : Map.<String, String>of();
+        return job.with(progress.with(counters).retainParents(job.parents()).imageDigests(digests));
     }
 
     /** Chronos runs a new job whose start has passed by less than its epsilon. No other job runs for a time before it existed. */

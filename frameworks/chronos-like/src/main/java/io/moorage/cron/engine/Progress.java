@@ -6,7 +6,6 @@ import io.moorage.cron.model.Webhook;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -18,7 +17,7 @@ import java.util.stream.Stream;
  * @param lastOrigin the origin of the run that finished last, which a manual run repeats
  * @param alerts the webhook conditions that have begun and not ended
  * @param ranEarly the slots after {@code decidedUntil} that ran while the clock was ahead, in order
- * @param imageDigest the image that its runs use; see {@link ScheduleImages}
+ * @param imageDigests the images that its runs use, by step; see {@link ScheduleImages}
  */
 public record Progress(
         Counters counters,
@@ -28,7 +27,7 @@ public record Progress(
         List<Backfill> backfills,
         Set<Webhook.Event> alerts,
         List<Instant> ranEarly,
-        Optional<String> imageDigest) {
+        Map<String, String> imageDigests) {
     /** A successful run of a parent, with its {@link Origin#forks}. */
     public record ParentSuccess(JobName parent, Map<JobName, String> forks) {}
 
@@ -36,6 +35,7 @@ public record Progress(
         succeeded = List.copyOf(succeeded);
         backfills = List.copyOf(backfills);
         alerts = Set.copyOf(alerts);
+        imageDigests = Map.copyOf(imageDigests);
         ranEarly = ranEarly.isEmpty()
                 ? List.of()
                 : ranEarly.stream()
@@ -47,34 +47,34 @@ public record Progress(
 
     static Progress from(Instant decidedUntil, Counters counters) {
         return new Progress(
-                counters, decidedUntil, List.of(), Origin.NONE, List.of(), Set.of(), List.of(), Optional.empty());
+                counters, decidedUntil, List.of(), Origin.NONE, List.of(), Set.of(), List.of(), Map.of());
     }
 
     Progress with(Counters changed) {
-        return new Progress(changed, decidedUntil, succeeded, lastOrigin, backfills, alerts, ranEarly, imageDigest);
+        return new Progress(changed, decidedUntil, succeeded, lastOrigin, backfills, alerts, ranEarly, imageDigests);
     }
 
     Progress decidedUntil(Instant changed) {
-        return new Progress(counters, changed, succeeded, lastOrigin, backfills, alerts, ranEarly, imageDigest);
+        return new Progress(counters, changed, succeeded, lastOrigin, backfills, alerts, ranEarly, imageDigests);
     }
 
     Progress succeeded(List<ParentSuccess> changed) {
-        return new Progress(counters, decidedUntil, changed, lastOrigin, backfills, alerts, ranEarly, imageDigest);
+        return new Progress(counters, decidedUntil, changed, lastOrigin, backfills, alerts, ranEarly, imageDigests);
     }
 
     Progress lastOrigin(Origin changed) {
-        return new Progress(counters, decidedUntil, succeeded, changed, backfills, alerts, ranEarly, imageDigest);
+        return new Progress(counters, decidedUntil, succeeded, changed, backfills, alerts, ranEarly, imageDigests);
     }
 
     Progress backfills(List<Backfill> changed) {
-        return new Progress(counters, decidedUntil, succeeded, lastOrigin, changed, alerts, ranEarly, imageDigest);
+        return new Progress(counters, decidedUntil, succeeded, lastOrigin, changed, alerts, ranEarly, imageDigests);
     }
 
     Progress alerts(Set<Webhook.Event> changed) {
-        return new Progress(counters, decidedUntil, succeeded, lastOrigin, backfills, changed, ranEarly, imageDigest);
+        return new Progress(counters, decidedUntil, succeeded, lastOrigin, backfills, changed, ranEarly, imageDigests);
     }
 
-    Progress imageDigest(Optional<String> changed) {
+    Progress imageDigests(Map<String, String> changed) {
         return new Progress(counters, decidedUntil, succeeded, lastOrigin, backfills, alerts, ranEarly, changed);
     }
 
@@ -94,7 +94,7 @@ public record Progress(
                 past,
                 alerts,
                 Stream.concat(ranEarly.stream(), ran.stream()).toList(),
-                imageDigest);
+                imageDigests);
     }
 
     /** Drops the successes of jobs that are no longer parents. */

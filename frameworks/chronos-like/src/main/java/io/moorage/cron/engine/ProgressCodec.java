@@ -41,7 +41,8 @@ final class ProgressCodec {
         new TreeSet<>(progress.alerts())
                 .forEach(alert -> json.withArrayProperty("alerts").add(alert.name()));
         progress.ranEarly().forEach(slot -> json.withArrayProperty("ranEarly").add(slot.toEpochMilli()));
-        progress.imageDigest().ifPresent(digest -> json.put("imageDigest", digest));
+        new TreeMap<>(progress.imageDigests())
+                .forEach((step, digest) -> json.withObjectProperty("imageDigests").put(step, digest));
         return json;
     }
 
@@ -68,7 +69,9 @@ final class ProgressCodec {
                         .valueStream()
                         .map(slot -> Instant.ofEpochMilli(slot.longValue()))
                         .toList(),
-                Optional.ofNullable(json.path("imageDigest").textValue()));
+                json.path("imageDigests")
+                        .propertyStream()
+                        .collect(Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue().asText())));
     }
 
     private static Backfill readBackfill(JsonNode json) {

@@ -1,47 +1,47 @@
 package io.moorage.cron.engine;
 
+import io.moorage.cron.model.JobDefinition;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
-import io.moorage.api.TaskState;
-import io.moorage.api.TaskStatus;
 import io.moorage.api.containerizer.ImageResolution;
 import io.moorage.framework.model.ImageTag;
-import io.moorage.workload.spec.TaskSpec;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * Keeps a job in the format {@code moorage: 1} on the image of its first successful run, until its task changes. Until then, each
- * run resolves the tag, so a corrected image is found. After a failover, the next successful run counts as the first.
+ * Keeps a job in the format {@code moorage: 1} on the images of its first successful run, until its work changes. Until then, each
+ * run resolves the tags, so a corrected image is found. After a failover, the next successful run counts as the first.
  */
 final class ScheduleImages {
-    private record Trial(TaskSpec spec, Optional<String> digest) {}
+    private record Trial(JobDefinition definition, Map<String, String> digests) {}
 
     private final Map<TaskId, Trial> trials = new HashMap<>();
 
     TaskInfo pin(Job job, TaskInfo task) {
-        var spec = job.definition().spec();
-        if (job.definition().format().isEmpty() || spec.image().isEmpty()) {
+        if (job.definition().format().isEmpty()) {
             return task;
         }
-        if (job.progress().imageDigest().isEmpty()) {
-            trials.put(task.taskId(), new Trial(spec, Optional.empty()));
-        }
-        return ImageTag.pin(task, job.progress().imageDigest(), ImageResolution.NEWEST);
+        var digest = Optional.ofNullable(launch(job, task.taskId()).get(ImageTag.NO_STEP));
+        return ImageTag.pin(task, digest, ImageResolution.NEWEST);
     }
 
-    /** Returns the job with a digest, if this status ends its first successful run. */
-    Optional<Job> update(Job job, TaskStatus status) {
-        var reported = ImageTag.reportedDigest(status);
+    /** Records the start of a run, and returns the digests that it must use, by step. */
+    Map<String, String> launch(Job job, TaskId taskId) {
+        trials.putIfAbsent(taskId, new Trial(job.definition(), Map.of()));
+        return job.progress().imageDigests();
+    }
+
+    /** Records the digests that a run reports. Returns the job with them, if the run has succeeded and some are new. */
+    Optional<Job> update(Job job, TaskId taskId, Map<String, String> reported, boolean succeeded) {
         var trial = trials.computeIfPresent(
-                status.taskId(), (id, known) -> new Trial(known.spec(), reported.or(known::digest)));
-        return Optional.ofNullable(trial)
-                .filter(any -> status.state() == TaskState.TASK_FINISHED
-                        && job.progress().imageDigest().isEmpty())
-                .filter(ran -> ran.spec().equals(job.definition().spec()))
-                .flatMap(Trial::digest)
-                .map(digest -> job.with(job.progress().imageDigest(Optional.of(digest))));
+                taskId, (id, known) -> reported.isEmpty() ? known : new Trial(known.definition(), reported));
+        if (!succeeded || trial == null || !trial.definition().hasSameWorkAs(job.definition())) {
+            return Optional.empty();
+        }
+        var digests = new HashMap<>(trial.digests());
+        digests.putAll(job.progress().imageDigests());
+        return Optional.of(job.with(job.progress().imageDigests(digests))).filter(changed -> !changed.equals(job));
     }
 
     void remove(TaskId taskId) {

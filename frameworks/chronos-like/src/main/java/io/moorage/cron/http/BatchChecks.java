@@ -59,7 +59,7 @@ public final class BatchChecks {
         var id = PREFIX + turn.entropy().uuid();
         var caller = turn.caller();
         var sample = check.work()
-                .run(BatchWork.id(check.job(), turn.entropy().hex()), turn.now(), Optional.empty(), Map.of());
+                .run(BatchWork.id(check.job(), turn.entropy().hex()), turn.now(), Optional.empty(), Map.of(), Map.of());
         pending.put(id, new Pending(requested, check));
         turn.io(new IoCall.CallKind(
                 id,

@@ -1,5 +1,6 @@
 package io.moorage.cron.model;
 
+import io.moorage.framework.model.ImageTag;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
 import io.moorage.workload.json.JsonText;
@@ -49,14 +50,29 @@ public record BatchWork(String text, List<Role> authorRoles) {
         return (ObjectNode) ((Parsed.Document) JsonText.parse(text)).node();
     }
 
-    /** Returns the definition of one run. */
-    public ObjectNode run(String id, Instant due, Optional<Instant> rootTime, Map<String, String> parameters) {
+    /**
+     * Returns the definition of one run.
+     *
+     * @param digests by step, for the images whose tags an earlier run has resolved
+     */
+    public ObjectNode run(
+            String id,
+            Instant due,
+            Optional<Instant> rootTime,
+            Map<String, String> parameters,
+            Map<String, String> digests) {
         var json = definition().put("id", id).put("forgetAfter", FORGET_AFTER);
         var variables = new TreeMap<>(parameters);
         variables.put(FormatVariable.MOORAGE_RUN_TIME.name(), Long.toString(due.toEpochMilli()));
         rootTime.ifPresent(
                 at -> variables.put(RunVariable.MOORAGE_ROOT_RUN_TIME.key(), Long.toString(at.toEpochMilli())));
         tasks(json).forEach(task -> variables.forEach(task.withObjectProperty("env")::put));
+        digests.forEach((step, digest) -> {
+            var task = step.equals(ImageTag.NO_STEP) ? json : json.path("steps").path(step);
+            if (task.path("image") instanceof ObjectNode image) {
+                image.put("name", image.path("name").asText() + "@" + digest);
+            }
+        });
         return json;
     }
 

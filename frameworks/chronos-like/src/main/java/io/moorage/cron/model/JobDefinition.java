@@ -89,6 +89,11 @@ public record JobDefinition(
         return format.flatMap(FormatSettings::batch);
     }
 
+    /** Returns whether both run the same tasks, whatever their schedules. */
+    public boolean hasSameWorkAs(JobDefinition other) {
+        return spec.equals(other.spec) && batchWork().equals(other.batchWork());
+    }
+
     /** Returns how long an attempt's agent can be unreachable; empty for no limit. */
     public Optional<Duration> lostAfter() {
         return policy.unreachable()

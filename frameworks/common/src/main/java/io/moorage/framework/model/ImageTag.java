@@ -14,6 +14,12 @@ import java.util.regex.Pattern;
 
 /** Keeps the tasks of one version on one image: an agent resolves the tag and reports the digest, which later tasks name. */
 public final class ImageTag {
+    /** Stands for the step in digests by step, if the work is not a workflow. */
+    public static final String NO_STEP = "";
+
+    /** Starts the columns in which a scheduled batch job reports its digests. The step follows. */
+    public static final String COLUMN = "digest:";
+
     private static final Pattern DIGEST = Pattern.compile("sha256:[0-9a-f]{64}");
 
     private ImageTag() {}
