@@ -30,7 +30,7 @@ public final class BatchClient {
 
     private void flush() {
         for (; !unsubmitted.isEmpty() && unfinished < SUBMITTED_MAX; unfinished++) {
-            batch.post("/moorage/v1/batch", unsubmitted.remove());
+            batch.submit("batch", unsubmitted.remove());
         }
     }
 }

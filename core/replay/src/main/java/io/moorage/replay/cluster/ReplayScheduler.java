@@ -1,5 +1,6 @@
 package io.moorage.replay.cluster;
 
+import io.moorage.api.scheduler.SchedulerDescription;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Blob;
 import io.moorage.api.Filters;
@@ -55,22 +56,16 @@ public final class ReplayScheduler {
         cluster.send(new Command.SubscribePlugin(id, incarnation, framework));
     }
 
-    /** Creates a workload. If the scheduler rejects it, the replay fails. */
-    public void post(String path, ObjectNode body) {
-        send("POST", path, Map.of(), body);
-    }
-
-    /** Changes a workload, even during a deployment. */
-    public void put(String path, ObjectNode body) {
-        send("PUT", path, Map.of("force", List.of("true")), body);
-    }
-
-    private void send(String method, String path, Map<String, List<String>> query, ObjectNode body) {
+    /** Creates or changes a workload, even during a deployment. The {@code route} is such as {@code batch}. */
+    public void submit(String route, ObjectNode body) {
         if (body.has("constraints")) {
             cluster.spare().constrain(body.path("id").asText());
         }
         var request = new Request(
-                method, path, query, Map.of("content-type", "application/json"), Blob.utf8(body.toString()));
+                "PUT",
+                SchedulerDescription.WORKLOADS_PATH + "/" + route,
+                Map.of("force", List.of("true")),
+                Map.of("content-type", "application/json"), Blob.utf8(body.toString()));
         Consumer<Response> onResponse = response -> {
             if (response.status() >= 300) {
                 throw new ReplayException("A scheduler rejected %.500s: %.500s"

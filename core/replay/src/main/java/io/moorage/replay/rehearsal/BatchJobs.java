@@ -1,5 +1,6 @@
 package io.moorage.replay.rehearsal;
 
+import io.moorage.replay.cluster.Workloads;
 import io.moorage.api.TaskInfo;
 import io.moorage.batch.model.JobLimits;
 import io.moorage.replay.cluster.BatchClient;
@@ -112,15 +113,14 @@ final class BatchJobs {
             byId.put(id, this);
             var terms = job.first().allTerms();
             var json = definitions
-                    .write(id, job)
-                    .put("command", "replay")
+                    .write(Workloads.job(id), job)
                     .put("array", left)
-                    .put("forgetAfterSeconds", 1);
+                    .put("forgetAfter", "1s");
             json.put("concurrency", terms.concurrency().orElse(Math.min(left, JobLimits.LIVE_MAX)));
             json.put("gang", terms.gang().isPresent())
                     .put("revocable", job.tasks.stream().anyMatch(scenario::isRevocable));
             terms.priority().ifPresent(priority -> json.put("priority", priority));
-            limitSeconds.ifPresent(limit -> json.put("timeoutSeconds", limit));
+            limitSeconds.ifPresent(limit -> json.put("timeout", limit + "s"));
             client.submit(json);
         }
 

@@ -1,6 +1,8 @@
 package io.moorage.replay.rehearsal;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.moorage.replay.history.History;
+import io.moorage.workload.format.Units;
+import io.moorage.replay.cluster.Workloads;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Resources;
 import io.moorage.protocol.RightSize;
@@ -15,7 +17,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** What the jobs and services of a replay request. */
+/** What the jobs, services and pools of a replay request. */
 final class Definitions {
     private static final double CPUS_MIN = 0.001;
 
@@ -73,14 +75,13 @@ final class Definitions {
                 .max();
     }
 
-    /** Returns the fields that jobs and services share. */
-    ObjectNode write(String id, Job job) {
+    /** Adds the fields that jobs and services share. */
+    ObjectNode write(ObjectNode json, Job job) {
         var task = job.first();
-        var json = JsonNodeFactory.instance.objectNode().put("id", id).put("role", task.role());
-        json.put(Resources.CPUS, CPUS_MIN).put(Resources.MEM, 0);
+        json.put("role", task.role()).put(Resources.CPUS, CPUS_MIN).put(Resources.MEM, Units.size(0));
         resources(job).forEach((name, amount) -> {
             if (amount > 0) {
-                (name.matches("cpus|mem|disk|gpus") ? json : json.withObjectProperty("resources")).put(name, amount);
+                putResource(json, name, amount);
             }
         });
         for (var constraint : task.constraints()) {
@@ -93,6 +94,34 @@ final class Definitions {
             json.put("interruptible", true);
         }
         return json;
+    }
+
+    /** Returns the definition of a recorded pool, whose machines may take any time to boot. */
+    static ObjectNode pool(History.Pool pool, String provider) {
+        var json = Workloads.begin("pool", pool.id())
+                .put("provider", provider)
+                .put("max", pool.max())
+                .put("joinTimeout", "1d");
+        pool.min().ifPresent(min -> json.put("min", min));
+        pool.idleSeconds().ifPresent(seconds -> json.put("idle", Units.seconds(seconds)));
+        pool.budgetPerHour().ifPresent(budget -> json.put("budgetPerHour", budget));
+        pool.attributes().ifPresent(attributes -> attributes.forEach(json.putObject("attributes")::put));
+        for (var type : pool.types()) {
+            var entry = json.withObjectProperty("types")
+                    .putObject(type.name())
+                    .put("pricePerHour", type.pricePerHour())
+                    .put("interruptible", type.interruptible().orElse(false));
+            type.resources().forEach((name, amount) -> putResource(entry, name, amount));
+        }
+        return json;
+    }
+
+    private static void putResource(ObjectNode json, String name, double amount) {
+        switch (name) {
+            case Resources.MEM, Resources.DISK -> json.put(name, Units.size(amount));
+            case Resources.CPUS, Resources.GPUS -> json.put(name, amount);
+            default -> json.withObjectProperty("resources").put(name, amount);
+        }
     }
 
     /** The history does not have the agents' fault domains. */

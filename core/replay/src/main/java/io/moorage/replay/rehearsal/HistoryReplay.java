@@ -3,10 +3,8 @@ package io.moorage.replay.rehearsal;
 import io.moorage.api.Resources;
 import io.moorage.api.Value;
 import io.moorage.api.machine.MachineAttributes;
-import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.engine.EngineConfig;
 import io.moorage.pools.PoolsSchedulerFactory;
-import io.moorage.protocol.json.RecordWriter;
 import io.moorage.replay.cluster.ReplayAgent;
 import io.moorage.replay.cluster.ReplayCluster;
 import io.moorage.replay.cluster.ReplayProvider;
@@ -152,10 +150,8 @@ final class HistoryReplay {
             var scheduler = cluster.install(new PoolsSchedulerFactory());
             scheduler.rentFrom(provider);
             for (int i = 0; i < scenario.pools.size(); i++) {
-                var json = RecordWriter.write(scenario.pools.get(i))
-                        .put("provider", "replay" + i)
-                        .put("joinTimeoutSeconds", Duration.ofDays(1).toSeconds());
-                time.at(Timeline.SETUP, () -> scheduler.post(SchedulerDescription.WORKLOADS_PATH + "/pool", json));
+                var json = Definitions.pool(scenario.pools.get(i), "replay" + i);
+                time.at(Timeline.SETUP, () -> scheduler.submit("pool", json));
             }
         }
         return provider;

@@ -1,5 +1,6 @@
 package io.moorage.replay.rehearsal;
 
+import io.moorage.replay.cluster.Workloads;
 import io.moorage.api.TaskInfo;
 import io.moorage.replay.cluster.ReplayCluster;
 import io.moorage.replay.cluster.ReplayScheduler;
@@ -109,9 +110,8 @@ final class ServiceApps {
                 changed = true;
                 time.at(time.now(), () -> {
                     changed = false;
-                    var json = definitions.write(id, job).put("cmd", "replay").put("instances", wanted);
-                    json.putArray("portDefinitions");
-                    scheduler.put("/v2/apps/" + id, json);
+                    scheduler.submit(
+                            "service", definitions.write(Workloads.service(id), job).put("instances", wanted));
                 });
             }
         }

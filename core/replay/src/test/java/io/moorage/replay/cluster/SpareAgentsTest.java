@@ -2,7 +2,6 @@ package io.moorage.replay.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Resources;
 import io.moorage.api.Value;
@@ -74,8 +73,7 @@ class SpareAgentsTest {
             var scheduler = cluster.install(this);
             long at = 1_000;
             for (int i = 0; i < JOBS; i++) {
-                var job =
-                        JsonNodeFactory.instance.objectNode().put("id", "j" + i).put("command", "replay");
+                var job = Workloads.job("j" + i).put("mem", "128MiB");
                 job.put("role", "team" + random.nextInt(2))
                         .put("cpus", 1 + random.nextInt(6))
                         .put("array", 1 + random.nextInt(4));
@@ -83,7 +81,7 @@ class SpareAgentsTest {
                     vary(job, i == JOBS - 4 ? 0 : 1 + random.nextInt(6));
                 }
                 at += mixed && random.nextInt(4) == 0 ? 0 : 10_000;
-                cluster.clock().at(at, () -> scheduler.post("/moorage/v1/batch", job));
+                cluster.clock().at(at, () -> scheduler.submit("batch", job));
             }
             cluster.runUntil(() -> cluster.clock().millis() > JOBS * 10_000 + 60_000);
             return this;

@@ -1,12 +1,15 @@
 package io.moorage.benchmarks.cluster;
 
+import io.moorage.workload.format.Units;
+import io.moorage.replay.cluster.Workloads;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
-import java.util.Optional;
 
 /** The apps that benchmarks make: small, one beside the other, without a back-off. */
 public record Apps(MasterClient master) {
+    /** Takes a definition with PUT, even during a deployment. */
+    public static final String SUBMIT = "/moorage/v1/workloads/service?force=true";
+
     /** What the ids of its tasks begin with. */
     public static String name(int number) {
         return "bench_" + number;
@@ -17,19 +20,20 @@ public record Apps(MasterClient master) {
     }
 
     public static ObjectNode process(int number, String command) {
-        var app = Json.object()
-                .put("id", path(number))
-                .put("cmd", command)
-                .put("cpus", 0.001)
-                .put("mem", 1)
-                .put("backoffSeconds", 0);
-        // Unless it says that it wants none, an app takes one of the thousand ports of this host.
-        app.putArray("portDefinitions");
-        return app;
+        return service(path(number), command, 0.001, 1).put("backoff", "none");
+    }
+
+    public static ObjectNode service(String id, String command, double cpus, double memMib) {
+        return Workloads.service(id).put("command", command).put("cpus", cpus).put("mem", Units.size(memMib));
+    }
+
+    /** Gives a service a free port without a health check. */
+    public static ObjectNode withPort(ObjectNode service) {
+        return service.put("port", "auto").put("health", "none");
     }
 
     public void create(ObjectNode app) {
-        master.post("/v2/apps", Optional.of(app))
+        master.put(SUBMIT, app)
                 .orFail("Cannot create a benchmark app.", "Run the benchmark with a smaller load.");
     }
 

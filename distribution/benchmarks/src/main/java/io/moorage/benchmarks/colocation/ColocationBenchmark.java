@@ -77,9 +77,8 @@ public final class ColocationBenchmark {
         var address = cluster.folder().resolve("service.address");
         Files.deleteIfExists(address);
         var classes = HashService.class.getProtectionDomain().getCodeSource().getLocation();
-        var app = Apps.process(0, "").put("cpus", cpus).put("mem", 512);
-        app.remove("cmd");
-        app.putArray("args")
+        var app = Apps.process(0, "").put("cpus", cpus).put("mem", "512MiB");
+        app.putArray("command")
                 .add(Path.of(System.getProperty("java.home"), "bin", "java").toString())
                 .add("-Xmx128m")
                 .add("-XX:+UseSerialGC")

@@ -69,11 +69,8 @@ public final class AddressesBenchmark {
     }
 
     private void start() throws InterruptedException {
-        var backend = ServicesBenchmark.app("backend", BACKENDS);
-        backend.putArray("healthChecks")
-                .addObject()
-                .put("protocol", "MESOS_TCP")
-                .put("maxConsecutiveFailures", 0);
+        var backend = Apps.service("backend", "serve", 1, 64).put("instances", BACKENDS).put("port", "auto");
+        backend.putObject("health").put("failures", 0);
         var apps = new Apps(master.client());
         apps.create(backend);
         backends = progress.awaitBackends(BACKENDS);
@@ -85,8 +82,7 @@ public final class AddressesBenchmark {
     }
 
     private ObjectNode frontend() {
-        var app = ServicesBenchmark.app("frontend", tasks);
-        app.putArray("ports");
+        var app = Apps.service("frontend", "serve", 1, 64).put("instances", tasks);
         app.putObject("files")
                 .putObject("upstream.conf")
                 .put("text", "{{range /backend}}server {{.host}}:{{.port}};\n{{end}}")

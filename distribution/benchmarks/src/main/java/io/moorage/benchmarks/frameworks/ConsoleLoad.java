@@ -1,5 +1,6 @@
 package io.moorage.benchmarks.frameworks;
 
+import io.moorage.benchmarks.cluster.Apps;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskId;
@@ -9,7 +10,6 @@ import io.moorage.benchmarks.cluster.Jobs;
 import io.moorage.benchmarks.cluster.LinkedAgent;
 import io.moorage.benchmarks.report.Report;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Json;
 import java.net.http.HttpClient;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
 public final class ConsoleLoad implements AutoCloseable, LinkedAgent.Watcher {
     public static final String BATCH = "sweep";
 
-    private static final int APPS_PER_REQUEST = 100;
+    private static final int APPS_PER_STEP = 100;
     private static final int TASKS_PER_AGENT = 100;
     private static final long BATCH_TASK_MILLIS = 500;
     private static final long LAUNCH_TIMEOUT_SECONDS = 120;
@@ -43,14 +43,15 @@ public final class ConsoleLoad implements AutoCloseable, LinkedAgent.Watcher {
     }
 
     public void startApps(int apps, int instances, Report report) throws InterruptedException {
-        for (int first = 0; first < apps; first += APPS_PER_REQUEST) {
-            int end = Math.min(apps, first + APPS_PER_REQUEST);
+        for (int first = 0; first < apps; first += APPS_PER_STEP) {
+            int end = Math.min(apps, first + APPS_PER_STEP);
             while (agents.size() * TASKS_PER_AGENT < end * instances) {
                 addAgent(0);
             }
-            var definitions = Json.object().arrayNode();
-            IntStream.range(first, end).forEach(i -> definitions.add(ServicesBenchmark.app("app-" + i, instances)));
-            master.client().put("/v2/apps", definitions).orFail("Cannot create the apps.", "Use fewer apps.");
+            IntStream.range(first, end)
+                    .parallel()
+                    .mapToObj(i -> Apps.withPort(Apps.service("app-" + i, "serve", 1, 64)))
+                    .forEach(app -> new Apps(master.client()).create(app.put("instances", instances)));
             awaitLaunches((end - first) * instances);
             report.progress("apps", end, apps);
         }

@@ -1,5 +1,6 @@
 package io.moorage.benchmarks.frameworks;
 
+import io.moorage.replay.cluster.Workloads;
 import io.moorage.api.Blob;
 import io.moorage.api.ClusterId;
 import io.moorage.api.Epoch;
@@ -79,12 +80,15 @@ public final class ScheduleHeap {
 
     /** As the framework itself writes them for one job. */
     private static Map<String, String> recordsOfOne() {
-        var body =
-                "{\"name\":\"%s\",\"schedule\":\"R/%s/PT1H\",\"command\":\"true\",\"cpus\":0.1,\"mem\":32,\"disk\":1}"
-                        .formatted(NAME, FIRST);
+        var body = Workloads.job(NAME)
+                .put("command", "true")
+                .put("mem", "32MiB")
+                .put("disk", "1MiB")
+                .put("schedule", "R/%s/PT1H".formatted(FIRST))
+                .toString();
         var batch = new CronSchedulerFactory()
                 .create(start(new TreeMap<>()))
-                .on(new Delivery(NOW, 1, request("POST", "/v1/scheduler/iso8601", body)));
+                .on(new Delivery(NOW, 1, request("PUT", "/moorage/v1/workloads/cron", body)));
         var records = new TreeMap<String, String>();
         batch.calls().stream()
                 .filter(Put.class::isInstance)

@@ -141,7 +141,8 @@ public final class ServicesBenchmark implements LinkedAgent.Watcher {
                 .orFail("Cannot create the apps.", "Use fewer apps.");
     }
 
-    static ObjectNode app(String id, int instances) {
+    /** The benchmark measures Marathon's API: its requests for many apps, and its events. */
+    private static ObjectNode app(String id, int instances) {
         var app = Json.object()
                 .put("id", id)
                 .put("cmd", "serve")

@@ -1,5 +1,6 @@
 package io.moorage.benchmarks.ingress;
 
+import io.moorage.benchmarks.cluster.Apps;
 import io.moorage.benchmarks.peer.Programs;
 import io.moorage.benchmarks.report.Report;
 import java.io.IOException;
@@ -8,8 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Loads an nginx service with the firewall plugin's rules for 100 ports, and in alternation without any rules. */
 public final class FirewallBenchmark {
@@ -87,9 +86,14 @@ public final class FirewallBenchmark {
                   access_log off; sendfile on; keepalive_requests 1000000;
                   server { listen 127.0.0.1:31000; root %s; location /small { return 200 ok; } }
                 }""".formatted(home));
-        var ports = IntStream.range(31_000, 31_100).mapToObj(Integer::toString).collect(Collectors.joining(","));
-        Files.writeString(home.resolve("app.json"), """
-                {"id": "web", "role": "red", "cpus": 1, "mem": 64, "ports": [%s], "requirePorts": true,
-                 "cmd": "exec /usr/sbin/nginx -p %s -c nginx.conf -e stderr"}""".formatted(ports, home));
+        var app = Apps.service("web", "exec /usr/sbin/nginx -p %s -c nginx.conf -e stderr".formatted(home), 1, 64)
+                .put("role", "red")
+                .put("port", 31_000)
+                .put("hostPort", 31_000)
+                .put("health", "none");
+        for (int port = 31_001; port < 31_100; port++) {
+            app.withObjectProperty("ports").putObject("p" + port).put("port", port).put("hostPort", port);
+        }
+        Files.writeString(home.resolve("app.json"), app.toString());
     }
 }

@@ -1,5 +1,6 @@
 package io.moorage.benchmarks.ingress;
 
+import io.moorage.benchmarks.cluster.Apps;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskId;
 import io.moorage.api.Value;
@@ -81,10 +82,9 @@ public final class IngressBenchmark implements LinkedAgent.Watcher, AutoCloseabl
         master.client()
                 .put("/moorage/v1/secrets/tls", Json.object().put("value", certificate))
                 .orFail("Cannot set the secret.", remedy);
-        var app = Json.object().put("cmd", "serve").put("cpus", 1).put("mem", 64);
-        app.putArray("ports").add(0);
-        app.putObject("labels").put("HAPROXY_0_VHOST", IngressServers.HOST).put("MOORAGE_0_TLS_SECRET", "tls");
-        master.client().put("/v2/apps/backend", app).orFail("Cannot create the app.", remedy);
+        var app = Apps.withPort(Apps.service("backend", "serve", 1, 64)).put("routes", IngressServers.HOST);
+        app.putObject("proxy").put("certificate", "tls");
+        new Apps(master.client()).create(app);
         await(
                 "The app",
                 () -> !master.client()

@@ -1,7 +1,7 @@
 package io.moorage.benchmarks.ingress;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.stream.IntStream;
+import io.moorage.benchmarks.cluster.Apps;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskId;
 import io.moorage.api.Value;
@@ -9,7 +9,6 @@ import io.moorage.benchmarks.cluster.BenchMaster;
 import io.moorage.benchmarks.cluster.LinkedAgent;
 import io.moorage.benchmarks.report.Figures;
 import io.moorage.benchmarks.report.Report;
-import io.moorage.cli.client.Json;
 import io.moorage.server.process.Background;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -27,7 +26,6 @@ import java.util.List;
 public record TraefikBenchmark(BenchMaster master, int routes, boolean https) implements LinkedAgent.Watcher {
     private static final Duration WAIT_MAX = Duration.ofMinutes(10);
     private static final Duration REST = Duration.ofSeconds(2);
-    private static final int APPS_PER_REQUEST = 100;
 
     public void measure(String program, int rounds, Report report) throws Exception {
         var resources = Resources.of(routes, 64 * routes, 1).with(Resources.PORTS, Value.Ranges.of(40_000, 60_000));
@@ -47,7 +45,7 @@ public record TraefikBenchmark(BenchMaster master, int routes, boolean https) im
                 // The first round waits for the start.
                 for (int round = 0; round <= rounds; round++) {
                     long began = System.nanoTime();
-                    put(Json.object().arrayNode().add(app("probe", "probe" + round, 0)));
+                    put("probe", "probe" + round, 0);
                     while (!knows(port, "probe" + round)) {
                         if (!ingress.isAlive() || System.nanoTime() - began > WAIT_MAX.toNanos()) {
                             throw new IOException("Traefik did not get the route: " + Background.tail(log, 0));
@@ -71,13 +69,7 @@ public record TraefikBenchmark(BenchMaster master, int routes, boolean https) im
     }
 
     private void createApps() throws IOException, InterruptedException {
-        for (int first = 0; first < routes; first += APPS_PER_REQUEST) {
-            var apps = Json.object().arrayNode();
-            for (int i = first; i < Math.min(routes, first + APPS_PER_REQUEST); i++) {
-                apps.add(app("app" + i, "app" + i, 1));
-            }
-            put(apps);
-        }
+        IntStream.range(0, routes).parallel().forEach(i -> put("app" + i, "app" + i, 1));
         long began = System.nanoTime();
         while (!master.client().get("/v2/deployments").json().isEmpty()) {
             if (System.nanoTime() - began > WAIT_MAX.toNanos()) {
@@ -87,17 +79,12 @@ public record TraefikBenchmark(BenchMaster master, int routes, boolean https) im
         }
     }
 
-    private ObjectNode app(String id, String host, int instances) {
-        var app = Json.object().put("id", "/" + id).put("cmd", "serve").put("instances", instances);
-        app.put("cpus", 0.1).put("mem", 32).putArray("ports").add(0);
-        app.putObject("labels").put("HAPROXY_0_VHOST", host + ".test").put("MOORAGE_0_ACME", String.valueOf(https));
-        return app;
-    }
-
-    private void put(JsonNode apps) {
-        master.client()
-                .put("/v2/apps?force=true", apps)
-                .orFail("Cannot create the apps.", "Rerun with --data and check the master's log.");
+    private void put(String id, String host, int instances) {
+        var app = Apps.withPort(Apps.service(id, "serve", 0.1, 32))
+                .put("instances", instances)
+                .put("routes", host + ".test");
+        app.putObject("proxy").put("acme", https);
+        new Apps(master.client()).create(app);
     }
 
     /** A route without instances has status 503, and an unknown host name 404. */

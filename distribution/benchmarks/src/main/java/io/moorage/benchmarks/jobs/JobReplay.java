@@ -1,12 +1,13 @@
 package io.moorage.benchmarks.jobs;
 
+import io.moorage.workload.format.Units;
+import io.moorage.replay.cluster.Workloads;
 import io.moorage.api.Resources;
 import io.moorage.api.Value;
 import io.moorage.api.allocation.SnapshotAllocator;
 import io.moorage.batch.BatchSchedulerFactory;
 import io.moorage.batch.model.JobLimits;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Json;
 import io.moorage.replay.cluster.ReplayClock;
 import io.moorage.replay.cluster.ReplayCluster;
 import io.moorage.replay.cluster.ReplayScheduler;
@@ -113,17 +114,15 @@ final class JobReplay {
     private void submit() {
         for (; submitted < arrived && submitted - deleted < storedMax; submitted++) {
             var job = list.jobs().get(submitted);
-            var definition = Json.object()
-                    .put("id", String.format(Locale.ROOT, "j%08d", submitted))
-                    .put("command", "replay")
+            var definition = Workloads.job(String.format(Locale.ROOT, "j%08d", submitted))
                     .put("gang", gangs)
                     .put("array", tasks(job))
                     .put("cpus", job.processors() / tasks(job))
-                    .put("mem", TASK_MEM_MIB)
+                    .put("mem", Units.size(TASK_MEM_MIB))
                     // The limit counts from the launch, which precedes the start.
-                    .put("timeoutSeconds", job.limit() + 1)
-                    .put("forgetAfterSeconds", 1);
-            batch.post("/moorage/v1/batch", definition);
+                    .put("timeout", Units.seconds(job.limit() + 1))
+                    .put("forgetAfter", "1s");
+            batch.submit("batch", definition);
         }
     }
 

@@ -35,7 +35,7 @@ public record ReleaseBenchmark(Path own, Path other, boolean tls, Report report)
                 report.progress("rounds", round, ROUNDS);
             }
         }
-        report.latency("warmLaunch", "POST to first task output", times.getFirst());
+        report.latency("warmLaunch", "PUT to first task output", times.getFirst());
         report.latency("warmLaunchOther", "the same in the other release", times.getLast());
         report.single(
                 "warmLaunchRatio",

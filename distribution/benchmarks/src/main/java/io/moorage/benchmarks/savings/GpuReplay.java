@@ -1,10 +1,11 @@
 package io.moorage.benchmarks.savings;
 
+import io.moorage.workload.format.Units;
+import io.moorage.replay.cluster.Workloads;
 import io.moorage.api.Resources;
 import io.moorage.api.allocation.SnapshotAllocator;
 import io.moorage.batch.BatchSchedulerFactory;
 import io.moorage.batch.model.JobLimits;
-import io.moorage.cli.client.Json;
 import io.moorage.replay.cluster.ReplayCluster;
 import io.moorage.replay.cluster.ReplayScheduler;
 import io.moorage.replay.cluster.TaskProgram;
@@ -70,15 +71,13 @@ final class GpuReplay {
     }
 
     private void place(ReplayScheduler batch, String id, GpuTrace.Size task) {
-        var job = Json.object()
-                .put("id", id)
-                .put("command", "replay")
+        var job = Workloads.job(id)
                 .put("array", 1)
                 .put("cpus", task.cpus() / 1000.0)
-                .put("mem", task.mem())
+                .put("mem", Units.size(task.mem()))
                 .put("gpus", task.gpus() / 1000.0);
         submitted.add(task);
-        batch.post("/moorage/v1/batch", job);
+        batch.submit("batch", job);
         long deadline = cluster.clock().millis() + PLACEMENT_MAX.toMillis();
         cluster.runUntil(() -> submitted.isEmpty() || cluster.clock().millis() > deadline);
         if (!submitted.isEmpty()) {

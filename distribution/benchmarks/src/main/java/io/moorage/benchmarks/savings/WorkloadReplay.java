@@ -1,10 +1,12 @@
 package io.moorage.benchmarks.savings;
 
+import java.util.function.Function;
+import io.moorage.workload.format.Units;
+import io.moorage.replay.cluster.Workloads;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Resources;
 import io.moorage.api.Value;
 import io.moorage.api.allocation.SnapshotAllocator;
-import io.moorage.cli.client.Json;
 import io.moorage.plugin.reclaim.PeakEstimator;
 import io.moorage.plugin.reclaim.PressureController;
 import io.moorage.replay.cluster.BatchClient;
@@ -122,27 +124,26 @@ final class WorkloadReplay {
     }
 
     private void deploy(Service service) {
-        var app = definition(service.cpus(), service.memMib(), () -> new ServiceRun(service))
-                .put("cmd", "replay");
-        app.putArray("portDefinitions");
-        services.post("/v2/apps", app);
+        services.submit(
+                "service",
+                definition(Workloads::service, service.cpus(), service.memMib(), () -> new ServiceRun(service)));
     }
 
     private void arrive(BatchTask task) {
         var run = new BatchRun(task);
         unfinished.add(run);
-        var job = definition(task.cpus(), task.memMib(), () -> run)
-                .put("command", "replay")
+        var job = definition(Workloads::job, task.cpus(), task.memMib(), () -> run)
                 .put("array", 1)
-                .put("forgetAfterSeconds", 1);
+                .put("forgetAfter", "1s");
         batch.submit(reclaim ? job.put("revocable", true) : job);
     }
 
     /** IDs rise, because batch starts jobs of one priority in the order of their IDs. */
-    private ObjectNode definition(double cpus, double memMib, Supplier<TaskProgram> program) {
+    private ObjectNode definition(
+            Function<String, ObjectNode> kind, double cpus, double memMib, Supplier<TaskProgram> program) {
         var id = String.format(Locale.ROOT, "w%07d", programs.size());
         programs.put(id, program);
-        return Json.object().put("id", id).put("cpus", cpus).put("mem", memMib);
+        return kind.apply(id).put("cpus", cpus).put("mem", Units.size(memMib));
     }
 
     private void endStep(int waitSecondsMax) {

@@ -1,5 +1,6 @@
 package io.moorage.benchmarks.servers;
 
+import io.moorage.benchmarks.cluster.Apps;
 import io.moorage.benchmarks.cluster.BenchCluster;
 import io.moorage.benchmarks.report.Figures;
 import io.moorage.benchmarks.report.Report;
@@ -61,10 +62,7 @@ public record FailoverBenchmark(BenchCluster cluster, LocalMasters masters, Repo
                 Files.readString(masters.directory(index).resolve("master.pid")).strip();
         var name = "failover-" + term(leader);
         var marker = masters.data().resolve(name);
-        var app = Json.object()
-                .put("cmd", ": > \"$MARKER\"; exec sleep 3600")
-                .put("cpus", 0.01)
-                .put("mem", 32);
+        var app = Apps.service(name, ": > \"$MARKER\"; exec sleep 3600", 0.01, 32);
         app.putObject("env").put("MARKER", marker.toString());
         var path = "/v2/apps/" + name + "?force=true";
 
@@ -90,7 +88,7 @@ public record FailoverBenchmark(BenchCluster cluster, LocalMasters masters, Repo
             await(
                     "the first app",
                     MEASURE_INTERVAL,
-                    () -> standby.put(path, app).ok());
+                    () -> standby.put(Apps.SUBMIT, app).ok());
             apps.add(System.nanoTime() - start);
             await("the first launch", MEASURE_INTERVAL, () -> Files.exists(marker));
             launches.add(System.nanoTime() - start);

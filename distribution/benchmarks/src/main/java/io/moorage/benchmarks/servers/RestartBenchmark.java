@@ -1,18 +1,16 @@
 package io.moorage.benchmarks.servers;
 
+import io.moorage.benchmarks.cluster.Jobs;
 import io.moorage.benchmarks.cluster.Apps;
 import io.moorage.benchmarks.cluster.BenchCluster;
 import io.moorage.benchmarks.report.MasterMetrics;
 import io.moorage.benchmarks.report.Report;
-import io.moorage.cli.client.Json;
 import io.moorage.server.agent.RuntimeChoice;
 import java.io.IOException;
-import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Measures the restart time and heap of {@code moor up} with many stored apps and jobs, none of which runs. */
 public record RestartBenchmark(BenchCluster cluster, Report report) {
-    private static final int APPS_PER_REQUEST = 100;
     private static final int VARIABLES = 10;
     private static final double MIB = 1024 * 1024;
     private static final String REMEDY = "Run the benchmark with a smaller load or a larger heap.";
@@ -30,22 +28,16 @@ public record RestartBenchmark(BenchCluster cluster, Report report) {
     }
 
     private void storeApps(int from, int to, int versions) {
-        var master = cluster.master();
+        var apps = new Apps(cluster.master());
         for (int version = 1; version <= versions; version++) {
-            for (int first = from; first < to; first += APPS_PER_REQUEST) {
-                var apps = Json.object().arrayNode();
-                for (int number = first; number < Math.min(to, first + APPS_PER_REQUEST); number++) {
-                    var env = apps.addObject()
-                            .put("id", Apps.path(number))
-                            .put("cmd", "sleep " + version)
-                            .put("instances", 0)
-                            .putObject("env");
-                    for (int variable = 0; variable < VARIABLES; variable++) {
-                        env.put("VARIABLE_" + variable, "value-" + number);
-                    }
+            var command = "sleep " + version;
+            IntStream.range(from, to).parallel().forEach(number -> {
+                var app = Apps.service(Apps.path(number), command, 1, 128).put("instances", 0);
+                for (int variable = 0; variable < VARIABLES; variable++) {
+                    app.withObjectProperty("env").put("VARIABLE_" + variable, "value-" + number);
                 }
-                master.put("/v2/apps?force=true", apps).orFail("Cannot store the benchmark apps.", REMEDY);
-            }
+                apps.create(app);
+            });
             report.progress("app versions", version, versions);
         }
     }
@@ -54,11 +46,9 @@ public record RestartBenchmark(BenchCluster cluster, Report report) {
         report.say("storing %d jobs".formatted(to - from));
         var master = cluster.master();
         IntStream.range(from, to).parallel().forEach(number -> {
-            var job = Json.object()
-                    .put("name", "bench-" + number)
-                    .put("command", "echo " + number)
+            var job = Jobs.of("bench-" + number, "echo " + number)
                     .put("schedule", "R/2099-01-01T00:00:00Z/P1D");
-            master.post("/v1/scheduler/iso8601", Optional.of(job)).orFail("Cannot store a benchmark job.", REMEDY);
+            master.put("/moorage/v1/workloads/cron", job).orFail("Cannot store a benchmark job.", REMEDY);
         });
     }
 

@@ -7,7 +7,6 @@ import io.moorage.benchmarks.cluster.TaskEvents;
 import io.moorage.benchmarks.report.Commits;
 import io.moorage.benchmarks.report.Figures;
 import io.moorage.benchmarks.report.Report;
-import io.moorage.cli.client.Json;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -45,7 +44,7 @@ public final class DockerBenchmark {
             plain.add(plain());
             report.progress("containers", i, count);
         }
-        report.latency("docker", "POST to TASK_RUNNING, container", ours, Commits.of(apps.master()));
+        report.latency("docker", "PUT to TASK_RUNNING, container", ours, Commits.of(apps.master()));
         report.latency("dockerRun", "docker run -d", plain);
         report.single(
                 "dockerRatio", "ratio of Moorage to docker run, p50", ours.quantile(0.5) / plain.quantile(0.5), "");
@@ -75,14 +74,11 @@ public final class DockerBenchmark {
     }
 
     private static ObjectNode app(int number) {
-        var app = Json.object()
-                .put("id", Apps.path(number))
-                .put("cpus", 0.1)
-                .put("mem", MEM_MIB)
-                .put("taskKillGracePeriodSeconds", 0);
-        COMMAND.forEach(app.putArray("args")::add);
-        app.putArray("networks").addObject().put("mode", "host");
-        app.putObject("container").put("type", "DOCKER").putObject("docker").put("image", DockerCommand.IMAGE);
+        var app = Apps.withPort(Apps.service(Apps.path(number), "", 0.1, MEM_MIB))
+                .put("image", DockerCommand.IMAGE)
+                .put("network", "host")
+                .put("stopTimeout", "0s");
+        COMMAND.forEach(app.putArray("command")::add);
         return app;
     }
 }

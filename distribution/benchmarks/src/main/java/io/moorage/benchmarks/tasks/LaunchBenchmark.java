@@ -61,8 +61,8 @@ public final class LaunchBenchmark {
             report.progress("launched " + title, i + 1, count);
         }
         var commits = Commits.of(apps.master());
-        report.latency(field + "FirstLine", "POST to first task output, " + title, started, commits);
-        report.latency(field, "POST to TASK_RUNNING, " + title, told, commits);
+        report.latency(field + "FirstLine", "PUT to first task output, " + title, started, commits);
+        report.latency(field, "PUT to TASK_RUNNING, " + title, told, commits);
     }
 
     private void replacements(int count) throws InterruptedException {

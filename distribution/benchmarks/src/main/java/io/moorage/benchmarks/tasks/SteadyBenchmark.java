@@ -98,12 +98,9 @@ public final class SteadyBenchmark {
     private ObjectNode app(int number, int instances, Duration checkInterval) {
         var app = Apps.process(number, "exec sleep 86413").put("instances", instances);
         if (!checkInterval.isZero()) {
-            app.putArray("healthChecks")
-                    .addObject()
-                    .put("protocol", "MESOS_TCP")
-                    .put("port", apps.master().address().port())
-                    .put("delaySeconds", 0)
-                    .put("intervalSeconds", checkInterval.toSeconds());
+            app.putObject("health")
+                    .put("port", String.valueOf(apps.master().address().port()))
+                    .put("every", checkInterval.toSeconds() + "s");
         }
         return app;
     }

@@ -52,8 +52,7 @@ final class Transfers implements AutoCloseable {
                 "--bundle-max=%dB".formatted(bundleBytes),
                 "--bundle-quota=%dB".formatted(bundleBytes * bundles));
         try (var events = new TaskEvents(cluster.master())) {
-            var app = Apps.process(0, "exec sleep 86413");
-            app.putArray("portDefinitions").addObject().put("port", 0);
+            var app = Apps.withPort(Apps.process(0, "exec sleep 86413"));
             new Apps(cluster.master()).create(app);
             events.await("the task with the port", TaskEvents.TaskEvent::running);
         }
