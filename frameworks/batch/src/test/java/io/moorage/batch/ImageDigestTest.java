@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerStatus;
 import io.moorage.api.StartReport;
-import io.moorage.api.StatusSource;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
-import io.moorage.api.TaskStatus;
 import io.moorage.api.containerizer.ImageResolution;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -80,20 +78,7 @@ class ImageDigestTest {
     private void reportDigest(TaskInfo task) {
         var container = new ContainerStatus(new ContainerId("c"), "", 1)
                 .withStart(new StartReport(Optional.of(DIGEST), new TreeMap<>()));
-        host.world()
-                .send(new TaskStatus(
-                        task.taskId(),
-                        TaskState.TASK_RUNNING,
-                        StatusSource.EXECUTOR,
-                        Optional.empty(),
-                        "",
-                        Optional.empty(),
-                        host.world().now(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.of(container),
-                        Optional.empty()));
+        host.world().sendRunning(task.taskId(), container);
     }
 
     private TaskInfo launch() {

@@ -7,9 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerStatus;
 import io.moorage.api.StartReport;
-import io.moorage.api.StatusSource;
 import io.moorage.api.TaskState;
-import io.moorage.api.TaskStatus;
 import io.moorage.api.containerizer.ImageResolution;
 import io.moorage.api.scheduler.Response;
 import io.moorage.testkit.SchedulerHost;
@@ -182,19 +180,7 @@ class FormatSchedulesTest extends CronScenario {
         var task = host.live().getFirst().info();
         var container = new ContainerStatus(new ContainerId("c"), "", 1)
                 .withStart(new StartReport(Optional.of(digest), new TreeMap<>()));
-        host.send(new TaskStatus(
-                task.taskId(),
-                TaskState.TASK_RUNNING,
-                StatusSource.EXECUTOR,
-                Optional.empty(),
-                "",
-                Optional.empty(),
-                host.now(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.of(container),
-                Optional.empty()));
+        host.sendRunning(task.taskId(), container);
         host.update(task.taskId(), end);
         return task.container().orElseThrow().image() + " "
                 + ImageResolution.of(task.command().environment()).orElseThrow();

@@ -6,12 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerStatus;
 import io.moorage.api.StartReport;
-import io.moorage.api.StatusSource;
-import io.moorage.api.TaskState;
-import io.moorage.api.TaskStatus;
 import io.moorage.api.containerizer.ImageResolution;
 import io.moorage.testkit.SimTask;
-import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -69,27 +65,9 @@ class ImagePinsTest {
     }
 
     private void report(SimTask task, String digest) {
-        var container = new ContainerStatus(
-                new ContainerId("c"),
-                "",
-                1,
-                Optional.empty(),
-                List.of(),
-                Optional.empty(),
-                Optional.of(new StartReport(Optional.of(digest), new TreeMap<>())));
-        cluster.host.send(new TaskStatus(
-                task.info().taskId(),
-                TaskState.TASK_RUNNING,
-                StatusSource.AGENT,
-                Optional.empty(),
-                "",
-                Optional.of(task.info().agentId()),
-                cluster.host.now(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.of(container),
-                Optional.empty()));
+        var container = new ContainerStatus(new ContainerId("c"), "", 1)
+                .withStart(new StartReport(Optional.of(digest), new TreeMap<>()));
+        cluster.host.sendRunning(task.info().taskId(), container);
     }
 
     private static String image(SimTask task) {

@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerStatus;
-import io.moorage.api.StatusSource;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
-import io.moorage.api.TaskStatus;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.testkit.SchedulerHost;
 import java.time.Duration;
@@ -52,19 +50,7 @@ class FileRestartTest {
     private void reportStale(TaskId task) {
         var container = new ContainerStatus(
                 new ContainerId("c"), "", 1, Optional.empty(), List.of("f"), Optional.empty(), Optional.empty());
-        host.send(new TaskStatus(
-                task,
-                TaskState.TASK_RUNNING,
-                StatusSource.EXECUTOR,
-                Optional.empty(),
-                "",
-                Optional.empty(),
-                host.now(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.of(container),
-                Optional.empty()));
+        host.sendRunning(task, container);
     }
 
     @Test

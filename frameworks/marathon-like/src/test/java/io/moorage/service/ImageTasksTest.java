@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerStatus;
 import io.moorage.api.StartReport;
-import io.moorage.api.StatusSource;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
-import io.moorage.api.TaskStatus;
 import io.moorage.api.containerizer.ImageResolution;
 import io.moorage.api.containerizer.KeptDataRequest;
 import java.util.List;
@@ -172,20 +170,8 @@ class ImageTasksTest extends FormatScenario {
     }
 
     private void started(TaskInfo task, String digest) {
-        host.send(new TaskStatus(
-                task.taskId(),
-                TaskState.TASK_RUNNING,
-                StatusSource.EXECUTOR,
-                Optional.empty(),
-                "",
-                Optional.empty(),
-                host.now(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.of(new ContainerStatus(new ContainerId("c"), "", 1)
-                        .withStart(new StartReport(Optional.of(digest), new TreeMap<>(Map.of("volume-1", "/data"))))),
-                Optional.empty()));
+        var start = new StartReport(Optional.of(digest), new TreeMap<>(Map.of("volume-1", "/data")));
+        host.sendRunning(task.taskId(), new ContainerStatus(new ContainerId("c"), "", 1).withStart(start));
     }
 
     private List<TaskInfo> tasks() {

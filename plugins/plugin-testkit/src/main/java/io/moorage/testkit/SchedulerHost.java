@@ -1,5 +1,6 @@
 package io.moorage.testkit;
 
+import io.moorage.api.ContainerStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -445,6 +446,23 @@ public final class SchedulerHost {
     /** Delivers a message from an executor, or from a task's mailbox. */
     public void sendMessage(SchedulerEvent.ExecutorMessage message) {
         deliver(message);
+    }
+
+    /** Sends a TASK_RUNNING with details of the container, such as its image's digest. It needs no acknowledgement. */
+    public void sendRunning(TaskId taskId, ContainerStatus container) {
+        send(new TaskStatus(
+                taskId,
+                TaskState.TASK_RUNNING,
+                StatusSource.EXECUTOR,
+                Optional.empty(),
+                "",
+                Optional.empty(),
+                now(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(container),
+                Optional.empty()));
     }
 
     public TaskStatus masterStatus(TaskId taskId, Optional<AgentId> agentId, TaskState state, StatusReason reason) {
