@@ -94,11 +94,11 @@ class LeaderFaultsTest {
         standby = (leader + 1) % addresses.size();
     }
 
-    /** A leader with a full disk may exit at any write. */
+    /** A leader with a full disk may exit at any write, so one that is still alive may be about to exit. */
     @AfterEach
     void repairLeader() throws IOException {
-        Files.deleteIfExists(disk(leader).resolve("other"));
-        if (!processes.get(leader).alive()) {
+        if (Files.deleteIfExists(disk(leader).resolve("other"))) {
+            processes.get(leader).stop();
             processes.get(leader).startAgain();
         }
     }
