@@ -126,7 +126,11 @@ final class VolumeRecovery {
             return List.of();
         }
         if (defaultSource(volume, group).isPresent()) {
-            return fromSnapshots(view, group, now);
+            // The agent is not at fault, and a person may have chosen it.
+            var holder = volume.holder().filter(id -> view.state().whyNotOffered(id).isEmpty());
+            return fromSnapshots(view, group, now).stream()
+                    .map(member -> member.edit().holder(holder).build())
+                    .toList();
         }
         return volume.lost() ? List.of() : List.of(lose(volume, "all its snapshots are damaged", now));
     }

@@ -17,6 +17,7 @@ import io.moorage.engine.state.RestoreHold;
 import io.moorage.engine.turn.BackupCommands;
 import io.moorage.link.ToAgent;
 import io.moorage.link.volume.NamedVolume;
+import io.moorage.engine.scene.FakeAgent;
 import io.moorage.link.volume.NamedVolume.Event.Kind;
 import io.moorage.link.volume.NamedVolume.State;
 import io.moorage.link.volume.VolumeCopy;
@@ -432,6 +433,24 @@ class VolumeRecoveryTest extends VolumeScene {
 
         join(one.losesTasks());
         assertThat(volume("data").source()).contains(new VolumeSource.KeptCopy(1));
+    }
+
+    @Test
+    void shouldStayOnTheChosenAgentAfterADamagedSnapshot() {
+        var three = join(new FakeAgent(scene, "three"));
+        run(one, mount("data", 100));
+        var id = volume("data").id();
+        var older = snapshot(one, "data");
+        var newer = snapshot(one, "data");
+        one.closeLink();
+        ask(new VolumeChange.Recover(SHOP, "data", Optional.empty(), Optional.of(three.id()), false, allNames()));
+
+        ask(new VolumeChange.Verified(id, Set.of(older), Set.of(newer), "it is missing"));
+
+        assertThat(volume("data").source()).contains(new VolumeSource.Snapshot(id, older));
+        assertThat(volume("data").holder()).contains(three.id());
+        holds(three, "data");
+        assertThat(volume("data").state()).isEqualTo(State.READY);
     }
 
     @Test
