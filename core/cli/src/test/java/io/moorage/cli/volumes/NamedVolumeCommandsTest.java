@@ -57,11 +57,20 @@ class NamedVolumeCommandsTest {
         var result = terminal.run("volume", "recover", "db");
 
         assertThat(result.output())
-                .containsOnlyOnce("checks the snapshot")
+                .containsOnlyOnce("If the snapshot is damaged, the next one is used.")
                 .containsOnlyOnce("Snapshot ab is damaged. It recovers from cd.\n")
                 .contains("Recovered volume 'db'");
-        assertThat(result.output() + result.errors()).doesNotContain("pack 12");
         assertThat(result.exitCode()).isZero();
+    }
+
+    @Test
+    void shouldPrintWhyARecoveryWaits() {
+        var failure = "{'number':1,'kind':'RESTORE_FAILED','message':'The store is missing.'}";
+        states("'events':[]");
+        restoring(failure, failure);
+        states("'events':[%s]".formatted(failure));
+
+        assertThat(terminal.run("volume", "recover", "db").output()).containsOnlyOnce("The store is missing.");
     }
 
     @Test

@@ -101,7 +101,7 @@ public record NamedVolumeCommands(Verb verb, NamedVolumeClient client, Optional<
     public void recover(Function<Optional<List<String>>, VolumeRecoverRequest> request) throws InterruptedException {
         var before = client.read();
         client.giveUp(verb, NamedVolumeApi.RECOVER_NAMED_VOLUME, request);
-        var progress = new RecoveryProgress(verb, client, request.apply(Optional.empty()), lastEvent(before));
+        var progress = new RecoveryProgress(verb, request.apply(Optional.empty()), lastEvent(before));
         await("recover", progress::follow, NamedVolumeCommands::usable)
                 .ifPresent(volume -> verb.say("Recovered volume '%s'%s.".formatted(volume.name(), where(volume))));
     }

@@ -12,13 +12,11 @@ import java.util.Optional;
  */
 final class RecoveryProgress {
     private final Verb verb;
-    private final NamedVolumeClient client;
     private final boolean masterChooses;
     private long lastEvent;
 
-    RecoveryProgress(Verb verb, NamedVolumeClient client, VolumeRecoverRequest request, long lastEvent) {
+    RecoveryProgress(Verb verb, VolumeRecoverRequest request, long lastEvent) {
         this.verb = verb;
-        this.client = client;
         this.lastEvent = lastEvent;
         masterChooses = request.snapshot().isEmpty()
                 && request.copyOn().isEmpty()
@@ -40,8 +38,7 @@ final class RecoveryProgress {
         if (latest.kind().equals("RESTORE_FAILED")
                 && masterChooses
                 && detail.volume().agentId().isPresent()) {
-            verb.say("The restore has failed. Moorage checks the snapshot and tries again. For the error, run: "
-                    + client.command("describe"));
+            verb.say(latest.message() + " If the snapshot is damaged, the next one is used.");
             return Optional.empty();
         }
         return Optional.of(latest).filter(event -> !event.kind().equals("RECOVERED"));
