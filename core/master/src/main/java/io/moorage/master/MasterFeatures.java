@@ -496,7 +496,7 @@ final class MasterFeatures {
                 new PeerStoreRoutes(stores.defaultStore(), storeThreads, snapshots),
                 new StoreCopyRoutes(storeCopies, resources.recoveryKey(), storeThreads, snapshots),
                 new StoreRoutes(
-                        new StoreReplacement(loop, stores, resources.recoveryKey(), this::resetStoreAreas),
+                        new StoreReplacement(loop, stores, storeCopies, resources.recoveryKey(), this::resetStoreAreas),
                         storeCopies,
                         storeThreads,
                         snapshots),

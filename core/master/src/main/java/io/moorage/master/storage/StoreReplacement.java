@@ -3,6 +3,7 @@ package io.moorage.master.storage;
 import io.moorage.api.DataLoss;
 import io.moorage.api.Epoch;
 import io.moorage.api.store.ObjectStore;
+import io.moorage.endpoints.storecopy.StoreCopy;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.command.VolumeChange;
 import io.moorage.engine.effect.Ticket;
@@ -12,6 +13,7 @@ import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.server.HttpException;
 import io.moorage.master.snapshots.StoredSnapshots;
 import io.moorage.master.storecopy.CopiedStore;
+import io.moorage.master.storecopy.StoreCopies;
 import io.moorage.master.stores.GuardedStore;
 import io.moorage.master.stores.ObjectStream;
 import io.moorage.protocol.api.StoreApi;
@@ -31,7 +33,8 @@ import java.util.stream.Stream;
  *
  * @param onReplaced drops what the leader knows of the content of its stores
  */
-public record StoreReplacement(MasterLoop loop, ClusterStores stores, RecoveryKey key, Runnable onReplaced) {
+public record StoreReplacement(
+        MasterLoop loop, ClusterStores stores, StoreCopies copies, RecoveryKey key, Runnable onReplaced) {
     /** The request does not name all that is lost. */
     static final class UnconfirmedException extends RuntimeException {
         private static final long serialVersionUID = 1L;
@@ -70,7 +73,7 @@ public record StoreReplacement(MasterLoop loop, ClusterStores stores, RecoveryKe
             }
         }
         var losses = new ArrayList<DataLoss>();
-        missing.forEach(store -> losses.add(lossOf(store, store.equals(stores.main) && copy.isPresent())));
+        missing.forEach(store -> losses.add(lossOf(store, copy.isPresent())));
         lost.forEach((volume, ids) -> losses.add(new DataLoss(
                 name(volume),
                 "%d of the %d snapshots of volume '%s'"
@@ -107,13 +110,26 @@ public record StoreReplacement(MasterLoop loop, ClusterStores stores, RecoveryKe
                 warnings);
     }
 
-    private static DataLoss lossOf(GuardedStore store, boolean hasCopy) {
+    private DataLoss lossOf(GuardedStore store, boolean leaderHasCopy) {
+        var location = store.site().location();
+        boolean main = store.equals(stores.main);
+        if (main && leaderHasCopy) {
+            return new DataLoss(
+                    location, "the logs in the missing store, and all that is newer than the leader's copy of it");
+        }
+        var advice = main && copies.isLocal() ? ". " + howToUseCopy(copies.copy(), stores.data) : "";
         return new DataLoss(
-                store.site().location(),
-                hasCopy
-                        ? "the logs in the missing store, and all that is newer than the leader's copy of it"
-                        : "the backups, uploads and logs that are missing from '%s'; the leader has no copy of them"
-                                .formatted(store.site().location()));
+                location,
+                "the backups, uploads and logs that are missing from '%s'; the leader has no copy of them%s"
+                        .formatted(location, advice));
+    }
+
+    /** A leader knows only of the copies that were updated since it started. */
+    static String howToUseCopy(Optional<StoreApi.StoreCopyStatus> known, Path data) {
+        var source = known.map(copy -> "the directory '%s' from host '%s'".formatted(copy.directory(), copy.host()))
+                .orElse("the content of another host's DATA/%s, if one has it,".formatted(StoreCopy.DIRECTORY));
+        return "To keep the backups, uploads and snapshots, first copy %s into '%s' on the leader"
+                .formatted(source, data.resolve(StoreCopy.DIRECTORY));
     }
 
     private static void fill(ObjectStore target, CopiedStore copy, List<String> warnings) throws IOException {
