@@ -48,6 +48,8 @@ public record Restic(RestBackend backend, String password, Path directory, boole
             var text = errors.lines()
                     .limit(5)
                     .map(Result::message)
+                    // The rest tells the reader to repair the repository by hand, which is the leader's job.
+                    .takeWhile(message -> !message.contains("troubleshooting guide"))
                     .collect(Collectors.joining("; "))
                     .replaceAll("\\p{Cc}", " ");
             return text.substring(0, Math.min(text.length(), CAUSE_LENGTH_MAX));

@@ -196,7 +196,7 @@ final class VolumeSnapshots {
             next.event(
                     now,
                     Kind.SNAPSHOT_DAMAGED,
-                    "The store has damaged %d of the snapshots of volume '%s': %s"
+                    "Verification found damage in %d of the snapshots of volume '%s': %s"
                             .formatted(found, volume.name(), VolumeFacts.sentence(result.cause())));
         }
         return next.build();
