@@ -88,6 +88,21 @@ class AgentVerbsTest {
     }
 
     @Test
+    void shouldFindTheNewAgentOfAHostThatWasMarkedGone() {
+        // given
+        var gone = AGENT.formatted(0, "one", 0, "").replace("ADMITTED", "GONE");
+        master.answerNow(
+                "GET /moorage/v1/agents", 200, "{\"agents\":[%s,%s]}".formatted(gone, AGENT.formatted(1, "one", 2, "")));
+        master.answer("POST /moorage/v1/agents/c-A1/deactivate", 200, "{}");
+
+        // when
+        var result = terminal.run("deactivate", "one");
+
+        // then
+        assertThat(result.output()).contains("Deactivated agent 'one'.");
+    }
+
+    @Test
     void shouldSayWhoIsMeantWhenNobodyOrSeveralAre() {
         // when
         var nobody = terminal.run("drain", "three");

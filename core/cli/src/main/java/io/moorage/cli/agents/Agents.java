@@ -45,9 +45,7 @@ public final class Agents {
 
     /** The id of the agent that a person means: by its id, the end of its id (A1), or its host's name if there is one alone. */
     public String find(String said) {
-        List<JsonNode> found = Json.elements(all().path("agents")).stream()
-                .filter(agent -> isMeant(agent, said))
-                .toList();
+        List<JsonNode> found = select(Json.elements(all().path("agents")), said);
         if (found.size() == 1) {
             return found.getFirst().path("id").asText();
         }
@@ -66,8 +64,7 @@ public final class Agents {
 
     /** Returns the IDs of the agents that {@link #find} would consider; none if the master rejects the request. */
     public List<String> matching(String name) {
-        return Json.elements(master.get(LIST).json().path("agents")).stream()
-                .filter(agent -> isMeant(agent, name))
+        return select(Json.elements(master.get(LIST).json().path("agents")), name).stream()
                 .map(agent -> agent.path("id").asText())
                 .toList();
     }
@@ -77,11 +74,19 @@ public final class Agents {
         var agents = Json.elements(master.get(LIST).json().path("agents"));
         return id -> agents.stream()
                 .filter(agent -> agent.path("id").asText().equals(id))
-                .flatMap(agent -> Stream.of(agent.path("hostname").asText(), id.substring(id.lastIndexOf('-') + 1)))
-                .filter(name -> !name.isEmpty()
-                        && agents.stream().filter(agent -> isMeant(agent, name)).count() == 1)
+                .flatMap(agent -> Stream.of(agent.path("hostname").asText(), id.substring(id.lastIndexOf('-') + 1))
+                        .filter(name -> !name.isEmpty() && select(agents, name).equals(List.of(agent))))
                 .findFirst()
                 .orElse(id);
+    }
+
+    /** A host that joins again after it was marked gone has two agents. Its name then means the new one. */
+    private static List<JsonNode> select(List<JsonNode> agents, String name) {
+        var matches = agents.stream().filter(agent -> isMeant(agent, name)).toList();
+        var present = matches.stream()
+                .filter(agent -> !agent.path("standing").asText().equals("GONE"))
+                .toList();
+        return present.isEmpty() ? matches : present;
     }
 
     private static boolean isMeant(JsonNode agent, String said) {
