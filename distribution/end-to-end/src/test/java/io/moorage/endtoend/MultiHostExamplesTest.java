@@ -48,7 +48,7 @@ class MultiHostExamplesTest {
         cluster.startWithOneMaster("");
         cluster.startProxy();
         team = cluster.team();
-        api = new ClusterApi(cluster);
+        api = new ClusterApi(cluster.masters().subList(0, 1), cluster::team, cluster::logs);
     }
 
     @AfterAll
