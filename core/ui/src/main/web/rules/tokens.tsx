@@ -7,7 +7,7 @@ import type { Token, TokenList } from '../schema';
 const COLUMNS: Column<Token>[] = [
   { id: 'name', title: 'Name', value: (token) => token.principal },
   { id: 'roles', title: 'Roles', value: (token) => token.roles.join(', ') || 'all' },
-  { id: 'access', title: 'Access', value: (token) => token.renewing ?? (token.readOnly ? 'read-only' : 'read-write') },
+  { id: 'access', title: 'Access', value: (token) => token.renewing ?? (token.readOnly ? 'read-only' : token.roles.length === 0 ? 'admin' : 'read-write') },
   { id: 'expires', title: 'Expires', value: (token) => token.expiresAt, cell: (token) => (token.renewing ? 'never (renewing)' : <Time iso={token.expiresAt} />) },
 ];
 

@@ -33,7 +33,7 @@ export function SignInPage({ rejected }: { rejected: boolean }) {
           </button>
         )}
         <p class="muted">
-          {offered ? 'Or run' : 'Run'} <code>moor token create NAME</code> on the master host to get a token. The browser stores it until you close this tab.
+          {offered ? 'Or run' : 'Run'} <code>moor token create NAME --admin</code> on the master host to get a token. The browser stores it until you close this tab.
         </p>
         <Field label="Token">
           <input ref={input} type="password" autocomplete="off" required pattern="\s*[!-~]+\s*" title="ASCII characters without spaces" data-testid="token" />

@@ -94,7 +94,7 @@ class EveryRouteTest {
             "POST /moorage/v1/maintenance/down {\"machines\":[{\"hostname\":\"elsewhere\"}]}",
             "POST /moorage/v1/maintenance/up {\"machines\":[{\"hostname\":\"elsewhere\"}]}",
             "POST /moorage/v1/plugins/board/restart",
-            "POST /moorage/v1/tokens {\"principal\":\"ann\",\"ttlSeconds\":60}",
+            "POST /moorage/v1/tokens {\"principal\":\"ann\",\"ttlSeconds\":60,\"admin\":true}",
             "POST /board/things {}",
             "POST /moorage/v1/backup",
             "POST /moorage/v1/restore/report",

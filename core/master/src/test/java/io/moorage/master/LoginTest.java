@@ -107,7 +107,7 @@ class LoginTest {
                     .isEqualTo(401);
 
             // Neither kind of caller creates a token of the other kind.
-            var request = "{\"principal\":\"%s\",\"ttlSeconds\":60}";
+            var request = "{\"principal\":\"%s\",\"ttlSeconds\":60,\"admin\":true}";
             assertRejected(
                     Asker.bearer(master, operator).ask("POST", ROOT + "/tokens", request.formatted("bob")),
                     403,

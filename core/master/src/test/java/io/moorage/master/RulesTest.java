@@ -212,7 +212,7 @@ class RulesTest {
     }
 
     private static JsonObject issue(Asker who, String principal, int ttlSeconds) {
-        var request = JsonObject.of("principal", principal, "ttlSeconds", ttlSeconds);
+        var request = JsonObject.of("principal", principal, "ttlSeconds", ttlSeconds, "admin", true);
         return new JsonObject(
                 who.ask("POST", "/moorage/v1/tokens", request.encode()).body());
     }

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tokens let their bearer in until they expire or are revoked, also over the death of a master. */
 class TokensTest {
     private static final String TOKENS = "/moorage/v1/tokens";
+    private static final String ADMIN = ",\"admin\":true";
     private static final String STATE = "/moorage/v1/state";
 
     @TempDir
@@ -36,14 +37,29 @@ class TokensTest {
     }
 
     @Test
+    void shouldRequireARoleOrAnExplicitChoice() throws Exception {
+        try (var master = Asker.start(data, Acls.NONE, "ops")) {
+            var ops = Asker.basic(master, "ops");
+            for (var access : new String[] {
+                "", ",'roles':[]", ",'admin':false,'readOnly':false", ",'admin':true,'roles':['red']", ",'admin':true,'readOnly':true"
+            }) {
+                var answer = ops.ask("POST", TOKENS, "{'principal':'ann','ttlSeconds':600%s}".formatted(access).replace('\'', '"'));
+                assertThat(answer.statusCode()).as(access).isEqualTo(400);
+                assertThat(answer.body()).contains("--admin");
+            }
+            assertThat(ops.json(TOKENS).getJsonArray("tokens")).isEmpty();
+        }
+    }
+
+    @Test
     void shouldLetInUntilRevokedAndAcrossARestart() throws Exception {
         JsonObject kept;
         JsonObject revoked;
         try (var master = Asker.start(data, Acls.NONE, "ops")) {
             // given
             var ops = Asker.basic(master, "ops");
-            kept = issue(ops, "");
-            revoked = issue(ops, "");
+            kept = issue(ops, ADMIN);
+            revoked = issue(ops, ADMIN);
             var ann = Asker.bearer(master, revoked.getString("token"));
             assertThat(status(ann, "GET", STATE)).isEqualTo(200);
             assertThat(status(Asker.basic(master, "ann", revoked.getString("token")), "GET", "/state"))
@@ -128,7 +144,7 @@ class TokensTest {
                     .contains("is not authorized to perform this action", "limited to the roles [team]");
             assertThat(ofTeam.ask("GET", STATE, "").body()).doesNotContain("\"board\"");
             assertThat(status(ofTeam, "GET", "/board/x")).isEqualTo(403);
-            assertThat(ofTeam.ask("POST", TOKENS, "{\"principal\":\"ann\",\"ttlSeconds\":600}")
+            assertThat(ofTeam.ask("POST", TOKENS, "{\"principal\":\"ann\",\"ttlSeconds\":600,\"admin\":true}")
                             .statusCode())
                     .isEqualTo(403);
         }
@@ -158,10 +174,10 @@ class TokensTest {
             // when / then
             assertThat(status(Asker.basic(master, "ops"), "POST", TOKENS)).isEqualTo(400);
             assertThat(Asker.basic(master, "ops")
-                            .ask("POST", TOKENS, "{\"principal\":\"ann\",\"ttlSeconds\":600}")
+                            .ask("POST", TOKENS, "{\"principal\":\"ann\",\"ttlSeconds\":600,\"admin\":true}")
                             .statusCode())
                     .isEqualTo(403);
-            issue(Asker.bearer(master, tokens.ownersFrom(now)), "");
+            issue(Asker.bearer(master, tokens.ownersFrom(now)), ADMIN);
             assertThat(status(Asker.bearer(master, tokens.ownersFrom(now.minus(Duration.ofMinutes(6)))), "GET", TOKENS))
                     .isEqualTo(401);
             var strangers = new Tokens(ClusterSecret.create(data.resolve("other")));

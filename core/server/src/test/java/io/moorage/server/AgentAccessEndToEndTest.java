@@ -61,10 +61,10 @@ class AgentAccessEndToEndTest {
     void shouldShowEachCallerWhatTheMasterWould() throws Exception {
         // given
         up.start("--authenticate", "--runtime", "process");
-        assertThat(terminal.run(InstantSource.system(), "token", "create", "me", "--save")
+        assertThat(terminal.run(InstantSource.system(), "token", "create", "me", "--admin", "--save")
                         .errors())
                 .isEmpty();
-        var ann = token("ann");
+        var ann = token("ann", "--admin");
         var job = Files.writeString(
                 up.home().resolve("nap.json"),
                 "{\"id\":\"nap\",\"command\":\"echo here; exec sleep 600\",\"array\":1,\"cpus\":0.1,\"mem\":32}");

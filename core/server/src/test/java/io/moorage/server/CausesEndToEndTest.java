@@ -25,8 +25,8 @@ class CausesEndToEndTest {
     static void start() throws IOException {
         up = new LocalCluster("marathon-like", "chronos-like", "batch", "engines");
         up.start("--authenticate", "--resources", "cpus:4;mem:2048;disk:1024");
-        TokenHolder.create(up, "cleanup --save");
-        operator = TokenHolder.create(up, "operator");
+        TokenHolder.create(up, "cleanup --admin --save");
+        operator = TokenHolder.create(up, "operator --admin");
     }
 
     @AfterAll

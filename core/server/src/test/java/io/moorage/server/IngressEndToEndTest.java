@@ -56,9 +56,9 @@ class IngressEndToEndTest {
     @BeforeAll
     void start() throws IOException {
         up.start("--authenticate", "--acls", ACLS);
-        TokenHolder.create(up, "cleanup --save");
-        operator = TokenHolder.create(up, "operator");
-        proxyToken = TokenHolder.create(up, "proxy");
+        TokenHolder.create(up, "cleanup --admin --save");
+        operator = TokenHolder.create(up, "operator --admin");
+        proxyToken = TokenHolder.create(up, "proxy --admin");
     }
 
     @AfterAll

@@ -46,8 +46,8 @@ class LogsAndHistoryEndToEndTest {
         mount = Files.createDirectory(up.home().resolve("mount"));
         up.start(
                 "--authenticate", "--runtime=process", "--archive=" + mount.resolve("archive"), "--task-log-max=256KB");
-        TokenHolder.create(up, "cleanup --save");
-        operator = TokenHolder.create(up, "operator");
+        TokenHolder.create(up, "cleanup --admin --save");
+        operator = TokenHolder.create(up, "operator --admin");
         tenant = TokenHolder.create(up, "ann --role red");
         other = TokenHolder.create(up, "bob --role blue");
         // Started here, because a task has metrics only after 10 seconds.

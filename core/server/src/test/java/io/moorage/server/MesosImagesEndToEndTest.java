@@ -58,8 +58,8 @@ class MesosImagesEndToEndTest {
                 """.formatted(up.home().resolve("image"), PLAIN, ENTRY, NAME));
         assertThat(built.exitValue()).as(output(built)).isZero();
         up.start("--authenticate");
-        TokenHolder.create(up, "cleanup --save");
-        operator = TokenHolder.create(up, "operator");
+        TokenHolder.create(up, "cleanup --admin --save");
+        operator = TokenHolder.create(up, "operator --admin");
     }
 
     @AfterAll

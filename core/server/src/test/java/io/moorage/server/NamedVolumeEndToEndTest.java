@@ -43,8 +43,8 @@ class NamedVolumeEndToEndTest {
                 "process",
                 "--archive",
                 up.home().resolve("store").toString());
-        TokenHolder.create(up, "cleanup --save");
-        operator = TokenHolder.create(up, "operator");
+        TokenHolder.create(up, "cleanup --admin --save");
+        operator = TokenHolder.create(up, "operator --admin");
         team = TokenHolder.create(up, "developer --role shop");
     }
 

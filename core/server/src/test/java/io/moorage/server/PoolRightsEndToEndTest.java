@@ -21,8 +21,8 @@ class PoolRightsEndToEndTest {
     @Test
     void shouldNeedTheRightToInstallPluginsAndHidePoolsFromTenants() throws Exception {
         try (var up = new LocalCluster("pools").start("--authenticate", "--acls", ACLS)) {
-            var operator = TokenHolder.create(up, "operator");
-            var developer = TokenHolder.create(up, "dev");
+            var operator = TokenHolder.create(up, "operator --admin");
+            var developer = TokenHolder.create(up, "dev --admin");
             var tenant = TokenHolder.create(up, "ann --role red");
 
             assertThat(developer.send(CREATE)).startsWith("403");

@@ -69,7 +69,7 @@ class PostgresEndToEndTest {
         up = new LocalCluster("marathon-like");
         Files.setAttribute(up.home(), "unix:mode", 0755);
         up.start("--authenticate");
-        TokenHolder.create(up, "cleanup --save");
+        TokenHolder.create(up, "cleanup --admin --save");
         tenant = TokenHolder.create(up, "shop --role shop");
     }
 

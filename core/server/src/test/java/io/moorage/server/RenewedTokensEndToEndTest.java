@@ -58,7 +58,7 @@ class RenewedTokensEndToEndTest {
                         + image);
         moor(Map.of(), "cluster init");
         up.start("--cluster-secret", home.resolve(".moor/cluster.secret").toString(), "--renewed-token-ttl", "10s");
-        moor(Map.of(), "token create admin --save");
+        moor(Map.of(), "token create admin --admin --save");
         operator = client(home, Map.of());
         team = Map.of(
                 "MOOR_TOKEN", moor(Map.of(), "token create ann --role red").strip());
@@ -107,7 +107,7 @@ class RenewedTokensEndToEndTest {
         assertThat(agent.get("/state").status()).isEqualTo(403);
         assertThat(bearing(kept).get("/v2/apps").status()).isEqualTo(403);
         assertThat(new Terminal(home.resolve("empty"), inTask)
-                        .run(InstantSource.system(), "token", "create", "more")
+                        .run(InstantSource.system(), "token", "create", "more", "--admin")
                         .errors())
                 .contains("'task:red' is not authorized");
 

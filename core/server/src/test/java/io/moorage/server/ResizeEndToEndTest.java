@@ -36,8 +36,8 @@ class ResizeEndToEndTest {
         up = new LocalCluster("marathon-like");
         Files.setPosixFilePermissions(up.home(), PosixFilePermissions.fromString("rwxr-xr-x"));
         up.start("--authenticate", "--resources", "cpus:4;mem:2048;disk:1024");
-        TokenHolder.create(up, "cleanup --save");
-        operator = TokenHolder.create(up, "operator");
+        TokenHolder.create(up, "cleanup --admin --save");
+        operator = TokenHolder.create(up, "operator --admin");
     }
 
     @AfterAll

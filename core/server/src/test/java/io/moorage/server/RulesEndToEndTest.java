@@ -56,8 +56,8 @@ class RulesEndToEndTest {
         Files.setPosixFilePermissions(up.home(), PosixFilePermissions.fromString("rwxr-xr-x"));
         var file = Files.writeString(up.home().resolve("policy.json"), "{}");
         up.start("--authenticate", "--masters", "3", "--launch-policy", file.toString());
-        TokenHolder.create(up, "cleanup --save");
-        operator = TokenHolder.create(up, "operator");
+        TokenHolder.create(up, "cleanup --admin --save");
+        operator = TokenHolder.create(up, "operator --admin");
         var red = TokenHolder.create(up, "ann --role red");
         var blue = TokenHolder.create(up, "bob --role blue");
         moor("plugin", "restart", "cron", "--out-of-process");
@@ -120,7 +120,7 @@ class RulesEndToEndTest {
     void shouldWaitForTheHashesOfManyPasswords() throws Exception {
         up = new LocalCluster("batch");
         up.start("--authenticate");
-        operator = TokenHolder.create(up, "operator");
+        operator = TokenHolder.create(up, "operator --admin");
         var lines =
                 IntStream.range(0, 130).mapToObj("user%d hunter2"::formatted).toList();
 

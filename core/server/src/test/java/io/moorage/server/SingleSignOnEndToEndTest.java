@@ -166,7 +166,7 @@ class SingleSignOnEndToEndTest {
         provider.start();
         assertThat(login("ann+ops", true)).startsWith("exit 0").contains("access to all roles");
         assertThat(asAnn("token", "list").output()).contains("sso:ann@example.org");
-        assertThat(asAnn("token", "create", "bob").errors()).contains("cannot create tokens");
+        assertThat(asAnn("token", "create", "bob", "--admin").errors()).contains("cannot create tokens");
         assertThat(asAnn("logout").output()).contains("Signed out.");
         assertThat(asAnn("logout").output()).contains("not signed in");
         assertThat(asOwner("token", "list").output()).contains("No tokens");

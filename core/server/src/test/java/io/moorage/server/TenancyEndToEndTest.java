@@ -49,8 +49,8 @@ class TenancyEndToEndTest {
         up = new LocalCluster("marathon-like", "chronos-like", "batch", "engines", "../plugins/example-scheduler");
         Files.setPosixFilePermissions(up.home(), PosixFilePermissions.fromString("rwxr-xr-x"));
         up.start("--authenticate");
-        TokenHolder.create(up, "cleanup --save");
-        operator = TokenHolder.create(up, "operator");
+        TokenHolder.create(up, "cleanup --admin --save");
+        operator = TokenHolder.create(up, "operator --admin");
         assertThat(operator.send(app("pink-old", ",'role':'pink'"))).startsWith("201");
         assertThat(operator.send(cron("pink-oldjob", ",'role':'pink'"))).startsWith("204");
         running(operator, "pink-old");
@@ -62,7 +62,7 @@ class TenancyEndToEndTest {
                                 up.home().resolve("policy.json"),
                                 "{\"roles\": {\"pink\": {}, \"pink/locked\": {\"exec\": false, \"users\": [\"root\"]}}}")
                         .toString());
-        TokenHolder.create(up, "cleanup --save");
+        TokenHolder.create(up, "cleanup --admin --save");
         assertThat(operator.moor("plugin", "restart", "cron", "--out-of-process")
                         .exitCode())
                 .isZero();

@@ -45,7 +45,7 @@ class TenantFeaturesEndToEndTest {
                 "--authenticate",
                 "--launch-policy",
                 Files.writeString(up.home().resolve("policy.json"), policy).toString());
-        TokenHolder.create(up, "cleanup --save");
+        TokenHolder.create(up, "cleanup --admin --save");
         blue = tenant("blue");
         pink = tenant("pink");
     }

@@ -35,8 +35,8 @@ class WorkflowEndToEndTest {
         up = new LocalCluster("batch");
         Files.setPosixFilePermissions(up.home(), PosixFilePermissions.fromString("rwxr-xr-x"));
         up.start("--authenticate", "--masters", "3", "--agents", "2");
-        TokenHolder.create(up, "cleanup --save");
-        operator = TokenHolder.create(up, "operator");
+        TokenHolder.create(up, "cleanup --admin --save");
+        operator = TokenHolder.create(up, "operator --admin");
         tenant = TokenHolder.create(up, "ann --role red");
     }
 

@@ -97,7 +97,7 @@ class AlertsAndRebalanceTest {
     @Test
     @Timeout(900)
     void shouldReportEachProblemOnceAndRebalanceAfterwards() throws Exception {
-        var admin = moor("", "token create admin");
+        var admin = moor("", "token create admin --admin");
         var team = moor("", "token create ann --role red");
         var join = moor(admin, "cluster token --uses 2 --master " + String.join(",", masters.keySet()));
         agent(join, "a");

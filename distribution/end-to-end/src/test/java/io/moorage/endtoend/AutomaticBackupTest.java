@@ -64,7 +64,7 @@ class AutomaticBackupTest {
                 assertThat(master.alive()).as(master::output).isTrue();
                 return master.output().contains("Master listening");
             });
-            moor.outputOnceReady("token create operator --save --secret ~/secret");
+            moor.outputOnceReady("token create operator --admin --save --secret ~/secret");
             backUpThroughFaults();
         } finally {
             master.killHard();

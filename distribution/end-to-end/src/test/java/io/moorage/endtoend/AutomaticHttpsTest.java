@@ -201,7 +201,7 @@ class AutomaticHttpsTest {
         operator.await(
                 "curl -sS --cacert m0/authority.pem https://%s/moorage/v1/ready".formatted(addresses.getFirst()),
                 "\"ready\":true");
-        operator = withToken("admin");
+        operator = withToken("admin --admin");
         team = withToken("ann --role shop");
         operator.await(api("acme"), "\"enabled\":true");
         others.add(operator.start(

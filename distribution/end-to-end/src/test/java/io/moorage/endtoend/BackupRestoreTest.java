@@ -301,7 +301,7 @@ class BackupRestoreTest {
                     Files.createDirectories(home.resolve("lost/plugins")).resolve("example.zip"));
         }
         var master = startMaster("lost", address, "");
-        client().outputOnceReady("token create operator --save --secret ~/secret");
+        client().outputOnceReady("token create operator --admin --save --secret ~/secret");
         return master;
     }
 
@@ -315,7 +315,7 @@ class BackupRestoreTest {
         var http = Ports.masterAddress();
         startMaster(name, http, " --join " + address);
         moor("masters add " + http);
-        client().outputOnceReady("token create operator --save --secret ~/secret --master https://" + http);
+        client().outputOnceReady("token create operator --admin --save --secret ~/secret --master https://" + http);
         await(
                 name + " has the plugin",
                 () -> Stream.of(home.resolve(name + "/plugins").toFile().list())

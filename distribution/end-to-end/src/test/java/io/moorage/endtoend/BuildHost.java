@@ -48,7 +48,7 @@ final class BuildHost {
     TestHost upWithTeam() throws IOException {
         host.output("moor cluster init; echo '{\"protect_services\": {}}' >policy.json");
         upAgain();
-        host.output("moor token create operator --save && moor plugin install firewall --data data");
+        host.output("moor token create operator --admin --save && moor plugin install firewall --data data");
         return host.with(
                         "MOOR_TOKEN",
                         host.output("moor team add shop 2>&1 | sed -n 's/.*--token //p'")

@@ -79,7 +79,7 @@ class ClusterOfHostsTest {
         awaitOutput(west, "Agent listening");
 
         // when
-        ask("token", "token", "create", "operator", "--save", "--secret", secret.toString());
+        ask("token", "token", "create", "operator", "--admin", "--save", "--secret", secret.toString());
         var app = Files.writeString(dir.resolve("hello.json"), """
                 {"id": "hello", "cmd": "echo said on $HOSTNAME_OF_AGENT; exec sleep 1000", "instances": 2, "cpus": 0.1, "mem": 16,
                  "constraints": [["hostname", "UNIQUE"]]}""");
@@ -93,7 +93,7 @@ class ClusterOfHostsTest {
         // and the agent's own port knows the master's tokens
         var authority = Files.writeString(
                 dir.resolve("authority.pem"), moor("cluster", "authority", "--cluster-secret", secret.toString()));
-        var bearer = ask("bearer", "token", "create", "curl", "--secret", secret.toString())
+        var bearer = ask("bearer", "token", "create", "curl", "--admin", "--secret", secret.toString())
                 .strip();
         assertThat(curl(authority, "/health", "")).isEqualTo("200");
         assertThat(curl(authority, "/state", "")).isEqualTo("401");

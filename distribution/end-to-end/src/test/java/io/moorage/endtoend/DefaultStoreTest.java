@@ -101,7 +101,7 @@ class DefaultStoreTest {
                         addresses.stream().map("https://"::concat).collect(Collectors.joining(","))));
         moor.output("cluster init --cluster-secret ~/secret");
         IntStream.range(0, 3).forEach(index -> startMaster(index, "master-" + index));
-        moor.outputOnceReady("token create operator --save --secret ~/secret");
+        moor.outputOnceReady("token create operator --admin --save --secret ~/secret");
         await("backup", "Saved backup '1-");
         int owner = ownersOf("store").getFirst();
 

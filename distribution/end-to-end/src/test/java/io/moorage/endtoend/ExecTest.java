@@ -57,7 +57,7 @@ class ExecTest {
         startProcess("a", "agent", address(), "--master=" + all);
         environment.put("MOOR_MASTER", "https://" + masters.getFirst());
         await("a leader issues a token", () -> {
-            environment.put("MOOR_TOKEN", token("ann"));
+            environment.put("MOOR_TOKEN", token("ann", "--admin"));
             return true;
         });
         int leader = Files.readString(home.resolve("m0/audit.log")).contains("\"status\":20") ? 0 : 1;
@@ -124,7 +124,7 @@ class ExecTest {
         assertThat(shell("MOOR_TOKEN=%s ./moor exec web -- true; echo $?".formatted(token("viewer", "--read-only"))))
                 .contains("read-only")
                 .endsWith("1\n");
-        var client = spawn("MOOR_TOKEN=%s ./moor exec web -- sleep 603".formatted(token("bob")));
+        var client = spawn("MOOR_TOKEN=%s ./moor exec web -- sleep 603".formatted(token("bob", "--admin")));
         awaitSleep("603", true);
         moor("token", "revoke", "bob");
         assertThat(output(client)).contains("revoked");
@@ -139,7 +139,7 @@ class ExecTest {
         await(
                 "the rules are stored",
                 () -> !moor("rules", "apply", "--acls", acls.toString()).isEmpty());
-        var client = spawn("MOOR_TOKEN=%s ./moor exec web -- sleep 605".formatted(token("eve")));
+        var client = spawn("MOOR_TOKEN=%s ./moor exec web -- sleep 605".formatted(token("eve", "--admin")));
         awaitSleep("605", true);
 
         Files.writeString(acls, """

@@ -45,11 +45,11 @@ final class FaultCluster {
         for (int master : FaultNetwork.MASTERS) {
             startMaster(master, " --masters " + ALL_MASTERS + timeoutFlags);
         }
-        awaitMoor("token create operator --save --secret ~/secret");
+        awaitMoor("token create operator --admin --save --secret ~/secret");
         startAgent(FaultNetwork.AGENT);
         return new FaultClient(
                 Authority.of(ClusterSecret.read(home.resolve("secret"))).certificate(),
-                awaitMoor("token create load --secret ~/secret"));
+                awaitMoor("token create load --admin --secret ~/secret"));
     }
 
     void startAgent(int host) throws IOException {

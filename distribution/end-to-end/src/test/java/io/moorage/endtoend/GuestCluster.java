@@ -114,7 +114,7 @@ final class GuestCluster {
         master1.output("cp .moor/authorities/* ../authority.pem");
         team = team.with("CURL_CA_BUNDLE", directory.resolve("authority.pem").toString());
         awaitReady(master1);
-        master1.output("moor token create admin --save");
+        master1.output("moor token create admin --admin --save");
         services.setUp(master2, lines.required("master").asText());
         services.setUp(node1, lines.required("agent").asText() + AGENT_FLAGS + " --set agent.hostname=node1");
         services.setUp(edge, lines.required("ingress").asText());

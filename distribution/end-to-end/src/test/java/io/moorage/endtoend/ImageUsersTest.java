@@ -38,7 +38,7 @@ class ImageUsersTest {
         host.output(StockImages.postgres("postgres:test"));
         host.output("moor cluster init; echo '{\"protect_services\": {}}' >policy.json");
         site.up("--cluster-secret .moor/cluster.secret --launch-policy policy.json");
-        host.output("moor token create operator --save && moor plugin install firewall --data data");
+        host.output("moor token create operator --admin --save && moor plugin install firewall --data data");
         team = host.with(
                 "MOOR_TOKEN",
                 host.output("moor team add shop 2>&1 | sed -n 's/.*--token //p'")

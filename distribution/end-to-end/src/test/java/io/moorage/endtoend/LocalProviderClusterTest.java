@@ -47,7 +47,7 @@ class LocalProviderClusterTest {
             var secret = cluster.home().resolve("secret").toString();
             cluster.run("cluster", "init", "--cluster-secret", secret);
             cluster.start("--runtime", "process", "--cluster-secret", secret);
-            cluster.run("token", "create", "operator", "--save", "--secret", secret);
+            cluster.run("token", "create", "operator", "--admin", "--save", "--secret", secret);
             var agent = rent(cluster);
             var task = Processes.find(cluster.data(), TASK).orElseThrow();
 
@@ -63,7 +63,7 @@ class LocalProviderClusterTest {
     @Test
     void shouldRequireAuthenticationOnMachinesIfTheMasterDoes() throws IOException {
         try (var cluster = new LocalCluster().start("--runtime", "process", "--authenticate")) {
-            cluster.run("token", "create", "operator", "--save");
+            cluster.run("token", "create", "operator", "--admin", "--save");
 
             var agent = rent(cluster);
             assertThat(Processes.withArgument("--authenticate")).contains(agent);

@@ -36,8 +36,8 @@ final class MeshCluster {
                     cloud.name(),
                     setUp(cloud, printed.requiredAt("/join/agent").asText()).requiredAt("/services/0"));
         }
-        office.output("moor token create admin --save");
-        token = office.output("moor token create tests 2>/dev/null").strip();
+        office.output("moor token create admin --admin --save");
+        token = office.output("moor token create tests --admin 2>/dev/null").strip();
         awaitPaths(sites.office, 2, 0);
         awaitPaths(sites.cloudA, 1, 1);
         awaitPaths(sites.cloudB, 1, 1);

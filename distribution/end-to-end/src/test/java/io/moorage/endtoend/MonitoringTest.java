@@ -52,7 +52,7 @@ class MonitoringTest {
                 moor up --detach --agents 2 --runtime process --http 127.0.0.1:5050 --log-format json \
                     --cluster-secret .moor/cluster.secret
                 moor cluster authority > authority.pem
-                moor token create admin > admin
+                moor token create admin --admin > admin
                 moor token create prometheus --read-only --ttl 90d > token
                 moor token create ann --role shop > tenant
                 """);

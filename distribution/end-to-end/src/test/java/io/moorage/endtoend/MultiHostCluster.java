@@ -180,7 +180,7 @@ final class MultiHostCluster {
     }
 
     private void createTokens() {
-        operator.output("moor token create operator --save");
+        operator.output("moor token create operator --admin --save");
         operator.output("moor cluster authority > authority.pem");
         team = signIn(team, "developer --role " + TEAM);
     }
@@ -194,7 +194,7 @@ final class MultiHostCluster {
     }
 
     void startProxy() throws IOException {
-        var gateway = signIn(client("proxy"), "proxy");
+        var gateway = signIn(client("proxy"), "proxy --admin");
         if (proxyFlags.contains("--credential credential")) {
             operator.output("umask 077; moor token create edge --renewing ingress >../proxy/credential");
         }
@@ -250,7 +250,7 @@ final class MultiHostCluster {
     /** Returns a shell like {@link #team} for another role; for {@code *}, its token is not confined. */
     TestHost tenant(String role) throws IOException {
         var name = role.equals("*") ? "admin" : role;
-        return signIn(client(name), name + (role.equals("*") ? "" : " --role " + role));
+        return signIn(client(name), name + (role.equals("*") ? " --admin" : " --role " + role));
     }
 
     /** Returns the process of a master or an agent. */

@@ -73,7 +73,7 @@ class PoolCheckTest {
                 "moor agent --master https://%s --cluster-secret .moor/cluster.secret --data agent --ip %s --runtime process --mesh"
                         .formatted(MASTER, office.address())));
         office.await("cat master.log", "listening");
-        office.output("moor token create operator --save; moor cluster authority >ca.pem");
+        office.output("moor token create operator --admin --save; moor cluster authority >ca.pem");
         office.await("curl -sS -i --cacert ca.pem https://%s/moorage/v1/ready".formatted(MASTER), " 200 ");
         office.await("moor agents; cat agent.log", "0 direct");
     }

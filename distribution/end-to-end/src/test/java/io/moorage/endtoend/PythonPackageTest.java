@@ -39,7 +39,7 @@ class PythonPackageTest {
                     "--cluster-secret=" + cluster.home().resolve(".moor/cluster.secret"),
                     "--bundle-max=16MB",
                     "--resources=cpus:2;mem:1024;disk:1024");
-            cluster.run("token", "create", "ann", "--save");
+            cluster.run("token", "create", "ann", "--admin", "--save");
 
             // Tasks use the same interpreter, but do not get this PYTHONPATH.
             var report = run(

@@ -148,7 +148,7 @@ class ShortFileTest {
         start(
                 "master",
                 "master --http %s --cluster-secret %s/.moor/cluster.secret --data %2$s/master".formatted(master, home));
-        operator.outputOnceReady("token create admin --ttl 1h --save");
+        operator.outputOnceReady("token create admin --admin --ttl 1h --save");
         operator.output("rules apply --launch-policy "
                 + Files.writeString(
                         home.resolve("policy.json"),

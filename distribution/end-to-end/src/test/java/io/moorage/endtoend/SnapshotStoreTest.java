@@ -225,7 +225,7 @@ class SnapshotStoreTest {
         start(
                 "master --cluster-secret ~/lost/secret --archive ~/mount/store --backups ~/mount/store --data ~/lost/master --http "
                         + address);
-        operator.outputOnceReady("token create operator --save --secret ~/lost/secret");
+        operator.outputOnceReady("token create operator --admin --save --secret ~/lost/secret");
         team = client("red --role red");
         startAgent("east", "~/lost/secret");
     }

@@ -53,7 +53,7 @@ class SteppedClockTest {
         realTime.output("cluster init --cluster-secret ~/secret");
         servers.add(start(
                 "master --cluster-secret ~/secret --renew-expired-certificates --data ~/master --http " + address));
-        realTime.outputOnceReady("token create operator --save --secret ~/secret");
+        realTime.outputOnceReady("token create operator --admin --save --secret ~/secret");
         var token = realTime.output("cluster token --cluster-secret ~/secret --master " + address)
                 .strip();
         servers.add(start(
@@ -73,7 +73,7 @@ class SteppedClockTest {
 
         // then the operator signs in again, and reads logs through the agent's new certificate
         await("ps", "token", "expired");
-        assertThat(start("token create later --save --secret ~/secret").exitCode())
+        assertThat(start("token create later --admin --save --secret ~/secret").exitCode())
                 .isZero();
         await("logs before", "hello from before");
         assertThat(start("run " + service("after")).exitCode()).isZero();

@@ -147,7 +147,7 @@ class StoreRestoreTest {
     }
 
     private void signInAndAddWork() throws IOException {
-        client().outputOnceReady("token create operator --save --secret ~/lost/secret");
+        client().outputOnceReady("token create operator --admin --save --secret ~/lost/secret");
         startAgent("east", "~/lost/secret");
         var stdin = System.in;
         System.setIn(new ByteArrayInputStream("hunter2".getBytes(StandardCharsets.UTF_8)));

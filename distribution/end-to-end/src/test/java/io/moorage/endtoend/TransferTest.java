@@ -74,7 +74,7 @@ class TransferTest {
         for (var address : all) {
             startMaster(address);
         }
-        operator.outputOnceReady("token create admin --ttl 1h --save");
+        operator.outputOnceReady("token create admin --admin --ttl 1h --save");
         for (var name : List.of("left", "right")) {
             var join = find("moor-join-\\S+", operator.output("cluster token --master " + standby()));
             AGENTS.add(server(

@@ -39,7 +39,7 @@ class WakeByNameTest {
         host.output(AuthorShell.ROOT.resolve("examples/build-web-image.sh").toString());
         host.output("moor cluster init; echo '{\"protect_services\": {}}' >policy.json");
         site.up(FLAGS);
-        host.output("moor token create operator --save && moor plugin install firewall --data data");
+        host.output("moor token create operator --admin --save && moor plugin install firewall --data data");
         var token = host.output("moor team add shop 2>&1 | sed -n 's/.*--token //p'");
         team = host.with("MOOR_TOKEN", token.strip());
     }

@@ -67,7 +67,7 @@ final class YearCluster {
 
     /** Gives the operator and the team new tokens. People's tokens do not renew themselves. */
     void signIn() {
-        operator().output("moor token create admin --save");
+        operator().output("moor token create admin --admin --save");
         site.laptop.output(Json.read(operator().output("moor team add shop --host shop.test -o json"))
                 .required("command")
                 .asText());

@@ -55,7 +55,7 @@ record YearRestore(YearSite site, YearCluster cluster, YearTeam team) {
                 "moor restore --from %s --recovery-key ../recovery.key --data root/var/lib/moorage/master --cluster-secret root/etc/moor/cluster.secret"
                         .formatted(site.store()));
         cluster.setUpFirstMaster("");
-        operator.output("moor token create admin --save");
+        operator.output("moor token create admin --admin --save");
         var report = Outages.AWAIT_LONG.until(
                 "both agents have returned",
                 () -> Json.read(operator.output("moor restore --status -o json")),

@@ -76,7 +76,7 @@ final class TenantHosts implements AutoCloseable {
         first.run("moor cluster init");
         var master = serve(first, "exec moor master --http $ADDRESS:5050 --cluster-secret $HOME/.moor/cluster.secret");
         master.await("the master", () -> Files.readString(master.log()).contains("listening"));
-        first.run("moor token create operator --save");
+        first.run("moor token create operator --admin --save");
         var token = first.run("moor cluster token --uses 2 --master $ADDRESS:5050 2>/dev/null")
                 .strip();
         docker.await("Docker", () -> first.run("docker version || true").contains("Server:"));

@@ -61,7 +61,7 @@ final class TenantHosts {
                 "--http=" + endpoint,
                 "--cluster-secret=" + directory.resolve("operator/.moor/cluster.secret"));
         master.await("a listening master", () -> master.output().contains("listening"));
-        tokens.put("operator", word(moor("operator", "token", "create", "operator"), "moor1."));
+        tokens.put("operator", word(moor("operator", "token", "create", "operator", "--admin"), "moor1."));
         Files.writeString(authority(), moor("operator", "cluster", "authority"));
         var join = moor("operator", "cluster", "token", "--uses=2", "--master=" + endpoint);
         for (var tenant : Tenant.values()) {

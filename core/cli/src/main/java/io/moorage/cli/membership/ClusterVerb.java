@@ -130,7 +130,7 @@ public final class ClusterVerb extends Verb {
         say("Next steps, where ADDRESS is this host's IP address (see docs/operate/setup.md):");
         say("  Start a master:      moor master --http ADDRESS:5050 --cluster-secret %s".formatted(secretFile()));
         say("  In another shell:    export MOOR_MASTER=https://ADDRESS:5050");
-        say("  Sign in:             moor token create admin --ttl 30d --save" + secretFlag);
+        say("  Sign in:             moor token create admin --admin --ttl 30d --save" + secretFlag);
         say("  Get a join token:    moor cluster token --master ADDRESS:5050"
                 + secretFlag.replaceFirst("--secret", "--cluster-secret"));
         say("  On an agent's host:  moor agent join TOKEN --ip AGENT_ADDRESS");

@@ -40,7 +40,7 @@ class ClusterVerbTest {
         var authority = Authority.of(ClusterSecret.read(secret)).certificate();
         assertThat(made.exitCode()).isZero();
         assertThat(made.output())
-                .contains(secret.toString(), "export MOOR_MASTER=https://", "moor token create admin")
+                .contains(secret.toString(), "export MOOR_MASTER=https://", "moor token create admin --admin")
                 .doesNotContain(Files.readString(secret).strip());
         assertThat(again.exitCode()).isEqualTo(1);
         assertThat(again.errors()).contains("already exists");

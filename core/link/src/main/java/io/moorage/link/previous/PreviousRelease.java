@@ -60,6 +60,11 @@ public final class PreviousRelease {
         return union(own, SERVER_CAPABILITIES + AGENT_CAPABILITIES);
     }
 
+    /** Returns whether this error is from a master of 0.5, where a token without roles is an administrator's anyway. */
+    public static boolean rejectsAdminField(String error) {
+        return error.contains("Unknown field 'admin'");
+    }
+
     private static SortedSet<String> union(Set<String> own, String names) {
         return Capabilities.sorted(
                 Stream.concat(own.stream(), Stream.of(names.split("\\s+", 0))).toList());

@@ -38,10 +38,19 @@ public record TokenRoutes(TokenIssuer issuer) implements Feature {
 
     private void create(Call<TokenApi.TokenRequest, TokenApi.CreatedToken> call) {
         var request = call.body();
-        var roles = request.roles().orElse(List.of()).stream().map(Role::new).distinct();
+        var roles = request.roles().orElse(List.of()).stream().map(Role::new).distinct().toList();
+        boolean readOnly = request.readOnly().orElse(false);
         var lifetime = Duration.ofSeconds(Math.min(request.ttlSeconds().longValue(), Integer.MAX_VALUE));
-        var token = issuer.make(
-                request.principal(), roles.toList(), request.readOnly().orElse(false), lifetime);
+        var token = issuer.make(request.principal(), roles, readOnly, lifetime);
+        boolean limited = readOnly || !roles.isEmpty();
+        if (limited == request.admin().orElse(false)) {
+            throw new IllegalArgumentException("Cannot create a token for '%s': %s"
+                    .formatted(
+                            token.principal(),
+                            limited
+                                    ? "an administrator's token has no roles and is not read-only. Omit --admin ('admin' in the API)."
+                                    : "the request does not specify its access. Pass --role ROLE, --read-only or --admin ('roles', 'readOnly' or 'admin' in the API)."));
+        }
         issue(call, token);
     }
 

@@ -70,7 +70,10 @@ public final class TokenApi {
             String principal,
             @Field("A fraction is ignored.") Number ttlSeconds,
             Optional<Boolean> readOnly,
-            Optional<List<String>> roles) {}
+            Optional<List<String>> roles,
+
+            @Field("Allows changes in all roles. A request needs this, roles or readOnly.")
+            Optional<Boolean> admin) {}
 
     public record CreatedToken(@Field(inline = true) Token details, String token) {}
 

@@ -161,7 +161,7 @@ record SetupReport(HostPlan plan, HostLayout layout, Verb console) {
         }
         console.say("\nThe console is at %s. Next steps:".formatted(url));
         if (!signedIn) {
-            console.say("  moor token create admin --ttl 90d --save    sign in, once the master runs");
+            console.say("  moor token create admin --admin --ttl 90d --save    sign in, once the master runs");
         }
         console.say("  moor team add NAME                          give a team access");
         console.say("  moor doctor                                 see which protections are missing");

@@ -86,7 +86,7 @@ public final class SetupVerb extends Verb {
         }
         var request = ApiRequest.of(TokenApi.CREATE_TOKEN)
                 .with(new TokenApi.TokenRequest(
-                        "admin", TokenIssuer.LIFE_MAX.toSeconds(), Optional.empty(), Optional.empty()));
+                        "admin", TokenIssuer.LIFE_MAX.toSeconds(), Optional.empty(), Optional.empty(), Optional.of(true)));
         var owner = master.asOwner();
         var response = owner.send(request);
         if (response.ok()) {

@@ -1,5 +1,6 @@
 package io.moorage.server.tokens;
 
+import io.moorage.link.previous.PreviousRelease;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.Credential;
 import io.moorage.cli.client.ExitCode;
@@ -28,7 +29,7 @@ import picocli.CommandLine.Parameters;
         description = "Create, list and revoke authentication tokens for users and frameworks.",
         footer = {
             "",
-            "create NAME [--ttl 12h] [--role ROLE] [--read-only]    create a token for NAME; it is printed only once",
+            "create NAME --role ROLE | --read-only | --admin        create a token for NAME; it is printed only once",
             "create NAME --renewing SCOPE [--role ROLE]             create a credential that only obtains short-lived tokens",
             "keep --credential FILE --to FILE                       keep such a token in a file, and revoke it on exit",
             "list                                                   list valid tokens, without their secrets",
@@ -69,6 +70,9 @@ public final class TokenVerb extends OwnerVerb {
     @Option(names = "--read-only", description = "restrict the token to read-only requests")
     private boolean readOnly;
 
+    @Option(names = "--admin", description = "allow changes in all roles and to the cluster")
+    private boolean admin;
+
     @Option(names = "--save", description = "save the token in ~/.moor/tokens for this cluster instead of printing it")
     private boolean save;
 
@@ -103,14 +107,13 @@ public final class TokenVerb extends OwnerVerb {
     }
 
     private ExitCode create() {
-        var principal = named("create", "moor token create ann --ttl 12h");
-        var request = ApiRequest.of(TokenApi.CREATE_TOKEN)
-                .with(new TokenApi.TokenRequest(
-                        principal,
-                        Ttl.parse(ttl.orElse("12h")).toSeconds(),
-                        Optional.of(readOnly),
-                        Optional.of(roles)));
-        var answer = send(request).orFail("Cannot create the token.", "Run 'moor help token' for usage.");
+        var principal = named("create", "moor token create ann --role red");
+        var request = tokenRequest(principal, admin);
+        var answer = send(request);
+        if (!answer.ok() && PreviousRelease.rejectsAdminField(answer.reason())) {
+            answer = send(tokenRequest(principal, false));
+        }
+        answer.orFail("Cannot create the token.", "Run 'moor help token' for usage.");
         var created = request.read(answer);
         var token = created.token();
         if (save) {
@@ -130,11 +133,21 @@ public final class TokenVerb extends OwnerVerb {
         return ExitCode.OK;
     }
 
+    private ApiRequest<?, TokenApi.CreatedToken> tokenRequest(String principal, boolean forAdmin) {
+        return ApiRequest.of(TokenApi.CREATE_TOKEN)
+                .with(new TokenApi.TokenRequest(
+                        principal,
+                        Ttl.parse(ttl.orElse("12h")).toSeconds(),
+                        Optional.of(readOnly),
+                        Optional.of(roles),
+                        forAdmin ? Optional.of(true) : Optional.empty()));
+    }
+
     private ExitCode createCredential(String scope) {
         var example = "moor token create edge --renewing ingress > edge.credential";
-        if (save || readOnly || ttl.isPresent()) {
+        if (save || admin || readOnly || ttl.isPresent()) {
             throw FailedException.usage(
-                    "Cannot combine --renewing with --ttl, --read-only or --save.",
+                    "Cannot combine --renewing with --ttl, --admin, --read-only or --save.",
                     "The credential does not expire, and only obtains tokens of its scope.",
                     example);
         }
@@ -181,7 +194,7 @@ public final class TokenVerb extends OwnerVerb {
         answer(answer.json());
         var tokens = LIST.read(answer).tokens();
         if (tokens.isEmpty()) {
-            say("No tokens. Create one with 'moor token create NAME'.");
+            say("No tokens. Create one with 'moor token create NAME --role ROLE'.");
             return ExitCode.OK;
         }
         var table = new Table("ID", "NAME", "ROLES", "ACCESS", "EXPIRES");
@@ -190,7 +203,7 @@ public final class TokenVerb extends OwnerVerb {
                     token.id(),
                     token.principal(),
                     token.roles().isEmpty() ? "all" : String.join(",", token.roles()),
-                    token.renewing().orElse(token.readOnly() ? "read-only" : "read-write"),
+                    token.renewing().orElse(token.readOnly() ? "read-only" : token.roles().isEmpty() ? "admin" : "read-write"),
                     token.renewing().isPresent()
                             ? "never (renewing)"
                             : token.expiresAt().toString());

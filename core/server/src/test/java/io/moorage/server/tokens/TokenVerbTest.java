@@ -67,7 +67,7 @@ class TokenVerbTest {
                 .doesNotContain("plugin");
 
         // when
-        var saved = run("token", "create", "ann", "--ttl", "30m", "--save", "--secret", secret.toString());
+        var saved = run("token", "create", "ann", "--admin", "--ttl", "30m", "--save", "--secret", secret.toString());
 
         // then
         assertThat(saved.errors()).isEmpty();
@@ -76,7 +76,7 @@ class TokenVerbTest {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
         assertThat(run("weight").exitCode()).isZero();
-        assertThat(run("token", "list").output()).containsPattern("ann +all +read-write");
+        assertThat(run("token", "list").output()).containsPattern("ann +all +admin");
 
         // when
         assertThat(run("token", "revoke", "ann").exitCode()).isZero();
@@ -102,7 +102,7 @@ class TokenVerbTest {
     @Test
     void shouldUseNoFileOfTokensThatOthersMayRead() throws IOException {
         // given
-        run("token", "create", "ann", "--save", "--secret", secret.toString());
+        run("token", "create", "ann", "--admin", "--save", "--secret", secret.toString());
         Files.setPosixFilePermissions(home.resolve(".moor/tokens"), PosixFilePermissions.fromString("rw-r--r--"));
 
         // when / then

@@ -35,9 +35,9 @@ public final class RebuildBenchmark {
             for project in moorage peer; do cp "$(command -v busybox)" $project; done
             "$MOOR" cluster init
             "$MOOR" up --detach --ip $ADDRESS --cluster-secret .moor/cluster.secret --resources 'cpus:4;mem:8192;ports:[31000-31003]' $POLICY
-            "$MOOR" token create operator --save
+            "$MOOR" token create operator --admin --save
             [ -z "$POLICY" ] || "$MOOR" plugin install firewall
-            "$MOOR" token create developer ${POLICY:+--role team} 2>/dev/null >token""";
+            "$MOOR" token create developer $([ -n "$POLICY" ] && echo --role team || echo --admin) 2>/dev/null >token""";
 
     @SuppressWarnings("InlineFormatString") // It is a file of its own.
     private static final String DOCKERFILE = """

@@ -52,7 +52,7 @@ final class MoorageContender implements Contender {
     @Override
     public void signIn() throws IOException, InterruptedException {
         if (tls) {
-            moor("token", "create", "bench", "--save");
+            moor("token", "create", "bench", "--admin", "--save");
             var user = new Surroundings(
                     System.out, System.err, Map.of(), programs.home(), InstantSource.system(), List.of());
             apps = new Apps(MasterSearch.find(Optional.empty(), user));
