@@ -85,6 +85,21 @@ class RulesTest {
     }
 
     @Test
+    void shouldKeepTheProtectionThatAPartialFileDoesNotName() throws IOException {
+        try (var master = Asker.start(data, Acls.NONE, "ops")) {
+            var ops = Asker.basic(master, "ops");
+            apply(ops, "launchPolicy", "{\"protect_services\": {}}");
+
+            assertThat(apply(ops, "launchPolicy", "{\"roles\": {\"shop\": {}}}"))
+                    .contains("\"kept\":[\"protect_services\"]");
+            assertThat(ops.ask("GET", RULES, "").body()).contains("protect_services", "shop");
+
+            assertThat(apply(ops, "launchPolicy", "{\"protect_services\": false}")).startsWith("200");
+            assertThat(ops.ask("GET", RULES, "").body()).contains("shop").doesNotContain("protect_services");
+        }
+    }
+
+    @Test
     void shouldAcceptTextsWithAByteOrderMarkAndOtherLineEnds() throws IOException {
         try (var master = Asker.start(data, Acls.NONE, "ops")) {
             var ops = Asker.basic(master, "ops");
@@ -131,7 +146,7 @@ class RulesTest {
 
             assertThat(apply(ops, "acls", "{\"permissive\": false}")).startsWith("200");
             assertThat(apply(ops, "acls", "{}")).startsWith("403");
-            assertThat(apply(owner(master), "acls", "{}")).startsWith("200");
+            assertThat(apply(owner(master), "acls", "{\"permissive\": true}")).startsWith("200");
             assertThat(apply(ops, "acls", "{}")).startsWith("200");
         }
     }

@@ -193,7 +193,7 @@ class ProtectedServicesTest {
     @Test
     @Order(8)
     void shouldOpenThePortsWhenTheSettingIsRemoved() {
-        applyPolicy("");
+        applyPolicy(", 'protect_services': false");
 
         awaitReach(blue, "blue-process-node1", target -> !target.endsWith("-name"));
         cluster.assertCleanLogs();

@@ -1,5 +1,6 @@
 package io.moorage.master.identity;
 
+import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
@@ -62,13 +63,17 @@ public final class LaunchPolicyReader {
                 flag(file, "enforce_stored", false),
                 prefixes(field(file, "id_prefixes", JsonNode::isObject, "an object that maps roles to lists of names")),
                 notifyUrls(field(file, "notify", JsonNode::isObject, "an object that maps roles to lists of URLs")),
-                file.has("protect_services") ? Optional.of(protection(file)) : Optional.empty(),
+                protects(file) ? Optional.of(protection(file)) : Optional.empty(),
                 imageUsers(file));
+    }
+
+    private static boolean protects(JsonNode file) {
+        return file.has("protect_services") && !file.get("protect_services").equals(BooleanNode.FALSE);
     }
 
     private List<Role> imageUsers(JsonNode file) {
         var names = values(file, ImageUser.RULE);
-        if (!names.isEmpty() && !file.has("protect_services")) {
+        if (!names.isEmpty() && !protects(file)) {
             throw new InvalidTextException(
                     source.line(file, ImageUser.RULE),
                     "'image_users' needs 'protect_services', because such containers start only behind the firewall");
@@ -82,7 +87,7 @@ public final class LaunchPolicyReader {
     }
 
     private ServiceProtection protection(JsonNode file) {
-        var entry = field(file, "protect_services", JsonNode::isObject, "an object, which may be empty");
+        var entry = field(file, "protect_services", JsonNode::isObject, "an object, which may be empty, or false");
         requireKnown(
                 entry, Stream.of("ingress_roles", "ingress_addresses", "monitoring_roles", "monitoring_addresses"));
         int line = source.line(file, "protect_services");

@@ -6,7 +6,6 @@ import io.moorage.api.tenancy.ImageUser;
 import io.moorage.codec.text.SourceMap;
 import io.moorage.codec.text.UserJson;
 import io.moorage.master.identity.LaunchPolicyReader;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -42,7 +41,7 @@ public final class LaunchPolicyEdits {
     /** Lets a role's images keep their users. That needs the firewall, so a policy that protects no services stays as it is. */
     public static Optional<String> allowImageUsers(String text, Role role) {
         return edit(text, policy -> {
-            if (policy.has("protect_services") && !LaunchPolicyReader.read(text).allowsImageUsers(role)) {
+            if (policy.path("protect_services").isObject() && !LaunchPolicyReader.read(text).allowsImageUsers(role)) {
                 addAll(policy, ImageUser.RULE, List.of(role.value()));
             }
         });
@@ -68,32 +67,6 @@ public final class LaunchPolicyEdits {
 
     private static String idOf(Role role) {
         return role.value().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9/.]+", "-");
-    }
-
-    /** Returns what a replacement drops of the entries that {@code moor setup} and {@code moor team add} write. */
-    public static List<String> dropped(String current, String replacement) {
-        var kept = entries(replacement);
-        return entries(current).stream().filter(entry -> !kept.contains(entry)).toList();
-    }
-
-    private static List<String> entries(String text) {
-        var policy = UserJson.parseOne(text, new SourceMap());
-        var entries = new ArrayList<String>();
-        if (policy.has("protect_services")) {
-            entries.add("'protect_services'");
-        }
-        if (policy.has(ImageUser.RULE)) {
-            entries.add("'image_users'");
-        }
-        policy.at("/protect_services/ingress_addresses")
-                .forEach(address -> entries.add("the ingress " + address.asText()));
-        policy.path("roles")
-                .forEachEntry((role, rules) -> rules.path("proxy_hosts")
-                        .forEach(host -> entries.add("the host %s of '%s'".formatted(host.asText(), role))));
-        policy.path("id_prefixes")
-                .forEachEntry((role, prefixes) -> prefixes.forEach(
-                        prefix -> entries.add("the ID prefix %s of '%s'".formatted(prefix.asText(), role))));
-        return entries;
     }
 
     /** Entries are not merged, so a new one must start as a copy of the entry that applied before. */

@@ -1,5 +1,6 @@
 package io.moorage.master.rules;
 
+import java.util.ArrayList;
 import io.moorage.api.Blob;
 import io.moorage.codec.text.UserText;
 import io.moorage.engine.change.RuleFile;
@@ -51,12 +52,20 @@ public final class RuleRoutes implements Feature {
                 throw new IllegalArgumentException(
                         "The request must have 'launchPolicy', 'acls', 'credentials' or 'oidcGroups'.");
             }
+            var rules = master.authority().rules().current();
+            var kept = new ArrayList<String>();
+            boolean merges = texts.keySet().stream().anyMatch(RuleMerge.KINDS::contains);
             change(
                     call,
-                    body.ifVersion(),
+                    body.ifVersion().or(() -> Optional.of(rules.stored().version()).filter(any -> merges)),
                     body.dryRun().orElse(false),
                     texts.keySet(),
-                    kind -> parse(kind, texts.getOrDefault(kind, "")));
+                    kind -> {
+                        var merge = load(kind, texts.getOrDefault(kind, ""), rules);
+                        kept.addAll(merge.kept());
+                        return merge.content();
+                    },
+                    kept);
         });
         routes.handle(RulesApi.RELOAD_RULES, call -> {
             var kinds = Stream.of(RuleKind.values())
@@ -72,7 +81,10 @@ public final class RuleRoutes implements Feature {
                     body.ifVersion(),
                     body.dryRun().orElse(false),
                     kinds,
-                    kind -> FlagFiles.reread(flag(kind).orElseThrow()));
+                    kind -> RuleMerge.keepingProtection(
+                            FlagFiles.reread(flag(kind).orElseThrow()),
+                            master.authority().rules().current().stored()),
+                    List.of());
         });
     }
 
@@ -81,28 +93,33 @@ public final class RuleRoutes implements Feature {
         var rules = master.authority().rules().current();
         return LaunchPolicyEdits.admitIngress(
                         describe(RuleKind.LAUNCH_POLICY, rules).text().orElse("{}"), address)
-                .map(text -> collect(List.of(parse(RuleKind.LAUNCH_POLICY, text)), "setup", false))
+                .map(text -> collect(List.of(load(RuleKind.LAUNCH_POLICY, text, rules).content()), "setup", false))
                 .map(changes -> ticket ->
                         changes.command(ticket, Optional.of(rules.stored().version())));
     }
 
-    private static RuleContent parse(RuleKind kind, String text) {
+    private RuleMerge load(RuleKind kind, String text, ActiveRules.Version rules) {
         try {
             if (Blob.utf8(text).length() > RuleChanges.TEXT_BYTES_MAX) {
                 throw new IllegalArgumentException(RuleChanges.TOO_LARGE);
             }
-            return RuleContent.parseReplacement(kind, UserText.normalize(text), Optional.empty());
+            var normalized = UserText.normalize(text);
+            return RuleMerge.KINDS.contains(kind)
+                    ? RuleMerge.of(kind, describe(kind, rules).text().orElse("{}"), normalized)
+                    : new RuleMerge(RuleContent.parseReplacement(kind, normalized, Optional.empty()), List.of());
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("Cannot load '%s'. %s".formatted(kind.key(), e.getMessage()), e);
         }
     }
 
+    /** @param kept is complete once {@code load} has run */
     private void change(
             Call<?, RulesApi.RulesChange> call,
             Optional<Long> ifVersion,
             boolean dryRun,
             Collection<RuleKind> kinds,
-            Function<RuleKind, RuleContent> load) {
+            Function<RuleKind, RuleContent> load,
+            List<String> kept) {
         var context = call.context();
         AuditLog.asked(
                 context,
@@ -122,7 +139,8 @@ public final class RuleRoutes implements Feature {
         InterimResponses.sendDuring(started.get(), vertx, context.request(), InterimResponses.INTERVAL);
         started.get()
                 .onSuccess(changes -> {
-                    var response = new RulesApi.RulesChange(changes.kinds(), dryRun);
+                    var response = new RulesApi.RulesChange(
+                            changes.kinds(), dryRun, Optional.of(kept).filter(paths -> !paths.isEmpty()));
                     if (dryRun) {
                         call.respond(response);
                     } else {

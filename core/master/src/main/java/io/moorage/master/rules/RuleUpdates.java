@@ -112,7 +112,8 @@ public final class RuleUpdates {
         for (var flag : flags.atStart()) {
             try {
                 if (flag.replaces(stored)) {
-                    changes.add(flag.content(), RuleChanges.source(flag.content(), master), "restart", flag.editedAt());
+                    changes.add(
+                            RuleMerge.keepingProtection(flag.content(), stored), RuleChanges.source(flag.content(), master), "restart", flag.editedAt());
                 }
             } catch (IllegalArgumentException e) {
                 LOG.error("Ignoring the edited {}. {}", flag.content().kind().flag(), e.getMessage());

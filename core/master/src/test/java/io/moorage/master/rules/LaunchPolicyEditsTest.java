@@ -36,16 +36,6 @@ class LaunchPolicyEditsTest {
     }
 
     @Test
-    void shouldNameWhatAReplacementDrops() {
-        var policy = LaunchPolicyEdits.admitIngress(RuleContent.PROTECT_SERVICES.text(), "10.0.0.1")
-                .orElseThrow();
-
-        assertThat(LaunchPolicyEdits.dropped(policy, "{}"))
-                .containsExactly("'protect_services'", "'image_users'", "the ingress 10.0.0.1");
-        assertThat(LaunchPolicyEdits.dropped(policy, policy)).isEmpty();
-    }
-
-    @Test
     void shouldKeepTheRulesThatARoleHadFromAnAncestorOrTheDefault() {
         var policy = "{\"default\": {\"exec\": false}, \"roles\": {\"red\": {\"users\": [\"www\"]}}}";
 
@@ -84,9 +74,5 @@ class LaunchPolicyEditsTest {
                 .isEmpty();
         assertThat(LaunchPolicyEdits.reserveIds(text, new Role(team), List.of()))
                 .isEmpty();
-        assertThat(LaunchPolicyEdits.dropped(text, "{}"))
-                .singleElement()
-                .asString()
-                .contains("ID prefix", team);
     }
 }

@@ -23,7 +23,7 @@ public final class RulesApi {
             .returns(Rules.class);
 
     public static final Operation<RuleTexts, RulesChange> APPLY_RULES = Operation.post(
-                    "/rules", MANAGE_RULES, "Replace the launch policy, ACLs or credentials")
+                    "/rules", MANAGE_RULES, "Change the launch policy, ACLs or credentials")
             .accepts(RuleTexts.class, BODY_BYTES_MAX)
             .commits(RulesChange.class);
 
@@ -68,7 +68,7 @@ public final class RulesApi {
             Optional<String> warning) {}
 
     public record RuleTexts(
-            @Field("The text of the file. A file that is absent stays as it is.")
+            @Field("Changes the entries that it names, as acls does; false removes one. An absent file stays as it is.")
             Optional<String> launchPolicy,
 
             Optional<String> acls,
@@ -84,7 +84,11 @@ public final class RulesApi {
     public record RulesReload(Optional<Long> ifVersion, Optional<Boolean> dryRun) {}
 
     public record RulesChange(
-            @Field("The kinds of the files.") List<String> replaced, boolean dryRun) {}
+            @Field("The kinds of the files.") List<String> replaced,
+            boolean dryRun,
+
+            @Field("The entries that stay in force although the files do not name them.")
+            Optional<List<String>> kept) {}
 
     private RulesApi() {}
 }

@@ -1,5 +1,6 @@
 package io.moorage.server.rules;
 
+import java.util.stream.Stream;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
@@ -7,12 +8,8 @@ import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.client.UserFile;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.text.Words;
-import io.moorage.master.identity.RuleContent;
-import io.moorage.master.identity.RuleKind;
-import io.moorage.master.rules.LaunchPolicyEdits;
 import io.moorage.protocol.api.RulesApi;
 import io.moorage.server.tokens.OwnerVerb;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -28,7 +25,8 @@ import picocli.CommandLine.Parameters;
             "show [NAME]    list the version and sources, or print launch-policy, acls, oidc-groups",
             "               or the principals in credentials",
             "apply [--launch-policy FILE] [--acls FILE] [--credentials FILE] [--oidc-groups FILE]",
-            "               replace these files with local ones",
+            "               change what a launch policy or ACL file names; false removes an entry.",
+            "               The credentials and groups are replaced whole",
             "reload         read the leader's flag files again",
             "",
             "Unchanged passwords are hashed again only in an edited file after a restart or failover, or if the",
@@ -49,10 +47,10 @@ public final class RulesVerb extends OwnerVerb {
     @Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "the file to print")
     private Optional<String> name = Optional.empty();
 
-    @Option(names = "--launch-policy", paramLabel = "FILE", description = "the new launch policy")
+    @Option(names = "--launch-policy", paramLabel = "FILE", description = "entries of the launch policy")
     private Optional<String> launchPolicy = Optional.empty();
 
-    @Option(names = "--acls", paramLabel = "FILE", description = "the new access control lists")
+    @Option(names = "--acls", paramLabel = "FILE", description = "entries of the access control lists")
     private Optional<String> acls = Optional.empty();
 
     @Option(names = "--credentials", paramLabel = "FILE", description = "all principals and their passwords")
@@ -73,11 +71,7 @@ public final class RulesVerb extends OwnerVerb {
 
     @Override
     protected ExitCode run() {
-        boolean files = launchPolicy
-                .or(() -> acls)
-                .or(() -> credentials)
-                .or(() -> oidcGroups)
-                .isPresent();
+        boolean files = files().findAny().isPresent();
         if (files != (action == Action.apply) || (name.isPresent() && action != Action.show)) {
             throw usage("Only 'apply' takes files, and it needs at least one. Only 'show' takes a name.");
         }
@@ -86,10 +80,10 @@ public final class RulesVerb extends OwnerVerb {
             case apply ->
                 change(ApiRequest.of(RulesApi.APPLY_RULES)
                         .with(new RulesApi.RuleTexts(
-                                read(RuleKind.LAUNCH_POLICY, launchPolicy).map(this::warnOfDroppedEntries),
-                                read(RuleKind.ACLS, acls),
-                                read(RuleKind.CREDENTIALS, credentials),
-                                read(RuleKind.OIDC_GROUPS, oidcGroups),
+                                read(launchPolicy),
+                                read(acls),
+                                read(credentials),
+                                read(oidcGroups),
                                 ifVersion,
                                 Optional.of(dryRun))));
             case reload ->
@@ -99,35 +93,28 @@ public final class RulesVerb extends OwnerVerb {
         return ExitCode.OK;
     }
 
-    /** Other commands add to the stored policy, so the operator's own copy is easily outdated. */
-    private String warnOfDroppedEntries(String replacement) {
-        var request = ApiRequest.of(RulesApi.GET_RULES);
-        var current = send(request);
-        var dropped = current.ok()
-                ? LaunchPolicyEdits.dropped(request.read(current).launchPolicyText(), replacement)
-                : List.<String>of();
-        if (!dropped.isEmpty()) {
-            warn("The new launch policy drops %s. Add what you still need, and apply it again."
-                    .formatted(String.join(", ", dropped)));
-        }
-        return replacement;
+    private static Optional<String> read(Optional<String> file) {
+        return file.map(path -> UserFile.read(path, text -> text));
     }
 
-    /** Validates the file here too, so that the error has its name. */
-    private static Optional<String> read(RuleKind kind, Optional<String> file) {
-        return file.map(path -> UserFile.read(path, text -> {
-            RuleContent.parseReplacement(kind, text, Optional.empty());
-            return text;
-        }));
+    private Stream<String> files() {
+        return Stream.of(launchPolicy, acls, credentials, oidcGroups).flatMap(Optional::stream);
     }
 
     /** The master computes a slow hash of each password. */
     private void change(ApiRequest<?, RulesApi.RulesChange> request) {
         var response = send(request.takingMinutes())
-                .orFail("Cannot change the rules.", "Run 'moor rules' to see the rules in force.");
-        var names =
-                request.read(response).replaced().stream().map(RulesVerb::name).collect(Collectors.joining(", "));
-        say((dryRun ? "Valid: %s. Nothing was changed." : "Replaced on all masters: %s.").formatted(names));
+                .orFail(
+                        action == Action.apply
+                                ? files().collect(Collectors.joining("', '", "Cannot apply '", "'."))
+                                : "Cannot reload the rules.",
+                        "Run 'moor rules' to see the rules in force.");
+        var change = request.read(response);
+        var names = change.replaced().stream().map(RulesVerb::name).collect(Collectors.joining(", "));
+        say((dryRun ? "Valid: %s. Nothing was changed." : "Applied on all masters: %s.").formatted(names));
+        change.kept()
+                .ifPresent(kept -> say("Not in the file, and still in force: %s. To remove an entry, set it to false."
+                        .formatted(String.join(", ", kept))));
         answer(response.json());
     }
 

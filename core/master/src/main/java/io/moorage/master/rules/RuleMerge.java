@@ -1,0 +1,112 @@
+package io.moorage.master.rules;
+
+import io.moorage.engine.change.ClusterRules;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.codec.text.InvalidTextException;
+import io.moorage.codec.text.SourceMap;
+import io.moorage.codec.text.UserJson;
+import io.moorage.api.tenancy.ImageUser;
+import io.moorage.master.identity.RuleContent;
+import io.moorage.master.identity.RuleKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A partial launch policy or ACL file, merged into the one in force. Objects merge by key, other values replace, and
+ * {@code false} removes an entry.
+ *
+ * @param kept the paths of the entries that the partial file does not name
+ */
+record RuleMerge(RuleContent content, List<String> kept) {
+    /** The other files only grant access, so an omission there must revoke it. */
+    static final Set<RuleKind> KINDS = Set.of(RuleKind.LAUNCH_POLICY, RuleKind.ACLS);
+
+    private static final String PROTECTION = "protect_services";
+    private static final String UNRESTRICTED = "unrestricted";
+
+    /** Throws {@link IllegalArgumentException} if the result is not valid. */
+    static RuleMerge of(RuleKind kind, String current, String partial) {
+        if (!(parse(partial) instanceof ObjectNode patch)) {
+            return new RuleMerge(RuleContent.parse(kind, partial, Optional.empty()), List.of());
+        }
+        var merged = (ObjectNode) parse(current);
+        if (patch.path(PROTECTION).equals(BooleanNode.FALSE)) {
+            merged.remove(ImageUser.RULE); // It is valid only behind the firewall.
+        }
+        var kept = new ArrayList<String>();
+        merge(merged, patch, "", kept);
+        // A complete file keeps its comments.
+        var text = merged.equals(patch) ? partial : merged.toPrettyString() + "\n";
+        try {
+            return new RuleMerge(RuleContent.parse(kind, text, Optional.empty()), kept);
+        } catch (InvalidTextException e) {
+            throw located(e, kind, partial);
+        }
+    }
+
+    /** Returns a flag's file, which is complete, with the protection in force unless the file names that. */
+    static RuleContent keepingProtection(RuleContent flag, ClusterRules stored) {
+        var current = stored.files().get(flag.kind().key());
+        if (flag.kind() != RuleKind.LAUNCH_POLICY || current == null) {
+            return flag;
+        }
+        var policy = (ObjectNode) parse(flag.text());
+        var before = parse(current.content().toUtf8());
+        if (policy.has(PROTECTION) || !before.path(PROTECTION).isObject()) {
+            return flag;
+        }
+        for (var key : List.of(PROTECTION, ImageUser.RULE)) {
+            if (before.has(key)) {
+                policy.set(key, before.get(key));
+            }
+        }
+        return RuleContent.parse(flag.kind(), policy.toPrettyString() + "\n", flag.file());
+    }
+
+    private static void merge(ObjectNode target, ObjectNode patch, String path, List<String> kept) {
+        // An unrestricted entry has no other rules.
+        if (target.path(UNRESTRICTED).booleanValue() || patch.path(UNRESTRICTED).booleanValue()) {
+            target.removeAll();
+        }
+        target.propertyStream().filter(old -> !patch.has(old.getKey())).forEach(old -> kept.add(path + old.getKey()));
+        patch.forEachEntry((key, value) -> {
+            if (value instanceof ObjectNode inner) {
+                var old = target.path(key) instanceof ObjectNode present ? present : target.putObject(key);
+                merge(old, inner, path + key + ".", kept);
+            } else if (value.equals(BooleanNode.FALSE) && isRemovable(target.path(key))) {
+                target.remove(key);
+            } else {
+                target.set(key, value);
+            }
+        });
+    }
+
+    /** A {@code false} for an absent key stays, so that validation finds a misspelled one. */
+    private static boolean isRemovable(JsonNode old) {
+        return old.isContainerNode() || old.isTextual();
+    }
+
+    /** The line of an error in the merged text would mislead. */
+    private static IllegalArgumentException located(InvalidTextException error, RuleKind kind, String partial) {
+        try {
+            RuleContent.parse(kind, partial, Optional.empty());
+        } catch (InvalidTextException own) {
+            if (cause(own).equals(cause(error))) {
+                return own;
+            }
+        }
+        return new IllegalArgumentException("Together with the rules in force" + cause(error), error);
+    }
+
+    private static String cause(InvalidTextException error) {
+        return String.valueOf(error.getMessage()).replaceFirst("^Line \\d+", "");
+    }
+
+    private static JsonNode parse(String text) {
+        return UserJson.parseOne(text, new SourceMap());
+    }
+}
