@@ -78,11 +78,12 @@ public final class AgentOptions {
             converter = ByteSize.class,
             description =
                     "keep only the newest SIZE of each task's stdout and stderr, such as 100MB, while the agent runs; "
-                            + "needs sparse files, so 'du' shows the space in use and 'ls -l' all output (default: keep all)")
-    private Optional<Long> taskLogMax = Optional.empty();
+                            + "needs sparse files, so 'du' shows the space in use and 'ls -l' all output (default: 100MB)")
+    private long taskLogMax = 100L << 20;
 
     @Option(
             names = "--manage-disk",
+            defaultValue = "true",
             negatable = true,
             arity = "0..1",
             fallbackValue = "true",
@@ -97,7 +98,7 @@ public final class AgentOptions {
             arity = "0..1",
             fallbackValue = "true",
             description =
-                    "kill tasks whose sandbox, including logs, exceeds their disk resource; with --manage-disk, layers and volumes count too (default: ${DEFAULT-VALUE})")
+                    "kill tasks whose sandbox, including logs, exceeds their disk resource; layers and volumes count too, except with --no-manage-disk (default: ${DEFAULT-VALUE})")
     private boolean enforceDiskQuota;
 
     @Option(
@@ -230,7 +231,7 @@ public final class AgentOptions {
                     Duration.ofSeconds(gcDelay),
                     gcDiskHeadroom,
                     Duration.ofSeconds(diskWatchInterval),
-                    new SandboxLimits(taskLogMax, enforceDiskQuota, Duration.ofSeconds(quotaInterval), manageDisk));
+                    new SandboxLimits(Optional.of(taskLogMax), enforceDiskQuota, Duration.ofSeconds(quotaInterval), manageDisk));
         } catch (IllegalArgumentException malformed) {
             throw FailedException.usage(
                     "Invalid sandbox cleanup options.",

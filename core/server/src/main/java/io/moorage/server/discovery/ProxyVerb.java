@@ -50,7 +50,7 @@ public final class ProxyVerb extends BalancerVerb {
     @Option(
             names = "--service-ports",
             paramLabel = "FROM-TO|none",
-            description = "service ports to open (default: " + ALL_PORTS + ")")
+            description = "service ports to open (default: all on loopback or with --group, else none)")
     private Optional<String> servicePorts = Optional.empty();
 
     @Option(
@@ -142,17 +142,10 @@ public final class ProxyVerb extends BalancerVerb {
 
     /** Names the released defaults that are unsafe beyond loopback. A flag with any value silences its warning. */
     List<String> warnings() {
-        var host = DnsOption.listenAddress(http, "--http").host();
-        var address = new InetSocketAddress(host, 0);
-        if (address.isUnresolved() || address.getAddress().isLoopbackAddress()) {
+        if (!isExposed()) {
             return List.of();
         }
         var warnings = new ArrayList<String>();
-        if (servicePorts.isEmpty() && groups.isEmpty()) {
-            warnings.add(
-                    "The proxy opens every published port on %s, and all ports of services in the older syntax. Limit them with --service-ports or --group."
-                            .formatted(host));
-        }
         if (https.isEmpty() && trusted.isEmpty()) {
             warnings.add(
                     "Every client can forge its X-Forwarded-* headers. Set --trust-forwarded to your load balancer's network, or to 'none'.");
@@ -198,8 +191,13 @@ public final class ProxyVerb extends BalancerVerb {
         }
     }
 
-    private IntPredicate portRange() {
-        var text = servicePorts.orElse(ALL_PORTS);
+    private boolean isExposed() {
+        var address = new InetSocketAddress(DnsOption.listenAddress(http, "--http").host(), 0);
+        return !address.isUnresolved() && !address.getAddress().isLoopbackAddress();
+    }
+
+    IntPredicate portRange() {
+        var text = servicePorts.orElse(groups.isEmpty() && isExposed() ? "none" : ALL_PORTS);
         if (text.equals("none")) {
             return port -> false;
         }

@@ -95,18 +95,6 @@ final class ProtectionCheck {
     }
 
     private void agents() {
-        onAgents(
-                "logs",
-                agent -> agent.has("disk") && !agent.path("disk").has("taskLogMaxBytes"),
-                "have no size limit",
-                "",
-                "--task-log-max 100MB");
-        onAgents(
-                "images",
-                agent -> !agent.at("/disk/managed").asBoolean(true),
-                "are never removed",
-                "",
-                "--manage-disk");
         if (!master.address().isLocal()) {
             onAgents(
                     "address",

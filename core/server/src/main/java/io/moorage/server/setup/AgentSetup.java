@@ -37,8 +37,6 @@ final class AgentSetup extends ServiceSetup {
         this.master = master;
         config.setIfAbsent("data", layout.data(service).toString());
         config.setIfAbsent("http", "127.0.0.1:5051");
-        config.setIfAbsent("task-log-max", "100MB");
-        config.setIfAbsent("manage-disk", "true");
         options.ip.ifPresent(ip -> config.set("ip", ip));
         var cluster = invitation.map(Invitation::cluster).or(() -> master.map(MasterSetup::cluster));
         checkCluster(cluster);

@@ -58,10 +58,9 @@ final class IngressSetup extends ServiceSetup {
                 () -> master.map(MasterSetup::cluster).ifPresent(this::useLocalMaster));
         config.setIfAbsent("http", "0.0.0.0:80");
         config.setIfAbsent("https", "0.0.0.0:443");
-        // The proxy would otherwise publish every port of the services in the older syntax. Traefik opens none by
-        // default.
-        if (config.get("service-ports").orElse("none").equals("none")) {
-            config.set("service-ports", usesTraefik() ? "" : "none");
+        // Only the proxy accepts this value.
+        if (usesTraefik() && config.get("service-ports").equals(Optional.of("none"))) {
+            config.set("service-ports", "");
         }
         if (!wasSetUp()) {
             requireFreePort("http");

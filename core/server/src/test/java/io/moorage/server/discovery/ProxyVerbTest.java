@@ -45,13 +45,24 @@ class ProxyVerbTest {
     @Test
     void shouldWarnOfUnsafeDefaultsOnlyBeyondLoopback() {
         assertThat(String.join(" ", verb("--http 0.0.0.0:80").warnings()))
-                .contains("--service-ports", "--trust-forwarded", "--client-timeout");
+                .contains("--trust-forwarded", "--client-timeout");
         assertThat(verb(HTTP).warnings()).isEmpty();
         assertThat(verb("--http 0.0.0.0:80 --https 0.0.0.0:443 --group public").warnings())
                 .isEmpty();
         assertThat(verb("--http 0.0.0.0:80 --service-ports 1-65535 --trust-forwarded none --client-timeout 3600")
                         .warnings())
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--http 127.0.0.1:80, true",
+        "--http 0.0.0.0:80, false",
+        "--http 0.0.0.0:80 --group public, true",
+        "--http 0.0.0.0:80 --service-ports 5000-6000, true"
+    })
+    void shouldOpenServicePortsToTheNetworkOnlyOnRequest(String flags, boolean open) {
+        assertThat(verb(flags).portRange().test(5432)).isEqualTo(open);
     }
 
     @Test

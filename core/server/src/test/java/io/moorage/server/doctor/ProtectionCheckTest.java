@@ -25,11 +25,7 @@ class ProtectionCheckTest {
                     200,
                     "{\"flags\": {\"renew_expired_certificates\": \"%s\"%s}}"
                             .formatted(on, on ? ", \"archive_enabled\": \"true\"" : ""));
-            master.answerNow(
-                    "GET /moorage/v1/state",
-                    200,
-                    "{\"agents\": [{\"hostname\": \"a\", \"disk\": {\"managed\": %s%s}}]}"
-                            .formatted(on, on ? ", \"taskLogMaxBytes\": 1" : ""));
+            master.answerNow("GET /moorage/v1/state", 200, "{\"agents\": []}");
             var result = Terminal.at(master, home).run("doctor");
             assertThat(result.exitCode())
                     .as("missing protections do not change the exit code")
@@ -48,10 +44,7 @@ class ProtectionCheckTest {
                         "--archive STORE",
                         "--renew-expired-certificates",
                         "moor setup master --alert-webhook URL",
-                        "--acme-directory URL",
-                        "on a. There, run 'moor setup agent'",
-                        "--task-log-max",
-                        "--manage-disk");
+                        "--acme-directory URL");
     }
 
     @Test

@@ -60,9 +60,8 @@ class SetupVerbTest {
 
         assertThat(host.config("master"))
                 .containsKeys("cluster-secret", "protect-services", "archive", "backups", "renew-expired-certificates");
-        assertThat(host.config("agent")).containsEntry("task-log-max", "100MB").containsEntry("manage-disk", "true");
         assertThat(host.config("agent").get("text-attribute")).asString().matches("platform=linux/(amd64|arm64)");
-        assertThat(host.config("ingress")).containsKey("credential").containsEntry("service-ports", "none");
+        assertThat(host.config("ingress")).containsKey("credential");
         assertThat(host.root.resolve("var/lib/moorage/agent/agent-plugins/firewall.zip"))
                 .exists();
         assertThat(Files.getPosixFilePermissions(host.root.resolve("etc/moor/cluster.secret")))
@@ -87,7 +86,7 @@ class SetupVerbTest {
 
         assertThat(plan.json().findValuesAsText("path"))
                 .containsAll(host.checksums().keySet());
-        assertThat(plan.output()).contains("task-log-max=100MB").doesNotContain("hidden", "moorage-cluster-secret");
+        assertThat(plan.output()).contains("protect-services=true").doesNotContain("hidden", "moorage-cluster-secret");
     }
 
     @Test
