@@ -52,7 +52,7 @@ class SparkStreamFaultsTest {
         cluster = new MultiHostCluster(directory, 1);
         cluster.startWithOneMaster("--agent-ping-timeout 4");
         cluster.startProxy();
-        api = new ClusterApi(cluster);
+        api = new ClusterApi(cluster.masters().subList(0, 1), cluster::team, cluster::logs);
         kafka = new KafkaBroker(cluster, "numbers");
         kafka.produce("numbers", 20);
         faultAt = Instant.now();

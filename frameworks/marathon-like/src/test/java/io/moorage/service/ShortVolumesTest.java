@@ -124,6 +124,16 @@ class ShortVolumesTest extends FormatScenario {
     }
 
     @Test
+    void shouldKeepTheDataWhenAnUpdateNamesTheInstancesVolume() {
+        start(DB);
+
+        run("'command':'v1','volumes':{'data':{'name':'web--data-0'}}", 200);
+        pass(30);
+
+        assertThat(mounts()).extracting(VolumeMount::name).containsOnly("web--data-0");
+    }
+
+    @Test
     void shouldNotReplaceANamedVolumeWithAnEmptyOne() {
         start("'command':'v1','role':'shop','volumes':{'data':{'name':'web-data','size':'100MiB','perInstance':true}}");
 

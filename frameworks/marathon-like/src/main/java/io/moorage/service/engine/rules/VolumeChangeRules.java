@@ -71,11 +71,11 @@ public final class VolumeChangeRules {
         return Optional.empty();
     }
 
+    /** A mount of {@code NAME-0} keeps the first instance's data of the per-instance mount {@code NAME}, and the reverse. */
     private static List<NamedMount> dropped(AppDefinition from, AppDefinition to) {
         return from.spec().mounts().stream()
                 .filter(mount -> to.spec().mounts().stream()
-                        .noneMatch(other ->
-                                other.name().equals(mount.name()) && other.perInstance() == mount.perInstance()))
+                        .noneMatch(other -> other.forInstance(0).name().equals(mount.forInstance(0).name())))
                 .toList();
     }
 
