@@ -25,7 +25,7 @@ class ProtectionCheckTest {
                     200,
                     "{\"flags\": {\"renew_expired_certificates\": \"%s\"%s}}"
                             .formatted(on, on ? ", \"archive_enabled\": \"true\"" : ""));
-            master.answerNow("GET /moorage/v1/state", 200, "{\"agents\": []}");
+            master.answerNow("GET /moorage/v1/state", 200, "{\"agents\": [{\"hostname\": \"a\"}]}");
             var result = Terminal.at(master, home).run("doctor");
             assertThat(result.exitCode())
                     .as("missing protections do not change the exit code")
