@@ -40,7 +40,8 @@ class AuditLogTest {
     private static void said(JsonObject line, String method, String path, int status) {
         assertThat(line.getInteger("v")).isEqualTo(1);
         assertThat(line.getInstant("at")).isNotNull();
-        assertThat(line.getString("who")).isEqualTo("127.0.0.1");
+        assertThat(line.getString("who")).isEqualTo("owner");
+        assertThat(line.getString("from")).isEqualTo("127.0.0.1");
         assertThat(line.getString("method")).isEqualTo(method);
         assertThat(line.getString("path")).isEqualTo("/moorage/v1" + path);
         assertThat(line.getInteger("status")).isEqualTo(status);

@@ -9,7 +9,7 @@ public enum Permission {
     PUBLIC(Scheme.NONE),
     /** The handler checks a credential of its own: a certificate, a join token, a ticket or a link's first message. */
     OWN_CREDENTIAL(Scheme.NONE),
-    /** A master's certificate, if the cluster has a secret. */
+    /** A master's certificate or, without a cluster secret, a connection from the local owner. */
     MASTER(Scheme.NONE),
 
     /** Any valid token. The handler shows only what the caller may see. */
@@ -18,7 +18,7 @@ public enum Permission {
     WRITE(Scheme.NATIVE),
     /** Any valid token, even a read-only one. The handler changes nothing but that token. */
     OWN_TOKEN(Scheme.NATIVE),
-    /** A renewing credential in place of a token. The handler checks it, even where nobody is authenticated. */
+    /** A renewing credential in place of a token. The handler checks it, even where the local owner needs no token. */
     RENEWING_CREDENTIAL(Scheme.NATIVE),
     /** The ACL {@code get_endpoints} for the operation's path. */
     METRICS(Scheme.NATIVE),
@@ -30,7 +30,7 @@ public enum Permission {
     MANAGE_MASTERS(Scheme.NATIVE),
     /** The right to view everything and to manage all plugins and tokens. */
     MANAGE_BACKUPS(Scheme.NATIVE),
-    /** The same rights, or the master's secret even where nobody is authenticated. */
+    /** The same rights, or the master's secret even where the local owner needs no token. */
     MANAGE_RULES(Scheme.NATIVE),
     /** Any valid token. The handler authorizes and audits the request for the plugin that serves the path. */
     PLUGIN(Scheme.NATIVE),

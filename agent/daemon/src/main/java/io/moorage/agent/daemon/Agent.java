@@ -294,9 +294,7 @@ public final class Agent implements AutoCloseable {
     }
 
     private CallerGate gate(AskedMasters masters) {
-        return new CallerGate(
-                settings.authenticate() ? Optional.of(masters) : Optional.empty(),
-                new SteadyClock(InstantSource.system()));
+        return new CallerGate(masters, settings.authenticate(), new SteadyClock(InstantSource.system()));
     }
 
     /** As Mesos' operators know an agent. */

@@ -1,5 +1,6 @@
 package io.moorage.agent.daemon;
 
+import io.moorage.endpoints.LocalOwner;
 import io.moorage.agent.daemon.http.AgentHttp;
 import io.moorage.agent.engine.ExecutorTimeouts;
 import io.moorage.api.FaultDomain;
@@ -26,7 +27,7 @@ import java.util.stream.Collectors;
  * @param workDirectory sandboxes lie below it
  * @param masters where masters listen, tried in turn; empty only with a lookup
  * @param http where the agent's own endpoints listen; port 0 takes a free one
- * @param insecureListen whether http may lie beyond loopback
+ * @param insecureListen whether http may lie beyond loopback, with every caller as the owner
  * @param hostname what users see
  * @param ip where tasks' host ports are reached
  * @param resources all that the agent has
@@ -36,7 +37,7 @@ import java.util.stream.Collectors;
  * @param masterSilence a link that says nothing for so long is closed
  * @param domain where it is, if that is said
  * @param identity the file with its certificate, which it shows to masters; absent if they speak in clear text
- * @param authenticate whether callers at its own port are asked who they are; its masters know
+ * @param authenticate whether its masters also decide the local owner's requests to its own port
  * @param retention how long sandboxes are kept after their tasks
  * @param lookup where the leader is published, if the masters are not listed
  */
@@ -133,7 +134,7 @@ public record AgentSettings(
         var keys = beyond && !insecureListen && known.isPresent()
                 ? Optional.of(known.get().keysFor(http.host()))
                 : Optional.<KeyCertOptions>empty();
-        return new AgentHttp.Place(http.host(), http.port(), hostname, beyond, keys);
+        return new AgentHttp.Place(http.host(), http.port(), hostname, beyond, keys, LocalOwner.of(identity.isPresent(), insecureListen));
     }
 
     /** Those of Mesos' flags of which it has something, by their names. */

@@ -1,5 +1,7 @@
 package io.moorage.agent.daemon;
 
+import io.moorage.api.RelayMark;
+import io.moorage.agent.daemon.http.CallerProof;
 import io.moorage.agent.daemon.AgentSettings.Address;
 import io.moorage.agent.daemon.http.CallerGate;
 import io.moorage.agent.daemon.http.CallerGate.Said;
@@ -35,30 +37,33 @@ final class AskedMasters implements CallerGate.Masters {
     }
 
     @Override
-    public Future<Said> ask(String authorization) {
-        return ask(known.all(), 0, authorization, Optional.empty());
+    public Future<Said> ask(CallerProof proof) {
+        return ask(known.all(), 0, proof, Optional.empty());
     }
 
     /** Has a container call authorized and audited, and returns the status. */
-    Future<Integer> authorize(String authorization, JsonObject call) {
-        return ask(known.all(), 0, authorization, Optional.of(call)).map(Said::status);
+    Future<Integer> authorize(CallerProof proof, JsonObject call) {
+        return ask(known.all(), 0, proof, Optional.of(call)).map(Said::status);
     }
 
-    private Future<Said> ask(List<Address> masters, int number, String authorization, Optional<JsonObject> call) {
+    private Future<Said> ask(List<Address> masters, int number, CallerProof proof, Optional<JsonObject> call) {
         if (masters.isEmpty()) {
             return Future.failedFuture("No master has been found in ZooKeeper yet.");
         }
         var master = masters.get(number);
         return client.request(HttpMethod.GET, master.port(), master.host(), PATH)
-                .compose(request -> send(request, authorization, call))
+                .compose(request -> send(request, proof, call))
                 .recover(error -> number + 1 < masters.size()
-                        ? ask(masters, number + 1, authorization, call)
+                        ? ask(masters, number + 1, proof, call)
                         : Future.failedFuture(error));
     }
 
-    private static Future<Said> send(HttpClientRequest request, String authorization, Optional<JsonObject> call) {
-        if (!authorization.isEmpty()) {
-            request.putHeader("authorization", authorization);
+    private static Future<Said> send(HttpClientRequest request, CallerProof proof, Optional<JsonObject> call) {
+        if (!proof.authorization().isEmpty()) {
+            request.putHeader("authorization", proof.authorization());
+        }
+        if (!proof.fromOwner()) {
+            request.putHeader(RelayMark.HEADER, RelayMark.HEADER_VALUE);
         }
         call.ifPresent(body -> request.setMethod(HttpMethod.POST).setURI(PATH + "/container"));
         return call.map(body -> request.send(body.toBuffer()))

@@ -1,5 +1,6 @@
 package io.moorage.agent.daemon;
 
+import io.moorage.endpoints.LocalOwner;
 import io.moorage.agent.daemon.http.AgentHttp;
 import io.moorage.codec.DiskFiles;
 import io.vertx.core.Vertx;
@@ -45,6 +46,6 @@ final class ExecutorEndpoint {
     }
 
     private static AgentHttp listen(Vertx vertx, int port) throws IOException, InterruptedException {
-        return AgentHttp.listen(vertx, new AgentHttp.Place(LOOPBACK, port, "localhost", false, Optional.empty()));
+        return AgentHttp.listen(vertx, new AgentHttp.Place(LOOPBACK, port, "localhost", false, Optional.empty(), LocalOwner.NOBODY));
     }
 }

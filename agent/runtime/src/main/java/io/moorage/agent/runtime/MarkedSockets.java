@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime;
 
+import io.moorage.api.RelayMark;
 import io.moorage.api.isolation.PortFilter;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -9,14 +10,16 @@ import java.net.Socket;
 public final class MarkedSockets {
     private MarkedSockets() {}
 
-    /** Connects, with the mark only on the handshake. */
+    /** Connects, with the mark only on the handshake. A loopback connection then gets the {@link RelayMark}. */
     public static void connect(Socket socket, InetSocketAddress address, int timeoutMillis, boolean marked)
             throws IOException {
         if (marked) {
             socket.setTrafficClass(PortFilter.AGENT_DSCP << 2);
         }
         socket.connect(address, timeoutMillis);
-        if (marked) {
+        if (socket.getLocalAddress().isLoopbackAddress()) {
+            socket.setTrafficClass(RelayMark.TRAFFIC_CLASS);
+        } else if (marked) {
             socket.setTrafficClass(0);
         }
     }

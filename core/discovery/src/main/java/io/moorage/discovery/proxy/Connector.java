@@ -22,6 +22,9 @@ final class Connector {
     private static final Logger LOG = LoggerFactory.getLogger(Connector.class);
     private static final int CONNECT_MILLIS = 2_000;
 
+    /** The value of {@code RelayMark.TRAFFIC_CLASS}, so that a master on loopback does not take a visitor for its owner. */
+    private static final int RELAY_TRAFFIC_CLASS = 11 << 2;
+
     private final EventLoop loop;
     private final Bootstrap bootstrap;
 
@@ -67,6 +70,10 @@ final class Connector {
     private void connect(InetSocketAddress address, Consumer<Channel> connected, Consumer<String> failed) {
         bootstrap.connect(address).addListener((ChannelFuture done) -> {
             if (done.isSuccess()) {
+                if (done.channel().localAddress() instanceof InetSocketAddress local
+                        && local.getAddress().isLoopbackAddress()) {
+                    done.channel().config().setOption(ChannelOption.IP_TOS, RELAY_TRAFFIC_CLASS);
+                }
                 connected.accept(done.channel());
             } else {
                 LOG.debug("Cannot connect to {}.", address, done.cause());

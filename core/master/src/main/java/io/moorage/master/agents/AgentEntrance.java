@@ -1,5 +1,6 @@
 package io.moorage.master.agents;
 
+import io.moorage.endpoints.LocalOwner;
 import io.moorage.trust.TrustedPeers;
 import io.vertx.core.http.HttpServerRequest;
 import java.security.cert.Certificate;
@@ -9,7 +10,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 
-/** Authenticates agents. A master with a cluster secret requires an agent certificate of the cluster. */
+/** Authenticates agents. A master with a cluster secret requires an agent certificate, and any other the local owner. */
 public final class AgentEntrance {
     private static final int REMEMBERED_MAX = 100_000;
 
@@ -18,7 +19,7 @@ public final class AgentEntrance {
     /** For each name, the start of the valid certificate that was last presented to this process. Oldest entry first. */
     private final LinkedHashMap<String, Instant> lastPresented = new LinkedHashMap<>();
 
-    /** @param agents absent if nobody is asked */
+    /** @param agents absent without a cluster secret */
     public AgentEntrance(Optional<TrustedPeers> agents) {
         this.agents = agents;
     }
@@ -30,6 +31,12 @@ public final class AgentEntrance {
      */
     public Optional<String> enter(HttpServerRequest request) throws CertificateException {
         if (agents.isEmpty()) {
+            var refusal = LocalOwner.refusal(request);
+            if (refusal.isPresent()) {
+                throw new CertificateException(
+                        "Cannot admit the agent: %s. Run it as the master's user or as root, or give the cluster a secret."
+                                .formatted(refusal.get()));
+            }
             return Optional.empty();
         }
         var name = agents.get().verify(request.sslSession()).name();

@@ -28,7 +28,7 @@ public record Caller(
         Optional<String> token,
         Optional<TokenScope> scope,
         boolean exemptFromAcls) {
-    /** Anybody, where nobody is asked who they are. */
+    /** The local owner without a token, or the caller of a public route. ACLs apply as to a caller without a principal. */
     public static final Caller ANYBODY = new Caller(Optional.empty(), List.of(), false, false, Optional.empty());
 
     /** A caller without credentials, where only changes are authenticated. */

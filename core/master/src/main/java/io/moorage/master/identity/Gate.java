@@ -1,5 +1,7 @@
 package io.moorage.master.identity;
 
+import io.moorage.endpoints.BearerTokens;
+import io.moorage.endpoints.LocalOwner;
 import io.moorage.engine.state.Sight;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.protocol.Operation;
@@ -211,17 +213,22 @@ public final class Gate {
             case READWRITE, NATIVE_READWRITE -> config.readwrite();
             case FRAMEWORKS -> config.frameworks();
         };
-        if (!required) {
+        var authorization = context.request().getHeader(HttpHeaders.AUTHORIZATION);
+        // A framework may send a password that no flag asks for, which Mesos ignores too.
+        if (!required && LocalOwner.sent(context.request()) && !BearerTokens.isPresented(authorization)) {
             return Optional.of(Caller.ANYBODY);
         }
-        var authorization = context.request().getHeader(HttpHeaders.AUTHORIZATION);
         switch (METRICS.contains(context.normalizedPath())
                 ? proofs.ofScraper(authorization)
                 : proofs.of(authorization)) {
             case Proofs.Found.Known known -> {
                 return Optional.of(known.caller());
             }
-            case Proofs.Found.Nobody nobody -> refuse(context, realm);
+            case Proofs.Found.Nobody nobody ->
+                refuse(
+                        context,
+                        realm,
+                        required || authorization != null ? Optional.empty() : LocalOwner.refusal(context.request()));
             case Proofs.Found.UnsettledPassword unsettled -> cannotValidate(context, "password");
             case Proofs.Found.Unchecked unchecked -> {
                 context.response().putHeader("retry-after", "1");
@@ -248,8 +255,8 @@ public final class Gate {
      * Returns nothing if a process with this token may not host a plugin, and otherwise a check of whether it still may.
      * The token's expiry does not count, because a host cannot renew it.
      */
-    public Optional<BooleanSupplier> admitHost(String token) {
-        if (!config.readwrite()) {
+    public Optional<BooleanSupplier> admitHost(String token, boolean fromOwner) {
+        if (!config.readwrite() && fromOwner && token.isEmpty()) {
             return Optional.of(() -> true);
         }
         if (!(proofs.bearer(token) instanceof Proofs.Found.Known(var caller))
@@ -285,7 +292,8 @@ public final class Gate {
         }
     }
 
-    private static void refuse(RoutingContext context, Realm realm) {
+    /** @param notOwner why the caller needs a token although no flag requires one */
+    private static void refuse(RoutingContext context, Realm realm, Optional<String> notOwner) {
         var response = context.response().setStatusCode(401).putHeader("www-authenticate", realm.challenge);
         if (realm.ofMesos()) {
             response.putHeader(HttpHeaders.CONTENT_TYPE, TEXT).end("401 Unauthorized.");
@@ -293,7 +301,8 @@ public final class Gate {
             json(
                     context,
                     401,
-                    "Authentication required: the request has no valid token or credentials. Run 'moor token create NAME' on the master's host to get a token.");
+                    "Authentication required: %s. Run 'moor token create NAME --role ROLE' on the master's host to get a token."
+                            .formatted(notOwner.orElse("the request has no valid token or credentials")));
         }
     }
 

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Who is asked who they are, and what they may then.
+ * The authentication and authorization settings. Callers other than the local owner always need credentials.
  *
- * @param readonly whether those who look are asked
- * @param readwrite whether those who change something are asked
- * @param frameworks whether frameworks of Mesos' API are asked
+ * @param readonly whether the local owner needs credentials for reads
+ * @param readwrite whether the local owner needs credentials for changes
+ * @param frameworks whether the local owner's Mesos frameworks need credentials
  * @param credentials principals with secrets; tokens are taken beside them
  * @param secret the file that all masters of a cluster have: by it they take each other's tokens, and speak TLS; whoever has one asks
  *     everybody. Absent: one in the master's data, for tokens alone
@@ -62,7 +62,7 @@ public record IdentityConfig(
                 Duration.ofHours(1));
     }
 
-    /** Nobody is asked: for loopback. */
+    /** The local owner needs no token. */
     public static final IdentityConfig OPEN = new IdentityConfig(
             false,
             false,

@@ -1,5 +1,6 @@
 package io.moorage.master.outbound;
 
+import io.moorage.api.RelayMark;
 import io.moorage.api.Blob;
 import io.moorage.api.PluginId;
 import io.moorage.api.scheduler.IoCall;
@@ -109,7 +110,7 @@ public final class OutboundHttp implements AutoCloseable {
                         call.method(),
                         HttpRequest.BodyPublishers.ofByteArray(call.body().toBytes()));
         call.headers().forEach(builder::header);
-        return builder.build();
+        return builder.header(RelayMark.HEADER, RelayMark.HEADER_VALUE).build();
     }
 
     private IoEvent exchange(String id, HttpRequest request) {

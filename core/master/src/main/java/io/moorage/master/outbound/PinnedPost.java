@@ -1,5 +1,6 @@
 package io.moorage.master.outbound;
 
+import io.moorage.api.RelayMark;
 import io.moorage.api.tenancy.UrlPattern;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -38,6 +39,7 @@ final class PinnedPost {
                     "POST " + target + " HTTP/1.1",
                     "Host: " + ascii.getRawAuthority(),
                     "User-Agent: Moorage",
+                    RelayMark.HEADER + ": " + RelayMark.HEADER_VALUE,
                     "Content-Type: application/json",
                     "Content-Length: " + body.length,
                     "Connection: close",

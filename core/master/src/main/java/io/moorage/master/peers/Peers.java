@@ -1,5 +1,6 @@
 package io.moorage.master.peers;
 
+import io.moorage.endpoints.LocalOwner;
 import io.moorage.api.ClusterId;
 import io.moorage.registry.GroupView;
 import io.moorage.registry.RegistryConfig;
@@ -104,9 +105,10 @@ public final class Peers {
     /** Whether the request has a master's certificate. True for every request if the cluster has no secret. */
     public boolean isMaster(HttpServerRequest request) {
         try {
-            if (trust.isPresent()) {
-                trust.get().trusting(PeerRole.MASTER).verify(request.sslSession());
+            if (trust.isEmpty()) {
+                return LocalOwner.sent(request);
             }
+            trust.get().trusting(PeerRole.MASTER).verify(request.sslSession());
             return true;
         } catch (CertificateException e) {
             return false;

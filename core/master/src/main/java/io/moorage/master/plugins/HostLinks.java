@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /** The links of schedulers in processes of their own. Opened by the HTTP server, each given to the place of its plugin. */
 public final class HostLinks {
@@ -30,7 +30,7 @@ public final class HostLinks {
     private volatile String address = "";
     private volatile String authority = "";
     /** Whether who says this may host a plugin that nobody asked for. */
-    private volatile Function<String, Optional<BooleanSupplier>> bringers = token -> Optional.of(() -> true);
+    private volatile BiFunction<String, Boolean, Optional<BooleanSupplier>> bringers = (token, fromOwner) -> Optional.of(() -> true);
 
     private final Set<HostSession> sessions = ConcurrentHashMap.newKeySet();
     private final Map<PluginId, HostPlace> places = new ConcurrentHashMap<>();
@@ -69,8 +69,8 @@ public final class HostLinks {
     }
 
     /** Takes over a connection. On the event loop of the connection. */
-    public void accept(ServerWebSocket socket) {
-        var session = new HostSession(socket, this);
+    public void accept(ServerWebSocket socket, boolean fromOwner) {
+        var session = new HostSession(socket, this, fromOwner);
         sessions.add(session);
         session.start();
     }
@@ -90,8 +90,8 @@ public final class HostLinks {
         return authority;
     }
 
-    /** Only who sends a token that this takes may host a plugin by hand, while its result holds. Before the first one comes. */
-    public void admit(Function<String, Optional<BooleanSupplier>> tokens) {
+    /** Sets the check of a host that was started by hand, which gets its token and whether it is the local owner's. */
+    public void admit(BiFunction<String, Boolean, Optional<BooleanSupplier>> tokens) {
         bringers = tokens;
     }
 
@@ -135,7 +135,7 @@ public final class HostLinks {
         synchronized (places) {
             var place = places.get(hello.id());
             if (place == null || place.secret().isEmpty()) {
-                var admitted = bringers.apply(hello.secret());
+                var admitted = bringers.apply(hello.secret(), session.fromOwner());
                 if (admitted.isEmpty()) {
                     return Optional.of(new ToHost.Refused(
                             "Authentication required: set MOOR_TOKEN to a token that is authorized to manage plugins.",

@@ -35,6 +35,7 @@ final class HostSession {
     private final HostLinks links;
     private final Context context;
     private final String peer;
+    private final boolean fromOwner;
     private final CompletableFuture<String> ended = new CompletableFuture<>();
     private volatile CompletableFuture<Buffer> answer = new CompletableFuture<>();
     private volatile boolean asked;
@@ -48,7 +49,8 @@ final class HostSession {
     private String closeReason = "";
     private BooleanSupplier authorized = () -> true;
 
-    HostSession(ServerWebSocket socket, HostLinks links) {
+    HostSession(ServerWebSocket socket, HostLinks links, boolean fromOwner) {
+        this.fromOwner = fromOwner;
         this.socket = socket;
         this.links = links;
         this.context = links.vertx().getOrCreateContext();
@@ -67,6 +69,10 @@ final class HostSession {
             links.vertx().cancelTimer(timer);
             closed();
         });
+    }
+
+    boolean fromOwner() {
+        return fromOwner;
     }
 
     void keepWhile(BooleanSupplier condition) {

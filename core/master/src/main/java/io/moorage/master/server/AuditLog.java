@@ -1,5 +1,8 @@
 package io.moorage.master.server;
 
+import io.vertx.core.http.HttpServerRequest;
+import java.util.Optional;
+import io.moorage.endpoints.LocalOwner;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.endpoints.logging.LogRedaction;
 import io.moorage.master.identity.Caller;
@@ -135,10 +138,17 @@ public final class AuditLog implements AutoCloseable {
         return context.remove(OWED) == null ? Future.succeededFuture() : write(to, line(context, status));
     }
 
+    /** With --insecure-listen, the caller's user is unknown and the line has its address. */
+    private static Optional<String> localOwner(HttpServerRequest request) {
+        return LocalOwner.sent(request) && LocalOwner.uid(request).isPresent()
+                ? Caller.OWNER.principal()
+                : Optional.empty();
+    }
+
     private String line(RoutingContext context, int status) {
         var peer = context.request().remoteAddress();
         var address = peer == null ? "local" : peer.hostAddress();
-        var principal = Caller.of(context).principal();
+        var principal = Caller.of(context).principal().or(() -> localOwner(context.request()));
         var line = new JsonObject()
                 .put("v", VERSION)
                 .put("at", clock.instant().toString())

@@ -5,7 +5,7 @@ import java.util.Set;
 
 /**
  * Refuses what a page of another site asks through its reader's browser. Browsers name the page's origin with every request that
- * may change something (RFC 6454, section 7) and with each WebSocket (RFC 6455, section 4.1); tools name none. Until callers are known by name this is all that keeps such a
+ * may change something (RFC 6454, section 7) and with each WebSocket (RFC 6455, section 4.1); tools name none. The owner's browser needs no token, so this is all that keeps such a
  * page from starting tasks.
  */
 final class ForeignPages {

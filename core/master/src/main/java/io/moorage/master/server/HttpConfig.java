@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  *
  * @param host the address that HTTP listens on; loopback, unless the master has a cluster secret or {@code insecureListen}
  * @param port 0 means any free one
- * @param insecureListen allows other addresses although nobody is asked who they are; said in a warning at every start
+ * @param insecureListen allows other addresses without a secret, and makes every caller the owner
  * @param names what it may be called in a request, besides its address; if empty, anything once it listens beyond loopback
  * @param shown what tools and frameworks are told of it
  * @param https applies if the master has a cluster secret

@@ -1,5 +1,8 @@
 package io.moorage.master.server;
 
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.Handler;
+import io.moorage.endpoints.LocalOwner;
 import io.moorage.link.LinkProtocol;
 import io.moorage.trust.MasterTrust;
 import io.netty.channel.ChannelOption;
@@ -64,7 +67,8 @@ public final class HttpEndpoint {
                 ? SocketAddress.sharedRandomPort(ANY_PORT.incrementAndGet(), config.host())
                 : SocketAddress.inetSocketAddress(config.port(), config.host());
         try {
-            return new HttpEndpoint(listen(vertx, options, address, router));
+            var owner = LocalOwner.of(trust.isPresent(), config.insecureListen());
+            return new HttpEndpoint(listen(vertx, options, address, owner.before(router)));
         } catch (ExecutionException | TimeoutException e) {
             throw new IOException(
                     "Cannot listen on port %d of '%s': %s. Stop the process that is using the port, or configure another port."
@@ -83,7 +87,8 @@ public final class HttpEndpoint {
      * Vert.x serves all connections of a server on one event loop, and hands those of a port to its servers in turns: there is one for each
      * processor. Returns their port.
      */
-    private static int listen(Vertx vertx, HttpServerOptions options, SocketAddress address, Router router)
+    private static int listen(
+            Vertx vertx, HttpServerOptions options, SocketAddress address, Handler<HttpServerRequest> requests)
             throws ExecutionException, TimeoutException, InterruptedException {
         var broken = new BrokenHandshakes();
         var port = new AtomicInteger();
@@ -92,7 +97,7 @@ public final class HttpEndpoint {
                             @Override
                             public Future<?> start() {
                                 return vertx.createHttpServer(options)
-                                        .requestHandler(router)
+                                        .requestHandler(requests)
                                         .exceptionHandler(broken::tell)
                                         .connectionHandler(HttpEndpoint::takeTurns)
                                         .listen(address)

@@ -1,5 +1,7 @@
 package io.moorage.master.server;
 
+import io.moorage.api.RelayMark;
+import io.moorage.endpoints.LocalOwner;
 import io.moorage.master.identity.Visible;
 import io.moorage.master.peers.MasterClientOptions;
 import io.moorage.protocol.StandbyMode;
@@ -88,7 +90,7 @@ public final class Standby {
                 new PoolOptions().setHttp1MaxSize(CONNECTIONS_MAX).setMaxWaitQueueSize(CONNECTIONS_MAX));
         vertx.setPeriodic(LEADER_CHECK_MILLIS, timer -> closeOutdatedConnections());
         proxy = HttpProxy.reverseProxy(new ProxyOptions().setSupportWebSocket(false), client)
-                .origin(context -> toLeader()
+                .origin(context -> toLeader(context.request().proxiedRequest())
                         .map(request -> request.continueHandler(interim ->
                                 InterimResponses.send(context.request().proxiedRequest())))
                         .compose(request -> unlessAbandoned(context.request().proxiedRequest(), request)))
@@ -137,7 +139,7 @@ public final class Standby {
     }
 
     private void tunnel(RoutingContext context) {
-        toLeader()
+        toLeader(context.request())
                 .compose(request -> WebSocketTunnel.open(context.request(), request.putHeader(FORWARDED, "1")))
                 .onFailure(error -> {
                     context.request().resume();
@@ -168,10 +170,13 @@ public final class Standby {
         }
     }
 
-    private Future<HttpClientRequest> toLeader() {
+    /** The leader sees the owner's Unix user on this master's connections, so every other caller's request is marked. */
+    private Future<HttpClientRequest> toLeader(HttpServerRequest received) {
+        boolean fromOwner = LocalOwner.sent(received);
         return leader.get()
                 .map(this::request)
-                .orElseGet(() -> Future.failedFuture(new ConnectException("No leader is elected.")));
+                .orElseGet(() -> Future.failedFuture(new ConnectException("No leader is elected.")))
+                .map(request -> fromOwner ? request : request.putHeader(RelayMark.HEADER, RelayMark.HEADER_VALUE));
     }
 
     private Future<HttpClientRequest> request(String target) {

@@ -29,7 +29,7 @@ final class IdentityOptions {
 
     @Option(
             names = "--authenticate",
-            description = "require authentication for all requests; sets all three --authenticate-http-* flags")
+            description = "require authentication even from the local owner; sets all three --authenticate-http-* flags")
     private boolean everybody;
 
     @Option(

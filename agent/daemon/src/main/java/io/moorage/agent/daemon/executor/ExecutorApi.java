@@ -1,5 +1,8 @@
 package io.moorage.agent.daemon.executor;
 
+import java.util.OptionalInt;
+import java.nio.file.Files;
+import io.moorage.endpoints.LocalOwner;
 import io.moorage.agent.engine.AgentImage;
 import io.moorage.agent.engine.AgentInput;
 import io.moorage.agent.engine.ExecutorCall;
@@ -45,7 +48,7 @@ public final class ExecutorApi {
     private final Supplier<AgentImage> image;
     private final Predicate<AgentInput> engine;
 
-    /** The settings of the API. Without {@code tokenRequired}, callers on this host may omit their token. */
+    /** The settings of the API. Without {@code tokenRequired}, the local owner and the executor's own Unix user may omit the token. */
     public record Config(AgentInfo agent, Path keyFile, boolean tokenRequired) {}
 
     /** Creates the API. {@code engine} queues an input and returns false if it has no room. */
@@ -109,9 +112,7 @@ public final class ExecutorApi {
         boolean local =
                 from.startsWith("127.") || from.equals(request.localAddress().hostAddress());
         if (caller.isEmpty() && (header.isPresent() || config.tokenRequired() || !local)) {
-            request.response().putHeader("www-authenticate", "Bearer realm=\"mesos-agent-executor\"");
-            new Refused(401, "Send the value of MESOS_EXECUTOR_AUTHENTICATION_TOKEN as a bearer token.")
-                    .answer(request.response());
+            unauthenticated(request).answer(request.response());
             return;
         }
         Consumer<Refused> reject = refused -> refused.answer(request.response());
@@ -139,6 +140,9 @@ public final class ExecutorApi {
             return Optional.of(new Refused(400, "Executor cannot be found"));
         }
         var id = executor.get().containerId();
+        if (caller.isEmpty() && !LocalOwner.sent(request) && !isFromUserOf(executor.get(), request)) {
+            return Optional.of(unauthenticated(request));
+        }
         if (caller.isPresent() && !caller.get().equals(id)) {
             return Optional.of(new Refused(403, "The token belongs to another executor."));
         }
@@ -153,6 +157,21 @@ public final class ExecutorApi {
         }
         request.response().setStatusCode(202).end();
         return Optional.empty();
+    }
+
+    private static Refused unauthenticated(HttpServerRequest request) {
+        request.response().putHeader("www-authenticate", "Bearer realm=\"mesos-agent-executor\"");
+        return new Refused(401, "Send the value of MESOS_EXECUTOR_AUTHENTICATION_TOKEN as a bearer token.");
+    }
+
+    /** A sandbox belongs to the user of its executor, who can read the token anyway. */
+    private static boolean isFromUserOf(HeldExecutor executor, HttpServerRequest request) {
+        try {
+            var owner = (int) Files.getAttribute(Path.of(executor.container().sandbox()), "unix:uid");
+            return LocalOwner.uid(request).equals(OptionalInt.of(owner));
+        } catch (IOException missing) {
+            return false;
+        }
     }
 
     private Optional<Refused> subscribe(HttpServerRequest request, HeldExecutor executor, ExecutorCall call) {

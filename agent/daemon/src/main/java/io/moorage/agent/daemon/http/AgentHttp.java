@@ -1,5 +1,6 @@
 package io.moorage.agent.daemon.http;
 
+import io.moorage.endpoints.LocalOwner;
 import io.moorage.endpoints.HostNames;
 import io.moorage.endpoints.Refused;
 import io.vertx.core.Vertx;
@@ -35,9 +36,10 @@ public final class AgentHttp implements AutoCloseable {
      * @param hostname by which it may be asked, besides its address
      * @param beyondLoopback whether others reach it
      * @param keys by which it speaks TLS; absent for clear text
+     * @param owner who needs no token
      */
     public record Place(
-            String host, int port, String hostname, boolean beyondLoopback, Optional<KeyCertOptions> keys) {}
+            String host, int port, String hostname, boolean beyondLoopback, Optional<KeyCertOptions> keys, LocalOwner owner) {}
 
     private AgentHttp(Vertx vertx, Place place) {
         names = new HostNames(List.of(place.hostname(), place.host()), place.beyondLoopback());
@@ -58,7 +60,7 @@ public final class AgentHttp implements AutoCloseable {
                         .setKeyCertOptions(keys)
                         .setEnabledSecureTransportProtocols(Set.of("TLSv1.3")));
         server = vertx.createHttpServer(options);
-        server.requestHandler(this::handle);
+        server.requestHandler(place.owner().before(this::handle));
     }
 
     /**

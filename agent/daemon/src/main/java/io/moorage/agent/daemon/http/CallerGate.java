@@ -1,5 +1,6 @@
 package io.moorage.agent.daemon.http;
 
+import io.moorage.endpoints.BearerTokens;
 import io.moorage.endpoints.Refused;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -10,7 +11,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -26,9 +26,10 @@ public final class CallerGate implements Handler<RoutingContext> {
     /** As Mesos' agents leave them open. */
     private static final Set<String> PUBLIC = Set.of("/health", "/version", "/version.json");
 
-    private final Optional<Masters> masters;
+    private final Masters masters;
+    private final boolean authenticatesOwner;
     private final InstantSource clock;
-    private final Map<String, Answer> answers = new LinkedHashMap<>();
+    private final Map<CallerProof, Answer> answers = new LinkedHashMap<>();
 
     private record Answer(Future<Access> access, Instant until) {}
 
@@ -37,10 +38,9 @@ public final class CallerGate implements Handler<RoutingContext> {
         /**
          * What a master says of whoever shows that.
          *
-         * @param authorization the header; empty if there was none
          * @return the status and the body; fails if no master can be reached
          */
-        Future<Said> ask(String authorization);
+        Future<Said> ask(CallerProof proof);
     }
 
     /** @param body empty unless the status is 200 */
@@ -58,8 +58,9 @@ public final class CallerGate implements Handler<RoutingContext> {
         }
     }
 
-    /** @param masters absent where nobody is asked who they are */
-    public CallerGate(Optional<Masters> masters, InstantSource clock) {
+    /** @param authenticatesOwner whether the masters also decide the local owner's requests without a token */
+    public CallerGate(Masters masters, boolean authenticatesOwner, InstantSource clock) {
+        this.authenticatesOwner = authenticatesOwner;
         this.masters = masters;
         this.clock = clock;
     }
@@ -67,14 +68,15 @@ public final class CallerGate implements Handler<RoutingContext> {
     @Override
     public void handle(RoutingContext context) {
         var path = AgentRoutes.bare(context.normalizedPath());
-        if (masters.isEmpty() || PUBLIC.contains(path)) {
+        var proof = CallerProof.of(context.request());
+        if (PUBLIC.contains(path)
+                || (!authenticatesOwner && proof.fromOwner() && !BearerTokens.isPresented(proof.authorization()))) {
             Access.ALL.remember(context);
             context.next();
             return;
         }
-        var authorization = context.request().getHeader("authorization");
         context.request().pause(); // its body waits for whoever reads it
-        access(masters.get(), authorization == null ? "" : authorization)
+        access(proof)
                 .onSuccess(access -> {
                     access.remember(context);
                     context.request().resume();
@@ -86,10 +88,10 @@ public final class CallerGate implements Handler<RoutingContext> {
                 });
     }
 
-    private Future<Access> access(Masters known, String authorization) {
+    private Future<Access> access(CallerProof proof) {
         var now = clock.instant();
         synchronized (answers) {
-            var answer = answers.get(authorization);
+            var answer = answers.get(proof);
             if (answer != null && now.isBefore(answer.until)) {
                 return answer.access;
             }
@@ -97,17 +99,17 @@ public final class CallerGate implements Handler<RoutingContext> {
             if (answers.size() >= CALLERS_MAX) {
                 answers.remove(answers.keySet().iterator().next());
             }
-            var asked = known.ask(authorization).map(CallerGate::judged);
-            answers.put(authorization, new Answer(asked, now.plus(BELIEVED)));
-            return asked.onFailure(error -> forgetUnlessRefused(authorization, error));
+            var asked = masters.ask(proof).map(CallerGate::judged);
+            answers.put(proof, new Answer(asked, now.plus(BELIEVED)));
+            return asked.onFailure(error -> forgetUnlessRefused(proof, error));
         }
     }
 
     /** That no master could be asked is true for that moment alone. */
-    private void forgetUnlessRefused(String authorization, Throwable error) {
+    private void forgetUnlessRefused(CallerProof proof, Throwable error) {
         if (!(error instanceof RefusedException refused) || refused.status == 503) {
             synchronized (answers) {
-                answers.remove(authorization);
+                answers.remove(proof);
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.moorage.agent.daemon.nested;
 
+import io.moorage.agent.daemon.http.CallerProof;
 import io.moorage.agent.daemon.nested.ContainerOperations.Request;
 import io.moorage.agent.daemon.nested.NestedContainers.Nested;
 import io.moorage.agent.daemon.session.Sessions;
@@ -38,9 +39,9 @@ public final class ContainerCalls {
     private final NestedContainers containers;
     private final ContainerOperations operations;
 
-    /** Asks the master about a call, with the caller's Authorization header, and returns the HTTP status. */
+    /** Asks the master about a call, on the caller's behalf, and returns the HTTP status. */
     public interface Authorizer {
-        Future<Integer> authorize(String authorization, JsonObject call);
+        Future<Integer> authorize(CallerProof proof, JsonObject call);
     }
 
     public ContainerCalls(Supplier<AgentImage> image, Sessions sessions, Authorizer master) {
@@ -130,7 +131,7 @@ public final class ContainerCalls {
         var request = new Request(context, call, path, target.get(), nested);
         var decision = executor.map(own ->
                         Future.succeededFuture(own.equals(request.target().id()) ? 200 : 403))
-                .orElseGet(() -> master.authorize(authorization(context), describe(request))
+                .orElseGet(() -> master.authorize(CallerProof.of(context.request()), describe(request))
                         .otherwise(503));
         return decision.compose(status -> {
             if (status != 200) {
@@ -138,7 +139,7 @@ public final class ContainerCalls {
             }
             if (executor.isEmpty()) {
                 var running = describe(request).put("running", true);
-                new Reauthorization(context, () -> master.authorize(authorization(context), running)).schedule();
+                new Reauthorization(context, () -> master.authorize(CallerProof.of(context.request()), running)).schedule();
             }
             return perform(request);
         });

@@ -69,8 +69,8 @@ class CallerGateTest {
                 vertx,
                 agent,
                 HostView.blind(),
-                new CallerGate(Optional.of(this::answer), () -> now),
-                new ContainerCalls(agent.image(), sessions, (authorization, call) -> Future.succeededFuture(403)));
+                new CallerGate(proof -> answer(proof.authorization()), true, () -> now),
+                new ContainerCalls(agent.image(), sessions, (proof, call) -> Future.succeededFuture(403)));
         paths = router.getRoutes().stream()
                 .map(route -> route.getPath())
                 .filter(path -> path != null && !path.equals("/"))

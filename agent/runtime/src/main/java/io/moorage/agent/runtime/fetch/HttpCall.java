@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.fetch;
 
+import io.moorage.api.RelayMark;
 import java.io.IOException;
 import java.net.ProxySelector;
 import java.time.Duration;
@@ -91,6 +92,7 @@ final class HttpCall implements AutoCloseable {
         request.setHeader("Host", url.hostAndPort());
         headers.forEach(request::setHeader);
         request.setHeader("Accept", "*/*");
+        request.setHeader(RelayMark.HEADER, RelayMark.HEADER_VALUE);
         url.authorization().ifPresent(value -> request.setHeader("Authorization", value));
         forwarder.flatMap(FetchUrl::authorization).ifPresent(value -> request.setHeader("Proxy-Authorization", value));
         var context = HttpClientContext.create();

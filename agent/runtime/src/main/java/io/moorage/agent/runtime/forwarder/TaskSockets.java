@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.forwarder;
 
+import io.moorage.agent.runtime.MarkedSockets;
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.io.IOException;
@@ -112,7 +113,7 @@ public record TaskSockets(HostUsers users, String hostIp) {
         for (var address : addresses) {
             var socket = new Socket();
             try {
-                socket.connect(new InetSocketAddress(address, port), CONNECT_MILLIS);
+                MarkedSockets.connect(socket, new InetSocketAddress(address, port), CONNECT_MILLIS, false);
                 socket.setTcpNoDelay(true);
                 return socket;
             } catch (IOException e) {

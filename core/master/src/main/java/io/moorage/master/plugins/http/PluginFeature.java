@@ -1,5 +1,6 @@
 package io.moorage.master.plugins.http;
 
+import io.moorage.endpoints.LocalOwner;
 import io.moorage.link.previous.PreviousDefaults;
 import io.moorage.master.changes.RecentChanges;
 import io.moorage.master.plugins.HostLinks;
@@ -66,7 +67,10 @@ public final class PluginFeature implements Feature {
         routes.claim(new PluginRequests(master, host, responses, changes));
         routes.add(
                 AgentLinkApi.CONNECT_SCHEDULER_HOST,
-                context -> WebSockets.accept(context, "scheduler host", links.open(), links::accept));
+                context -> {
+                    boolean fromOwner = LocalOwner.sent(context.request());
+                    WebSockets.accept(context, "scheduler host", links.open(), socket -> links.accept(socket, fromOwner));
+                });
         routes.handle(WorkloadApi.LIST_WORKLOAD_KINDS, new WorkloadKindsRoute(host, master.authority())::handle);
         routes.handle(
                 StatusApi.GET_ALLOCATOR,
