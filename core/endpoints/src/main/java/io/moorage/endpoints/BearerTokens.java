@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Tells a token from a password in an {@code Authorization} header, without validating either. */
-public final class BearerTokens {
+final class BearerTokens {
     private static final String BEARER = "bearer";
     private static final String BASIC = "basic ";
     private static final Pattern TOKEN_AS_PASSWORD = Pattern.compile(":moor[a-z]*\\d+\\.");
@@ -14,7 +14,7 @@ public final class BearerTokens {
     private BearerTokens() {}
 
     /** Returns whether the header has a bearer token, or one of Moorage's tokens as its password. */
-    public static boolean isPresented(@Nullable String authorization) {
+    static boolean isPresented(@Nullable String authorization) {
         if (authorization == null) {
             return false;
         }

@@ -52,14 +52,16 @@ public enum LocalOwner {
         return hasSecret ? NOBODY : insecureListen ? EVERYBODY : UNIX_USER;
     }
 
-    /** Returns whether the request is the owner's, whatever credential it has. */
+    /** Returns whether the request is the owner's. One with a token is not. A password does not count, as a Mesos framework may send one that no flag requires. */
     public static boolean sent(HttpServerRequest request) {
         return refusal(request).isEmpty();
     }
 
     /** Returns why the request is not the owner's, as a clause. */
     public static Optional<String> refusal(HttpServerRequest request) {
-        return peer(request).refusal();
+        return BearerTokens.isPresented(request.getHeader("authorization"))
+                ? Optional.of("the request has a token, which decides its rights")
+                : peer(request).refusal();
     }
 
     /** Returns the Unix user of a request that came directly over loopback, if the server looks users up. */

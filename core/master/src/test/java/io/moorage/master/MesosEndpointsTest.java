@@ -274,11 +274,17 @@ class MesosEndpointsTest {
         said(wrapped, 200, "show(%s)".formatted(master.get("/version").body()));
         assertThat(wrapped.headers().firstValue("content-type")).hasValue("text/javascript");
         said(master.get("/version?jsonp=alert(1)"), 400, "'jsonp' must be a function name");
-        said(
-                master.send(
-                        HttpRequest.newBuilder(master.uri("/state?jsonp=show")).header("sec-fetch-site", "cross-site")),
-                403,
-                "Cross-origin reads are not allowed");
+        assertThat(wrapped.headers().firstValue("cross-origin-resource-policy")).hasValue("same-origin");
+        for (var header : List.of(
+                List.of("sec-fetch-site", "cross-site"),
+                List.of("sec-fetch-site", "same-site"),
+                List.of("referer", "http://127.0.0.1:%d0/".formatted(master.port())))) {
+            said(
+                    master.send(HttpRequest.newBuilder(master.uri("/state?jsonp=show"))
+                            .header(header.getFirst(), header.getLast())),
+                    403,
+                    "Cross-origin reads are not allowed");
+        }
     }
 
     @Test

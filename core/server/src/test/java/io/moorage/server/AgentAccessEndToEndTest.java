@@ -1,5 +1,6 @@
 package io.moorage.server;
 
+import io.moorage.testing.OtherUser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.cli.Terminal;
@@ -107,5 +108,47 @@ class AgentAccessEndToEndTest {
                 .formatted(task.path("framework_id").asText(), task.path("id").asText());
         assertThat(get(port, file, ann).body()).contains("here");
         assertThat(get(port, file, bob).statusCode()).isEqualTo(403);
+    }
+
+    @Test
+    @Tag("root")
+    void shouldLendTheOwnersIdentityToNobodyWithoutASecret() throws Exception {
+        // given
+        up.start("--runtime", "process");
+        var master = terminal.master();
+        var state = master.address().url() + "/state";
+        var job = Files.writeString(
+                up.home().resolve("nap.json"),
+                "{\"id\":\"nap\",\"command\":\"exec sleep 600\",\"array\":1,\"cpus\":0.1,\"mem\":32}");
+        assertThat(terminal.run("run", job.toString(), "--detach").errors()).isEmpty();
+        up.await("it runs", () -> master.get("/tasks").json().toString().contains("TASK_RUNNING"));
+        int port = master.get("/moorage/v1/state").json().at("/agents/0/port").asInt();
+        var agent = URI.create("http://127.0.0.1:" + port);
+        var own = get(port, "/state", "");
+        var container = Json.read(own.body()).at("/frameworks/0/executors/0/container").asText();
+        var exec = """
+                {"type":"LAUNCH_NESTED_CONTAINER","launch_nested_container":{"command":{"value":"true"},
+                 "container_id":{"value":"c","parent":{"value":"%s"}}}}""".formatted(container);
+
+        // then: the agent's port
+        assertThat(own.statusCode()).isEqualTo(200);
+        assertThat(get(port, "/state", "wrong").statusCode()).isEqualTo(401);
+        assertThat(OtherUser.curl(agent.resolve("/state"))).startsWith("401");
+        assertThat(OtherUser.curl(agent.resolve("/state"), "-u", "any:password")).startsWith("401");
+        assertThat(OtherUser.curl(agent.resolve("/state"), "--oauth2-bearer", token("ann", "--admin")))
+                .startsWith("200");
+        assertThat(OtherUser.curl(agent.resolve("/api/v1"), "-H", "Content-Type: application/json", "-d", exec))
+                .startsWith("401");
+        var owners = HttpRequest.newBuilder(agent.resolve("/api/v1"))
+                .header("content-type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(exec));
+        assertThat(client.send(owners.build(), BodyHandlers.ofString()).statusCode())
+                .isEqualTo(200);
+
+        // and the fetcher
+        Files.writeString(job, """
+                {"id":"get","command":"true","array":1,"cpus":0.1,"mem":32,"fetch":[{"uri":"%s"}]}""".formatted(state));
+        assertThat(terminal.run("run", job.toString(), "--detach").errors()).isEmpty();
+        up.await("the download is refused", () -> master.get("/tasks").text().matches("(?s).*/state[^\"]*401.*"));
     }
 }

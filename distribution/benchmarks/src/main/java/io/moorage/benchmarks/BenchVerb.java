@@ -47,6 +47,7 @@ import picocli.CommandLine.Spec;
             HistoryBenchmark.class,
             TenancyCommand.class,
             TlsCommand.class,
+            AuthenticationCommand.class,
             TraefikCommand.class,
             TransferCommand.class,
             VolumesCommand.class,

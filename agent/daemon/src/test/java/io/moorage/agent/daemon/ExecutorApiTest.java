@@ -1,5 +1,8 @@
 package io.moorage.agent.daemon;
 
+import org.junit.jupiter.api.Tag;
+import java.nio.file.Files;
+import io.moorage.testing.OtherUser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.agent.daemon.executor.ExecutorApi;
@@ -137,5 +140,19 @@ class ExecutorApiTest {
                 .headers("content-type", "application/json", "authorization", "Bearer " + token)
                 .POST(HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))
                 .build();
+    }
+
+    @Test
+    @Tag("root")
+    void shouldAcceptACallWithoutATokenOnlyFromTheExecutorsUser() throws Exception {
+        var sandbox = Path.of(agent.image().executors().values().iterator().next().container().sandbox());
+        var uri = agent.uri("/api/v1/executor");
+        var body = "{'framework_id':{'value':'f'},'executor_id':{'value':'e'},%s}".formatted(HEARTBEAT);
+        String[] post = {"-H", "Content-Type: application/json", "-d", body.replace('\'', '"')};
+        assertThat(OtherUser.curl(uri, post)).startsWith("401");
+
+        Files.setAttribute(Files.createDirectories(sandbox), "unix:uid", OtherUser.UID);
+
+        assertThat(OtherUser.curl(uri, post)).isEqualTo("403 Executor is not subscribed");
     }
 }

@@ -1,6 +1,5 @@
 package io.moorage.master.identity;
 
-import io.moorage.endpoints.BearerTokens;
 import io.moorage.endpoints.LocalOwner;
 import io.moorage.engine.state.Sight;
 import io.moorage.master.loop.MasterLoop;
@@ -214,8 +213,7 @@ public final class Gate {
             case FRAMEWORKS -> config.frameworks();
         };
         var authorization = context.request().getHeader(HttpHeaders.AUTHORIZATION);
-        // A framework may send a password that no flag asks for, which Mesos ignores too.
-        if (!required && LocalOwner.sent(context.request()) && !BearerTokens.isPresented(authorization)) {
+        if (!required && LocalOwner.sent(context.request())) {
             return Optional.of(Caller.ANYBODY);
         }
         switch (METRICS.contains(context.normalizedPath())

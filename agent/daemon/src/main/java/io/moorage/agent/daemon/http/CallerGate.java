@@ -1,6 +1,5 @@
 package io.moorage.agent.daemon.http;
 
-import io.moorage.endpoints.BearerTokens;
 import io.moorage.endpoints.Refused;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -69,8 +68,7 @@ public final class CallerGate implements Handler<RoutingContext> {
     public void handle(RoutingContext context) {
         var path = AgentRoutes.bare(context.normalizedPath());
         var proof = CallerProof.of(context.request());
-        if (PUBLIC.contains(path)
-                || (!authenticatesOwner && proof.fromOwner() && !BearerTokens.isPresented(proof.authorization()))) {
+        if (PUBLIC.contains(path) || (!authenticatesOwner && proof.fromOwner())) {
             Access.ALL.remember(context);
             context.next();
             return;
