@@ -50,7 +50,7 @@ class EveryRouteTest {
             "/master/version",
             "/redirect",
             "/master/redirect",
-            // These need a certificate if the cluster has a secret.
+            // These need a certificate, or without a cluster secret the local owner.
             "/moorage/v1/agent/leader",
             "/moorage/v1/agent/mesh-address",
             "/moorage/v1/agent/volume-move",

@@ -67,6 +67,9 @@ public final class BundleRoutes implements Feature {
         routes.add(BundleApi.PUT_BUNDLE_PART, this::putPart);
         routes.handle(BundleApi.REMOVE_BUNDLE, call -> {
             boolean force = call.context().queryParam("force").contains("true");
+            if (bundles.hasNone()) {
+                throw BundleCatalog.missing(call.parameter("id"));
+            }
             count(call.context());
             respond(call.context(), catalog -> {
                 catalog.remove(call.parameter("id"), force, role -> bundles.mayWrite(call.caller(), role));
