@@ -145,6 +145,7 @@ class LocalOwnerTest {
             assertThat(OtherUser.curl(uri.resolve(STATE))).startsWith("401");
             assertThat(OtherUser.curl(uri, "-X", "PUT", "-d", THREE, "--oauth2-bearer", admin))
                     .startsWith("200");
+            assertThat(OtherUser.curl(uri.resolve(STATE), "--oauth2-bearer", admin)).startsWith("200");
             assertThat(send(uri, "PUT", THREE).statusCode()).isEqualTo(200);
         }
     }

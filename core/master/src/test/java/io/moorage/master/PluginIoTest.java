@@ -1,5 +1,6 @@
 package io.moorage.master;
 
+import io.moorage.api.RelayMark;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -160,6 +161,7 @@ class PluginIoTest {
 
     private void serve(HttpExchange exchange) throws IOException {
         var path = exchange.getRequestURI().getPath();
+        assertThat(exchange.getRequestHeaders().getFirst(RelayMark.HEADER)).isEqualTo(RelayMark.HEADER_VALUE);
         received.add(path);
         var body = exchange.getRequestBody().readAllBytes();
         exchange.getResponseHeaders().set("Location", "/private");

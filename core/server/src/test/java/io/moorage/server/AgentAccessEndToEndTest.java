@@ -149,6 +149,8 @@ class AgentAccessEndToEndTest {
         Files.writeString(job, """
                 {"id":"get","command":"true","array":1,"cpus":0.1,"mem":32,"fetch":[{"uri":"%s"}]}""".formatted(state));
         assertThat(terminal.run("run", job.toString(), "--detach").errors()).isEmpty();
-        up.await("the download is refused", () -> master.get("/tasks").text().matches("(?s).*/state[^\"]*401.*"));
+        up.await(
+                "the download is refused",
+                () -> master.get("/moorage/v1/batch/get").text().contains("returned status 401"));
     }
 }

@@ -238,7 +238,7 @@ final class SimAgentLinks implements SimLink.End {
                                 leading.get().orElseThrow(),
                                 link.id(),
                                 new SecretAccess(current, registered(agentId))
-                                        .versions(request, world.now(), Duration.ofHours(1))));
+                                        .versions(request, world.now(), Duration.ofHours(1), 0)));
             case ToMaster.FileListing listing -> {}
         }
     }

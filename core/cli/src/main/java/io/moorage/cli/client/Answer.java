@@ -46,7 +46,9 @@ public record Answer(String request, int status, JsonNode json, String text) {
         if (status == UNAUTHORIZED) {
             throw FailedException.denied(
                     "Cannot authenticate to the master.",
-                    "Authentication required: no token was sent, or it has expired, was revoked or is for another cluster.",
+                    json.path("cause")
+                            .asText(
+                                    "Authentication required: no token was sent, or it has expired, was revoked or is for another cluster."),
                     "With single sign-on, run 'moor login'. On a master's host, run 'moor token create NAME --admin --save'. Elsewhere, set MOOR_TOKEN to a token from an operator.");
         }
         if (forbidden()) {

@@ -67,6 +67,15 @@ public final class Gate {
         return READING.contains(context.request().method().name().toUpperCase(Locale.ROOT));
     }
 
+    /** Whether only the leader can decide the request's credential, because masters without a cluster secret may have different keys. */
+    public boolean needsLeader(RoutingContext context) {
+        var authorization = context.request().getHeader(HttpHeaders.AUTHORIZATION);
+        return config.secret().isEmpty()
+                && authorization != null
+                && !loop.published().leads()
+                && proofs.of(authorization) instanceof Proofs.Found.Nobody;
+    }
+
     /** Runs {@code next} at once, or after the slow hash that the first request with a stored password needs. */
     public void afterPasswordCheck(RoutingContext context, Operation<?, ?> operation, Runnable next) {
         var request = context.request();
@@ -296,11 +305,11 @@ public final class Gate {
         if (realm.ofMesos()) {
             response.putHeader(HttpHeaders.CONTENT_TYPE, TEXT).end("401 Unauthorized.");
         } else {
-            json(
-                    context,
-                    401,
-                    "Authentication required: %s. Run 'moor token create NAME --role ROLE' on the master's host to get a token."
-                            .formatted(notOwner.orElse("the request has no valid token or credentials")));
+            var cause = "Authentication required: %s."
+                    .formatted(notOwner.orElse("the request has no valid token or credentials"));
+            var body = new JsonObject()
+                    .put("message", cause + " Run 'moor token create NAME --role ROLE' on the master's host to get a token.");
+            json(context, 401, notOwner.isPresent() ? body.put("cause", cause) : body);
         }
     }
 

@@ -103,7 +103,7 @@ public final class SecretResolver {
 
     /** Returns the versions of the secrets and tokens that the agent's tasks follow. */
     public ToAgent.SecretVersions versions(AgentId agentId, ToMaster.CheckSecrets request) {
-        return new SecretAccess(state.get(), agentId).versions(request, Instant.now(), tokens.ttl());
+        return new SecretAccess(state.get(), agentId).versions(request, Instant.now(), tokens.ttl(), tokens.signer());
     }
 
     private void generateIfMissing(TaskInfo task, SecretId id) throws IOException {

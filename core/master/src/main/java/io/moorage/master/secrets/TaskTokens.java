@@ -32,6 +32,11 @@ public record TaskTokens(
         ttl = ttl.compareTo(TTL_MIN) < 0 ? TTL_MIN : ttl;
     }
 
+    /** Identifies the signing key, which masters without a cluster secret do not share. */
+    int signer() {
+        return tokens.derive("signer").hashCode();
+    }
+
     Blob issue(AgentId agentId, LiveTask task, TokenScope scope) {
         var holder = new TokenHoldingTask(scope, task.role(), agentId, task.key());
         return new TaskToken(

@@ -21,7 +21,7 @@ record RequestPipeline(MasterContext master, Standby standby, Routes.StateCopy c
                 master.gate().afterPasswordCheck(context, route.operation(), serveHere);
             }
         });
-        if (route.operation().standby() == StandbyMode.COPY) {
+        if (route.operation().standby() == StandbyMode.COPY && !master.gate().needsLeader(context)) {
             copy.pinIfCurrent(context, rest);
         } else {
             rest.run();

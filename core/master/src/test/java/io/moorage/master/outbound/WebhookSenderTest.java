@@ -1,5 +1,6 @@
 package io.moorage.master.outbound;
 
+import io.moorage.api.RelayMark;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -45,6 +46,7 @@ class WebhookSenderTest {
     void startServer() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
+            assertThat(exchange.getRequestHeaders().getFirst(RelayMark.HEADER)).isEqualTo(RelayMark.HEADER_VALUE);
             received.add(String.join(
                     " ",
                     exchange.getRequestHeaders().getFirst("Host"),

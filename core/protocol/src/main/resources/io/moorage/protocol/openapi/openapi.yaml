@@ -48,6 +48,7 @@ components:
           description: The data that the request would give up. To confirm, repeat it with these names in `lose`.
         repeatAfterMillis: {type: integer, description: The write had no effect. Repeat it after this time.}
         tryAnotherMaster: {type: boolean, description: The request had no effect. Another master may accept it.}
+        cause: {type: string, description: "With 401, why the caller is not the local owner."}
     Amounts:
       description: Resource amounts by name. Memory and disk are in MiB.
       type: object

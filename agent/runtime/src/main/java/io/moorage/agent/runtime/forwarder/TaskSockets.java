@@ -1,6 +1,6 @@
 package io.moorage.agent.runtime.forwarder;
 
-import io.moorage.agent.runtime.MarkedSockets;
+import io.moorage.api.RelayMark;
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.io.IOException;
@@ -113,7 +113,10 @@ public record TaskSockets(HostUsers users, String hostIp) {
         for (var address : addresses) {
             var socket = new Socket();
             try {
-                MarkedSockets.connect(socket, new InetSocketAddress(address, port), CONNECT_MILLIS, false);
+                socket.connect(new InetSocketAddress(address, port), CONNECT_MILLIS);
+                if (address.isLoopbackAddress()) {
+                    socket.setTrafficClass(RelayMark.TRAFFIC_CLASS);
+                }
                 socket.setTcpNoDelay(true);
                 return socket;
             } catch (IOException e) {

@@ -57,11 +57,14 @@ public record SecretAccess(ClusterState state, AgentId agentId) {
                         .anyMatch(secret -> references.equals(List.of(secret)));
     }
 
-    /** Returns the versions of the secrets that the agent's tasks follow. That of tokens changes five times in their lifetime. */
-    public ToAgent.SecretVersions versions(ToMaster.CheckSecrets request, Instant now, Duration tokenTtl) {
-
+    /**
+     * Returns the versions of the secrets that the agent's tasks follow. That of tokens changes five times in their lifetime.
+     *
+     * @param signer differs between masters that sign with different keys, so that a new leader replaces the tokens of the old one
+     */
+    public ToAgent.SecretVersions versions(ToMaster.CheckSecrets request, Instant now, Duration tokenTtl, int signer) {
         var external = intervalStart(now, EXTERNAL_INTERVAL_SECONDS);
-        var ofTokens = intervalStart(now, Math.max(1, tokenTtl.toSeconds() / 5));
+        var ofTokens = intervalStart(now, Math.max(1, tokenTtl.toSeconds() / 5)).plusMillis(signer);
         var tasks = new ArrayList<ToAgent.SecretVersions.OfTask>();
         for (var task : tasks().values()) {
             var versions = followed(task).stream()
