@@ -114,7 +114,8 @@ class AgentAccessEndToEndTest {
     @Tag("root")
     void shouldLendTheOwnersIdentityToNobodyWithoutASecret() throws Exception {
         // given
-        up.start("--runtime", "process");
+        int behindSudo = OtherUser.UID + 1;
+        up.withVariable("SUDO_UID", Integer.toString(behindSudo)).start("--runtime", "process");
         var master = terminal.master();
         var state = master.address().url() + "/state";
         var job = Files.writeString(
@@ -144,6 +145,10 @@ class AgentAccessEndToEndTest {
                 .POST(HttpRequest.BodyPublishers.ofString(exec));
         assertThat(client.send(owners.build(), BodyHandlers.ofString()).statusCode())
                 .isEqualTo(200);
+
+        // and the user who ran sudo
+        assertThat(OtherUser.curlAs(behindSudo, URI.create(state))).startsWith("200");
+        assertThat(OtherUser.curlAs(behindSudo, agent.resolve("/state"))).startsWith("200");
 
         // and the fetcher
         Files.writeString(job, """
