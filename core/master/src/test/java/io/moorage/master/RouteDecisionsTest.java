@@ -130,7 +130,7 @@ class RouteDecisionsTest {
         var faults = new ArrayList<String>();
         var nobody = Asker.nobody(tenants.master);
         for (var who : List.of(nobody, team, reader)) {
-            if (who != nobody && EVENTS.equals(Operation.ROOT + path)) {
+            if (!who.equals(nobody) && EVENTS.equals(Operation.ROOT + path)) {
                 continue; // EveryRouteTest reads this endless response.
             }
             var answer = tenants.master.send(aimedAtBlue(who, method, path).header(RelayMark.HEADER, "test"));
@@ -141,18 +141,18 @@ class RouteDecisionsTest {
                 case OWN_CREDENTIAL -> status / 100 == 4;
                 case RENEWING_CREDENTIAL -> status == 401;
                 case MASTER -> status == 403;
-                case MANAGE_PLUGINS, MANAGE_MASTERS, MANAGE_BACKUPS, MANAGE_RULES -> status == (who == nobody ? 401 : 403);
-                case READ, METRICS, AGENT_METRICS, OWN_TOKEN -> (status == 401) == (who == nobody);
-                case PLUGIN -> who == nobody ? status == 401 : status == 403 || status == 404 || (who == reader && reads);
+                case MANAGE_PLUGINS, MANAGE_MASTERS, MANAGE_BACKUPS, MANAGE_RULES -> status == (who.equals(nobody) ? 401 : 403);
+                case READ, METRICS, AGENT_METRICS, OWN_TOKEN -> (status == 401) == (who.equals(nobody));
+                case PLUGIN -> who.equals(nobody) ? status == 401 : status == 403 || status == 404 || (who.equals(reader) && reads);
                 // A team is told that another's object does not exist.
-                case WRITE -> who == nobody ? status == 401 : status == 403 || (who == team && status == 404);
+                case WRITE -> who.equals(nobody) ? status == 401 : status == 403 || (who.equals(team) && status == 404);
                 case MESOS_READ, MESOS_WRITE, MESOS_FRAMEWORK, MESOS_READ_ENDPOINT, MESOS_WRITE_ENDPOINT, MESOS_LOGS ->
                     false;
             };
             // An error message may repeat the request.
-            boolean reveals = who != reader && status < 400 && answer.body().contains(TwoTenants.OF_BLUE);
+            boolean reveals = !who.equals(reader) && status < 400 && answer.body().contains(TwoTenants.OF_BLUE);
             if (!decided || reveals) {
-                var name = who == nobody ? "nobody" : who == team ? "another team" : "a reader";
+                var name = who.equals(nobody) ? "nobody" : who.equals(team) ? "another team" : "a reader";
                 faults.add("%s %s as %s: %d %.200s".formatted(method, path, name, status, answer.body()));
             }
         }
