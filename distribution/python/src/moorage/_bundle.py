@@ -217,7 +217,7 @@ def upload(transport: Transport, entries: list[Entry], role: str | None, what: s
         largest = ", ".join(f"'{one.path}' ({one.size:,})" for one in sorted(entries, key=lambda one: -one.size)[:5])
         raise MoorageError(
             f"Cannot upload {what}: {total:,} bytes exceed the limit of {limit:,}. The largest files are {largest}. "
-            f"{advice}, or ask an operator to raise --bundle-max."
+            f"{advice}, or ask an operator to raise the setting 'bundle-max'."
         )
     listed = [{"sha256": hashlib.sha256(part).hexdigest(), "size": len(part)} for part in parts(entries)]
     for _ in range(ROUNDS_MAX):

@@ -3,6 +3,7 @@ import { Card, ClientTable, type Column, Empty, Loaded, Notice, PageHeader, type
 import { apiPath } from '../data/http';
 import { useData } from '../data/use-data';
 import type { ReservedPrefix, RuleStatus, Rules } from '../schema';
+import { Settings } from './settings';
 import { Tokens } from './tokens';
 
 const TITLES: Record<RuleStatus['kind'], string> = {
@@ -54,13 +55,13 @@ export function RulesPage() {
   const version = result.data && `Version ${result.data.version}. `;
   return (
     <>
-      <PageHeader title="Rules" description={[version, 'Change them with ', <code>moor rules apply</code>, '.']} />
+      <PageHeader title="Rules" description={[version, 'Change them with ', <code>moor rules apply</code>, ' and ', <code>moor settings set</code>, '.']} />
       <Loaded result={result}>
         {(rules) => (
           <>
             {rules.files.map(({ kind, warning }) => warning && <Notice key={kind} tone="warn">{warning}</Notice>)}
             <Table title="Rule files" columns={COLUMNS} rows={rules.files} rowKey={(file) => file.kind} />
-            <Tabs label="Rules" tabs={[...tabs(rules), { id: 'tokens', title: 'Tokens', render: () => <Tokens /> }]} />
+            <Tabs label="Rules" tabs={[...tabs(rules), { id: 'tokens', title: 'Tokens', render: () => <Tokens /> }, { id: 'settings', title: 'Settings', render: () => <Settings /> }]} />
           </>
         )}
       </Loaded>

@@ -300,6 +300,7 @@ public final class Moor {
         verbs.put("logout", LogoutVerb::new);
         verbs.put("token", new ExternalCommand("io.moorage.server.tokens.TokenVerb"));
         verbs.put("rules", new ExternalCommand("io.moorage.server.rules.RulesVerb"));
+        verbs.put("settings", new ExternalCommand("io.moorage.server.settings.SettingsVerb"));
         verbs.put("secret", SecretVerb::new);
         verbs.put("cluster", ClusterVerb::new);
         verbs.put("backup", new ExternalCommand("io.moorage.server.backup.BackupVerb"));

@@ -6,7 +6,6 @@ import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.Ticket;
 import io.moorage.engine.registry.Registry;
 import io.moorage.engine.state.DecidedRole;
-import io.moorage.master.alerts.AlertConfig;
 import io.moorage.master.loop.FirstReads;
 import io.moorage.master.peers.Peers;
 import io.moorage.master.usage.report.UsageReports;
@@ -151,11 +150,6 @@ public final class Master implements AutoCloseable {
         } catch (IOException e) {
             throw new CompletionException(e);
         }
-    }
-
-    /** Starts to send the cluster's problems to a webhook. Call it once. */
-    public void sendAlerts(AlertConfig config) {
-        features.alerts.start(config);
     }
 
     public UsageReports usageReports() {

@@ -1,7 +1,6 @@
 package io.moorage.master;
 
 import io.moorage.api.PluginId;
-import io.moorage.api.Role;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.endpoints.MesosDuration;
 import io.moorage.engine.EngineConfig;
@@ -37,7 +36,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * The settings of one master.
@@ -53,7 +51,8 @@ import java.util.stream.Collectors;
  * @param identity who is asked who they are, and what they may
  * @param group the other masters of the cluster and this one; absent if it is alone
  * @param zooKeeper where it publishes itself while it leads
- * @param retention the task history and the archive
+ * @param retention the locations of its stores
+ * @param settings the values of its flags for the cluster's settings, by name
  */
 public record MasterConfig(
         Path dataDir,
@@ -67,7 +66,8 @@ public record MasterConfig(
         IdentityConfig identity,
         Optional<MasterGroup> group,
         Optional<ZooKeeperConfig> zooKeeper,
-        RetentionConfig retention) {
+        RetentionConfig retention,
+        Map<String, String> settings) {
     public static final int PORT = 5050;
     public static final int REGISTRY_PORT = 5052;
     public static final int GRID_PORT = 5701;
@@ -153,6 +153,7 @@ public record MasterConfig(
     }
 
     public MasterConfig {
+        settings = Map.copyOf(settings);
         if (registryPort < 1 || registryPort > PORT_MAX || gridPort < 0 || gridPort > PORT_MAX) {
             throw new IllegalArgumentException(
                     "Ports must be between 1 and %d (0 disables the grid); got %d for the registry and %d for the grid."
@@ -174,7 +175,8 @@ public record MasterConfig(
                 IdentityConfig.OPEN,
                 Optional.empty(),
                 Optional.empty(),
-                RetentionConfig.DEFAULT);
+                RetentionConfig.DEFAULT,
+                Map.of());
     }
 
     public MasterConfig listeningOn(HttpConfig other) {
@@ -190,7 +192,8 @@ public record MasterConfig(
                 identity,
                 group,
                 zooKeeper,
-                retention);
+                retention,
+                settings);
     }
 
     public MasterConfig withRegistryPort(int otherPort) {
@@ -206,7 +209,8 @@ public record MasterConfig(
                 identity,
                 group,
                 zooKeeper,
-                retention);
+                retention,
+                settings);
     }
 
     public MasterConfig withGridPort(int otherPort) {
@@ -222,7 +226,8 @@ public record MasterConfig(
                 identity,
                 group,
                 zooKeeper,
-                retention);
+                retention,
+                settings);
     }
 
     public MasterConfig needingAgent(boolean needed) {
@@ -238,7 +243,8 @@ public record MasterConfig(
                 identity,
                 group,
                 zooKeeper,
-                retention);
+                retention,
+                settings);
     }
 
     public MasterConfig retaining(RetentionConfig other) {
@@ -254,6 +260,24 @@ public record MasterConfig(
                 identity,
                 group,
                 zooKeeper,
+                other,
+                settings);
+    }
+
+    public MasterConfig withSettings(Map<String, String> other) {
+        return new MasterConfig(
+                dataDir,
+                http,
+                registryPort,
+                gridPort,
+                needsAgent,
+                plugins,
+                allocator,
+                limits,
+                identity,
+                group,
+                zooKeeper,
+                retention,
                 other);
     }
 
@@ -270,7 +294,8 @@ public record MasterConfig(
                 identity,
                 group,
                 zooKeeper,
-                retention);
+                retention,
+                settings);
     }
 
     public MasterConfig withLimits(Limits other) {
@@ -286,7 +311,8 @@ public record MasterConfig(
                 identity,
                 group,
                 zooKeeper,
-                retention);
+                retention,
+                settings);
     }
 
     public MasterConfig withAllocator(Optional<ChosenAllocator> other) {
@@ -302,7 +328,8 @@ public record MasterConfig(
                 identity,
                 group,
                 zooKeeper,
-                retention);
+                retention,
+                settings);
     }
 
     public MasterConfig publishingIn(Optional<ZooKeeperConfig> other) {
@@ -318,7 +345,8 @@ public record MasterConfig(
                 identity,
                 group,
                 other,
-                retention);
+                retention,
+                settings);
     }
 
     public MasterConfig asking(IdentityConfig other) {
@@ -334,7 +362,8 @@ public record MasterConfig(
                 other,
                 group,
                 zooKeeper,
-                retention);
+                retention,
+                settings);
     }
 
     /**
@@ -368,7 +397,14 @@ public record MasterConfig(
                 identity,
                 Optional.of(among),
                 zooKeeper,
-                retention);
+                retention,
+                settings);
+    }
+
+    /** Omits the settings, which can hold secrets. */
+    @Override
+    public String toString() {
+        return "MasterConfig[%s]".formatted(dataDir);
     }
 
     /** Those of Mesos' flags of which it has something, by their names. */
@@ -392,9 +428,6 @@ public record MasterConfig(
         flags.put("max_operator_event_stream_subscribers", String.valueOf(OperatorStreams.STREAMS_MAX));
         if (identity.secret().isPresent()) {
             flags.put("certificate_ttl", seconds(http.https().issued().ttl()));
-            flags.put(
-                    "renew_expired_certificates",
-                    String.valueOf(http.https().issued().renewExpired()));
         }
         retention.archive().ifPresent(archive -> flags.put("archive_enabled", "true"));
         flags.put("registry", "replicated_log");
@@ -407,12 +440,6 @@ public record MasterConfig(
         flags.put("authenticate_http_readonly", String.valueOf(identity.readonly()));
         flags.put("authenticate_http_readwrite", String.valueOf(identity.readwrite()));
         flags.put("authenticate_http_frameworks", String.valueOf(identity.frameworks()));
-        flags.put("root_submissions", String.valueOf(identity.acls().root()));
-        if (!identity.acls().roles().isEmpty()) {
-            flags.put(
-                    "roles",
-                    identity.acls().roles().stream().map(Role::value).sorted().collect(Collectors.joining(",")));
-        }
         return flags;
     }
 
@@ -425,13 +452,13 @@ public record MasterConfig(
     }
 
     ProviderZips providerZips(DataDirectory data) {
-        var settings = new HashMap<>(plugins.settings());
-        settings.merge(
+        var merged = new HashMap<>(plugins.settings());
+        merged.merge(
                 new PluginId("local"),
                 Map.of("directory", data.localMachines().toString()),
                 (given, defaults) -> SettingChanges.overlay(defaults, given));
         var shipped = plugins.bundled().stream().map(directory -> directory.resolve("providers"));
-        return new ProviderZips(data.nodeProviders(), shipped.toList(), data.unpackedProviders(), settings);
+        return new ProviderZips(data.nodeProviders(), shipped.toList(), data.unpackedProviders(), merged);
     }
 
     /** Loads the stores that flags name. */
@@ -452,7 +479,7 @@ public record MasterConfig(
                                 .map(BackupConfig::location),
                         "backups",
                         data.hasEarlierStorePlugin("backup-store")),
-                openStore(data, retention.bundles().location(), "bundles", data.hasEarlierStorePlugin("bundle-store")),
+                openStore(data, retention.bundles(), "bundles", data.hasEarlierStorePlugin("bundle-store")),
                 location -> openStore(data, location, data.unpackedStore("default")),
                 hasDefault,
                 dataDir);

@@ -1,5 +1,10 @@
 package io.moorage.master;
 
+import io.moorage.master.settings.StoredSettings;
+import io.moorage.master.settings.SettingsFeature;
+import io.moorage.master.settings.Settings;
+import java.util.TreeMap;
+import java.util.function.Supplier;
 import io.moorage.api.Epoch;
 import io.moorage.api.machine.NodeProvider;
 import io.moorage.endpoints.ProcessLog;
@@ -156,10 +161,12 @@ final class MasterFeatures {
     final TaskHistory history;
     final Optional<Archive> archive;
     final RuleUpdates rules;
+    final SettingsFeature settingsFeature;
     final Alerts alerts;
     final Optional<LeaderPublication> publication;
 
     private final MasterConfig config;
+    private final Supplier<Settings> settings;
     private final EffectRouter effects;
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final LateWrites lateWrites = new LateWrites(System::nanoTime);
@@ -207,14 +214,18 @@ final class MasterFeatures {
         allocator = resources.allocator().map(zip -> new AllocatorHost(zip, data.unpacked(), loop));
         streams = new FrameworkStreams(loop);
         operators = new OperatorStreams(loop);
+        var stored = new StoredSettings(config.settings(), resources.ruleFlags(), resources.keys());
+        var activeRules = new ActiveRules(
+                config.identity(), loop, image::decided, (version, acls) -> stored.in(version).limit(acls));
+        settings = () -> stored.in(activeRules.current().stored());
         var retention = config.retention();
         history = new TaskHistory(
-                data.history(), retention.history(), retention.archive().isPresent(), clock);
+                data.history(), () -> settings.get().history(), retention.archive().isPresent(), clock);
         chronicle = new Chronicle((source, happening) -> {
             operators.tell(source, happening);
             history.recorder().heard(happening);
         });
-        var authority = new Authority(new ActiveRules(config.identity(), loop, image::decided), loop, chronicle::role);
+        var authority = new Authority(activeRules, loop, chronicle::role);
         context = new MasterContext(
                 vertx,
                 loop,
@@ -238,7 +249,7 @@ final class MasterFeatures {
                         resources.trust(),
                         config.http(),
                         peers::members));
-        agents = new AgentFeature(context, limits.agentLinks(), resources.trust(), secrets.resolver());
+        agents = new AgentFeature(context, limits.agentLinks(), resources.trust(), secrets.resolver(), () -> settings.get().renewsExpired());
         plugins = new PluginFeature(
                 context,
                 config.pluginHost(data),
@@ -251,7 +262,7 @@ final class MasterFeatures {
                 context,
                 new NamedCertificates(plugins.host(), plugins.responses()::ask),
                 secrets,
-                config.http().https().acme());
+                () -> settings.get().acme());
         providerZips = config.providerZips(data);
         providers = new NodeProviders(
                 providerZips::find,
@@ -265,7 +276,9 @@ final class MasterFeatures {
                 NodeProvider.TIMEOUT);
         rules = new RuleUpdates(context, resources.ruleFlags(), plugins.host(), plugins.responses()::ask);
         alerts = new Alerts(
-                context, membership, config.dataDir(), config.http().shown().cluster());
+                context, membership, config.dataDir(), config.http().shown().cluster(), () -> settings.get().alerts());
+        settingsFeature = new SettingsFeature(
+                context, stored, retention.archive().isPresent(), membership::otherCapabilities, secrets.exchange()::share);
         usage = new UsageHistory(data.usage(), clock);
         usageReports = new UsageReports(usage.store());
         agents.links().usage().observe((agentId, report) -> {
@@ -278,21 +291,22 @@ final class MasterFeatures {
                 () -> retention.backsUpToArchive() || !history.archivedBytes().isEmpty());
         archive = retention
                 .archive()
-                .map(settings -> new Archive(
+                .map(target -> new Archive(
                         context,
-                        settings,
+                        target,
                         stores.main(),
                         history,
                         agents.links().files()));
         archive.ifPresent(target -> agents.links().archiveLogsWith(target::rotate));
         var grants = new Grants(resources.tokens(), clock);
         storeThreads = new StoreThreads(vertx);
-        bundles = new Bundles(context, retention.bundles(), stores.bundles(), grants, storeThreads);
+        bundles = new Bundles(context, () -> settings.get().bundles(), stores.bundles(), grants, storeThreads);
         backups = retention
                 .backups()
-                .filter(settings -> stores.exists() || !settings.byDefault())
+                .filter(target -> stores.exists() || !target.byDefault())
                 .map(this::startBackups);
-        history.keepAllWhile(() -> image.decided().held());
+        // Until the registry is replayed, the stored limits are unknown.
+        history.keepAllWhile(() -> committed().map(Decided::held).orElse(true));
         snapshots = new SnapshotArea(
                 loop,
                 stores.exists() ? Optional.of(snapshotStore()) : Optional.empty(),
@@ -305,7 +319,7 @@ final class MasterFeatures {
                 grants,
                 resources.trust().map(shared -> config.dataDir()));
         agents.links().openRepositoriesWith(snapshots::open);
-        checkpoints = new CheckpointArea(context, stores.bundles(), retention.checkpointQuotaBytes());
+        checkpoints = new CheckpointArea(context, stores.bundles(), () -> settings.get().checkpointQuotaBytes());
         storeGate = new StoreGate(
                 context,
                 grants,
@@ -333,7 +347,7 @@ final class MasterFeatures {
     private SnapshotStore snapshotStore() {
         return new SnapshotStore(
                 stores.main(),
-                config.retention().snapshots(),
+                () -> settings.get().snapshots(),
                 resources.recoveryKey(),
                 secrets.cipher(),
                 secrets.exchange()::share,
@@ -341,7 +355,7 @@ final class MasterFeatures {
                 Clock.systemUTC());
     }
 
-    private AutomaticBackups startBackups(BackupConfig settings) {
+    private AutomaticBackups startBackups(BackupConfig target) {
 
         var sources = new BackupSources(
                 config.dataDir(),
@@ -351,7 +365,7 @@ final class MasterFeatures {
                 config.retention().backsUpToBundleStore(),
                 resources.lastCommit()::index);
         var started = new AutomaticBackups(
-                context, settings, new BackupRepository(stores.backups(), resources.recoveryKey()), sources);
+                context, target, () -> settings.get().backups(), new BackupRepository(stores.backups(), resources.recoveryKey()), sources);
         bundles.keepForBackups(started::neededBundles);
         return started;
     }
@@ -475,9 +489,10 @@ final class MasterFeatures {
                         config.identity().oidc().map(authority.rules()::withStoredGroups),
                         Clock.systemUTC()),
                 ruleRoutes,
+                settingsFeature,
                 new SetupRoutes(
                         resources.trust().map(MasterTrust::secret),
-                        config.retention().backups().filter(settings -> !settings.byDefault() || archive.isPresent()),
+                        config.retention().backups().filter(target -> !target.byDefault() || archive.isPresent()),
                         ruleRoutes,
                         issuer,
                         Clock.systemUTC()),
@@ -551,6 +566,7 @@ final class MasterFeatures {
         membership.start(
                 context.vertx(),
                 new ListenAddress(config.http().host(), config.http().shown().hostname(), port));
+        alerts.start();
     }
 
     /** Stops everything but the resources. */
@@ -637,7 +653,11 @@ final class MasterFeatures {
                 this::port,
                 Instant.now(),
                 effects::elected,
-                flags,
+                () -> {
+                    var all = new TreeMap<>(flags);
+                    settings.get().addTo(all);
+                    return all;
+                },
                 context.loop().statistics(),
                 context.loop()::depth,
                 operators::size);

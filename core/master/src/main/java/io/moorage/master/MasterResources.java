@@ -55,7 +55,7 @@ record MasterResources(
             var allocator = allocator(config, data);
             var tokens = new Tokens(data.secret(config.identity().secret()));
             var keys = data.keyring(config.identity().secret());
-            var ruleFlags = FlagFiles.open(data.ruleFlags(), config.identity().ruleFlags(), Instant.now());
+            var ruleFlags = FlagFiles.open(data.ruleFlags(), config.identity().ruleFlags(), config.settings(), Instant.now());
             stores.load(data.secretStores(), config.plugins().settings());
             var objectStores = config.openStores(data);
             var recoveryKey = RecoveryKey.of(data.secret(config.identity().secret()));

@@ -2,28 +2,16 @@ package io.moorage.master;
 
 import io.moorage.master.archive.ArchiveConfig;
 import io.moorage.master.backup.BackupConfig;
-import io.moorage.master.bundles.BundleConfig;
-import io.moorage.master.checkpoints.CheckpointArea;
-import io.moorage.master.snapshots.SnapshotConfig;
 import io.moorage.master.stores.StoreLocations;
-import io.moorage.master.taskhistory.HistoryConfig;
 import java.util.Optional;
 
-/** The settings of what outlives a task. */
-public record RetentionConfig(
-        HistoryConfig history,
-        Optional<ArchiveConfig> archive,
-        BundleConfig bundles,
-        Optional<BackupConfig> backups,
-        SnapshotConfig snapshots,
-        long checkpointQuotaBytes) {
-    public static final RetentionConfig DEFAULT = new RetentionConfig(
-            HistoryConfig.DEFAULT,
-            Optional.empty(),
-            BundleConfig.DEFAULT,
-            Optional.empty(),
-            SnapshotConfig.DEFAULT,
-            CheckpointArea.DEFAULT_QUOTA_BYTES);
+/**
+ * The stores that a master's flags name.
+ *
+ * @param bundles an absolute path, or {@code SCHEME://...}
+ */
+public record RetentionConfig(Optional<ArchiveConfig> archive, Optional<String> bundles, Optional<BackupConfig> backups) {
+    public static final RetentionConfig DEFAULT = new RetentionConfig(Optional.empty(), Optional.empty(), Optional.empty());
 
     /** Returns whether {@code --backups} names the archive. */
     boolean backsUpToArchive() {
@@ -35,7 +23,7 @@ public record RetentionConfig(
     }
 
     boolean backsUpToBundleStore() {
-        return bundles.location().isPresent() ? backsUpTo(bundles.location()) : backsUpToMainStore();
+        return bundles.isPresent() ? backsUpTo(bundles) : backsUpToMainStore();
     }
 
     private boolean backsUpTo(Optional<String> location) {

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Renewals over real TLS connections to a master with {@code --renew-expired-certificates}. */
+/** Renewals over real TLS connections. */
 class CertificateRenewalTest {
     private static final Duration TTL = Duration.ofMinutes(5);
     private static Vertx vertx;
@@ -56,7 +56,7 @@ class CertificateRenewalTest {
         vertx = Vertx.vertx();
         authority = Authority.of(ClusterSecret.create(data.resolve("secret")));
         var config = RunningMaster.config(data.resolve("master"), Map.of());
-        var https = new HttpsConfig(Optional.empty(), false, new CertificatePolicy(TTL, true));
+        var https = new HttpsConfig(Optional.empty(), false, new CertificatePolicy(TTL));
         master = Master.start(config.listeningOn(new HttpConfig(
                         "127.0.0.1", 0, false, Set.of(), config.http().shown(), https))
                 .asking(IdentityConfig.OPEN.with(data.resolve("secret"))));

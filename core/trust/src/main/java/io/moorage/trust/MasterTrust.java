@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 public final class MasterTrust {
     private final ClusterSecret secret;
     private final Authority authority;
-    private final CertificatePolicy policy;
     private final List<String> hosts;
     private final InstantSource clock;
     private final IdentityKeys keys = new IdentityKeys(this::identity);
@@ -23,7 +22,6 @@ public final class MasterTrust {
     }
 
     public MasterTrust(ClusterSecret secret, Collection<String> hosts, CertificatePolicy policy, InstantSource clock) {
-        this.policy = policy;
         this.secret = secret;
         this.authority = Authority.of(secret, policy.ttl());
         this.hosts = List.copyOf(hosts);
@@ -34,10 +32,6 @@ public final class MasterTrust {
 
     public ClusterSecret secret() {
         return secret;
-    }
-
-    public CertificatePolicy policy() {
-        return policy;
     }
 
     public Authority authority() {

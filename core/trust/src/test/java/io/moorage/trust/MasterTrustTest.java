@@ -30,7 +30,7 @@ class MasterTrustTest {
     void shouldRenewOnceAfterAThirdOfTheLifetimeOrAClockStep(
             Duration ttl, Duration step, boolean renewed, @TempDir Path dir) throws Exception {
         var trust = new MasterTrust(
-                ClusterSecret.create(dir.resolve("secret")), List.of(), new CertificatePolicy(ttl, false), () -> now);
+                ClusterSecret.create(dir.resolve("secret")), List.of(), new CertificatePolicy(ttl), () -> now);
         var first = presented(trust);
         assertThat(first.getNotAfter().toInstant()).isEqualTo(now.plus(ttl));
 

@@ -39,7 +39,7 @@ class RulesAndIngressPagesTest extends DetailPageTest {
         signIn("olga", "", "Operator");
         link("Rules").click();
 
-        assertThat(page.locator(".page-header")).containsText("Version 1.");
+        assertThat(page.locator(".page-header")).containsText("Version 2.");
         assertThat(row("Launch policy")).containsText("Registryappliedowner");
         assertThat(row("Launch policy").locator("time")).isVisible();
         assertThat(page.getByTestId("launchPolicy")).hasText(POLICY);
@@ -55,11 +55,13 @@ class RulesAndIngressPagesTest extends DetailPageTest {
 
         asOwner("POST", "/moorage/v1/rules", json("{'credentials':'spark hunter2'}"));
         assertThat(rowsOf("Principals")).hasText(new String[] {"spark"});
-        assertThat(page.locator(".page-header")).containsText("Version 2.");
+        assertThat(page.locator(".page-header")).containsText("Version 3.");
 
         asOwner("POST", "/moorage/v1/credentials", json("{'principal':'edge','scope':'ingress'}"));
         tab("Tokens").click();
         assertThat(row("edge")).containsText("allingressnever (renewing)");
+        tab("Settings").click();
+        assertThat(row("acme-directory")).containsText("https://127.0.0.1:");
     }
 
     @Test

@@ -123,8 +123,6 @@ class AutomaticBackupTest {
                         home + "/mount/store",
                         "acls",
                         home + "/new/restored/acls",
-                        "root-submissions",
-                        "false",
                         "trust",
                         "a,b",
                         "cluster",

@@ -94,8 +94,9 @@ class StoreRestoreTest {
         // then
         assertThat(home.resolve("new/restored/master.properties"))
                 .content()
-                .contains("history-days=9", "archive=" + home.resolve("copy"))
+                .contains("archive=" + home.resolve("copy"))
                 .doesNotContain("lost", "masters=", "http=");
+        assertThat(awaitOutput("settings", "history-days")).containsPattern("history-days +9 ");
         assertThat(awaitOutput("backup --list", "\n4-")).contains("\n2-", "\n3-");
         assertThat(objects().keySet())
                 .containsAll(stored.keySet().stream()

@@ -67,7 +67,7 @@ final class AgentIdentity {
         outdated = !present.identifiesAuthorityKey();
         if (!clock.instant().isBefore(present.expires())) {
             LOG.warn(
-                    "The agent certificate expired at {}. Masters renew it only with --renew-expired-certificates.",
+                    "The agent certificate expired at {}. Masters renew it unless the setting 'renew-expired-certificates' is false.",
                     present.expires());
         }
         client = client(new HttpClientOptions());

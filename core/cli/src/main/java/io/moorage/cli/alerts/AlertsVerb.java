@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "alerts",
-        description = "Show or test the alerts that the masters send to --alert-webhook.",
+        description = "Show or test the alerts that the masters send to the setting 'alert-webhook'.",
         footer = {
             "",
             "list   show the open alerts and the state of their delivery",
@@ -58,7 +58,7 @@ public final class AlertsVerb extends AskingVerb {
             say(
                     status.enabled()
                             ? "Alerts are on. Only operators can see them."
-                            : "Alerts are off. Start every master with --alert-webhook URL.");
+                            : "Alerts are off. Run 'moor settings set alert-webhook=URL'.");
             return;
         }
         say("Alerts go to %s. Last delivery: %s. Queued messages: %d."
@@ -81,7 +81,7 @@ public final class AlertsVerb extends AskingVerb {
         var response = master().send(request).orFail(failure, "Fix the error above and retry.");
         var error = request.read(response).error();
         if (error.isPresent()) {
-            throw FailedException.refused(failure, error.get(), "Check the receiver and the masters' --alert-webhook.");
+            throw FailedException.refused(failure, error.get(), "Check the receiver and the setting 'alert-webhook'.");
         }
         answer(response.json());
         say("The webhook accepted the test alert.");

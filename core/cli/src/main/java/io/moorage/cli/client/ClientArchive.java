@@ -22,6 +22,7 @@ public final class ClientArchive {
             "rehearse",
             "restore",
             "rules",
+            "settings",
             "setup",
             "team",
             "token",

@@ -244,7 +244,7 @@ public final class LocalBundle {
                     failure,
                     "It has %s, and the limit is %s. Its largest files are %s."
                             .formatted(size(bytes), size(limits.bundleBytes()), largest),
-                    "List large files in %s and fetch them with 'uris', or ask an operator to raise --bundle-max."
+                    "List large files in %s and fetch them with 'uris', or ask an operator to raise the setting 'bundle-max'."
                             .formatted(ignoreFile));
         }
     }

@@ -149,7 +149,7 @@ public final class LocalImage {
                             () -> request.get()
                                     .orFail(
                                             failure,
-                                            "List and remove images with 'moor bundles', or ask an operator to raise --bundle-quota."));
+                                            "List and remove images with 'moor bundles', or ask an operator to raise the setting 'bundle-quota'."));
         }
 
         /** All threads notice the same outage. */

@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The rules that replace the masters' flag files.
+ * The rules and settings that replace the masters' flags.
  *
  * @param version counts the changes; 0 if nothing is stored
- * @param files by kind; each master uses its own flag for a kind that is absent
+ * @param files by kind, and an entry for each stored setting; each master uses its own flag for a kind that is absent
  * @param launchPolicy the parsed launch policy, if that file is stored
  */
 public record ClusterRules(long version, Map<String, RuleFile> files, Optional<LaunchPolicy> launchPolicy) {

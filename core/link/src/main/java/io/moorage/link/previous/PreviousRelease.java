@@ -45,6 +45,11 @@ public final class PreviousRelease {
         return !advertised.contains("named-volumes") && !advertised.contains(Capabilities.WITNESSES);
     }
 
+    /** Returns whether a master that advertises these capabilities uses only its flags. One that has not responded has none. */
+    public static boolean ignoresSettings(Set<String> advertised) {
+        return !advertised.isEmpty() && !advertised.contains(Capabilities.WITNESSES);
+    }
+
     /** Returns the error for a server that {@link #isOlder}. The subject starts the sentence, as in "Agent 'a1'". */
     public static String tooOld(String subject) {
         return "%s runs a release before %s. Upgrade it to %s first.".formatted(subject, VERSION, VERSION);

@@ -1,5 +1,6 @@
 package io.moorage.master.agents;
 
+import java.util.function.BooleanSupplier;
 import io.moorage.master.secrets.SecretResolver;
 import io.moorage.master.server.Feature;
 import io.moorage.master.server.MasterContext;
@@ -16,9 +17,11 @@ public final class AgentFeature implements Feature {
     private final MasterContext master;
     private final Optional<MasterTrust> trust;
     private final AgentLinks links;
+    private final BooleanSupplier renewsExpired;
 
     public AgentFeature(
-            MasterContext master, AgentLinkConfig config, Optional<MasterTrust> trust, SecretResolver secrets) {
+            MasterContext master, AgentLinkConfig config, Optional<MasterTrust> trust, SecretResolver secrets, BooleanSupplier renewsExpired) {
+        this.renewsExpired = renewsExpired;
         this.master = master;
         this.trust = trust;
         links = new AgentLinks(master.vertx(), master.loop(), config, master.version());
@@ -44,7 +47,7 @@ public final class AgentFeature implements Feature {
                                 master.loop(),
                                 master.peers(),
                                 entrance,
-                                new Enrolment(held),
+                                new Enrolment(held, renewsExpired),
                                 InstantSource.system())
                         .mount(routes),
                 () -> routes.addUnavailable(

@@ -1,5 +1,6 @@
 package io.moorage.master.agents;
 
+import java.util.function.BooleanSupplier;
 import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.CertificateName;
 import io.moorage.engine.state.ClusterState;
@@ -32,9 +33,11 @@ public final class Enrolment {
     private static final int NAME_BYTES = 6;
 
     private final MasterTrust trust;
+    private final BooleanSupplier renewsExpired;
     private final Map<JoinToken, Set<String>> given = new HashMap<>();
 
-    public Enrolment(MasterTrust trust) {
+    public Enrolment(MasterTrust trust, BooleanSupplier renewsExpired) {
+        this.renewsExpired = renewsExpired;
         this.trust = trust;
     }
 
@@ -83,7 +86,7 @@ public final class Enrolment {
     }
 
     boolean renewsExpired() {
-        return trust.policy().renewExpired();
+        return renewsExpired.getAsBoolean();
     }
 
     /** Issues the next certificate, unless the agent was marked gone or readmitted with another certificate. */

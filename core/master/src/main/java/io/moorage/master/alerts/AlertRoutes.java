@@ -44,7 +44,7 @@ public record AlertRoutes(Alerts alerts) implements Feature {
     private AlertApi.AlertTest test() {
         var error = alerts.webhook()
                 .map(webhook -> webhook.post(alerts.body().test(Instant.now())))
-                .orElse(Optional.of("The leading master was started without --alert-webhook."));
+                .orElse(Optional.of("The cluster has no webhook. Run 'moor settings set alert-webhook=URL'."));
         return new AlertApi.AlertTest(error.isEmpty(), error);
     }
 }

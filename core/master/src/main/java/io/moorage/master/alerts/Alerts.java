@@ -36,14 +36,15 @@ public final class Alerts implements AutoCloseable {
     private final Optional<String> clusterName;
     private final long createdNanos = System.nanoTime();
     private final CountDownLatch closed = new CountDownLatch(1);
-    private volatile Optional<AlertConfig> config = Optional.empty();
+    private final Supplier<Optional<AlertConfig>> config;
     private volatile Supplier<Future<Findings>> problems = () -> Future.failedFuture("The master has not started.");
     private volatile Optional<Term> term = Optional.empty();
     private volatile Optional<String> failure = Optional.empty();
 
     private record Term(Epoch epoch, AlertQueue queue) {}
 
-    public Alerts(MasterContext master, Membership membership, Path dataDir, Optional<String> clusterName) {
+    public Alerts(MasterContext master, Membership membership, Path dataDir, Optional<String> clusterName, Supplier<Optional<AlertConfig>> config) {
+        this.config = config;
         this.master = master;
         this.clusterName = clusterName;
         leader = new LeaderAlert(membership, dataDir.resolve("leader-alert.json"));
@@ -54,10 +55,8 @@ public final class Alerts implements AutoCloseable {
         problems = source;
     }
 
-    public void start(AlertConfig chosen) {
-        config = Optional.of(chosen);
-        LOG.info("Cluster problems are sent to the webhook at {}.", chosen.webhook());
-        Thread.ofPlatform().daemon().name("alerts").start(() -> run(chosen));
+    public void start() {
+        Thread.ofPlatform().daemon().name("alerts").start(this::run);
     }
 
     /** Returns why alerts are not being delivered. */
@@ -66,7 +65,7 @@ public final class Alerts implements AutoCloseable {
     }
 
     Optional<OperatorWebhook> webhook() {
-        return config.map(AlertConfig::webhook);
+        return config.get().map(AlertConfig::webhook);
     }
 
     AlertBody body() {
@@ -74,33 +73,46 @@ public final class Alerts implements AutoCloseable {
                 clusterName.orElseGet(() -> master.peers().members().getFirst().toString()));
     }
 
-    private void run(AlertConfig chosen) {
-        var own = new AlertQueue(chosen.delay(), leader.read(), leader::store, chosen.webhook()::post);
-        long millis = Math.min(TICK_MAX.toMillis(), chosen.delay().toMillis() / TICKS_PER_DELAY_MIN);
+    private void run() {
         try {
-            for (long tick = 0; !closed.await(millis, TimeUnit.MILLISECONDS); tick++) {
-                try {
-                    own.observe(leader.check(), body(), elapsed(), Instant.now());
-                    own.deliver(elapsed(), Instant.now());
-                    var queue = leaderQueue(chosen);
-                    queue.ifPresent(leading -> leading.deliver(elapsed(), Instant.now()));
-                    if (queue.isPresent() && tick % TICKS_PER_CHECK == 0) {
-                        var findings = problems.get()
-                                .toCompletionStage()
-                                .toCompletableFuture()
-                                .get(CHECK_SECONDS_MAX, TimeUnit.SECONDS);
-                        queue.get().observe(findings, body(), elapsed(), Instant.now());
-                        failure = Optional.empty();
-                    }
-                } catch (ExecutionException | TimeoutException | RuntimeException e) {
-                    if (failure.isEmpty() && closed.getCount() > 0) {
-                        LOG.warn("Cannot check for alerts; retrying.", e);
-                    }
-                    failure = Optional.of("The check for problems failed. Read the leading master's log.");
+            do {
+                var chosen = config.get();
+                if (chosen.isPresent()) {
+                    send(chosen.get());
+                    term = Optional.empty();
+                    failure = Optional.empty();
                 }
-            }
+            } while (!closed.await(TICK_MAX.toMillis(), TimeUnit.MILLISECONDS));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Returns when the settings change, or the master closes. */
+    private void send(AlertConfig chosen) throws InterruptedException {
+        LOG.info("Cluster problems are sent to the webhook at {}.", chosen.webhook());
+        var own = new AlertQueue(chosen.delay(), leader.read(), leader::store, chosen.webhook()::post);
+        long millis = Math.min(TICK_MAX.toMillis(), chosen.delay().toMillis() / TICKS_PER_DELAY_MIN);
+        for (long tick = 0; !closed.await(millis, TimeUnit.MILLISECONDS) && config.get().equals(Optional.of(chosen)); tick++) {
+            try {
+                own.observe(leader.check(), body(), elapsed(), Instant.now());
+                own.deliver(elapsed(), Instant.now());
+                var queue = leaderQueue(chosen);
+                queue.ifPresent(leading -> leading.deliver(elapsed(), Instant.now()));
+                if (queue.isPresent() && tick % TICKS_PER_CHECK == 0) {
+                    var findings = problems.get()
+                            .toCompletionStage()
+                            .toCompletableFuture()
+                            .get(CHECK_SECONDS_MAX, TimeUnit.SECONDS);
+                    queue.get().observe(findings, body(), elapsed(), Instant.now());
+                    failure = Optional.empty();
+                }
+            } catch (ExecutionException | TimeoutException | RuntimeException e) {
+                if (failure.isEmpty() && closed.getCount() > 0) {
+                    LOG.warn("Cannot check for alerts; retrying.", e);
+                }
+                failure = Optional.of("The check for problems failed. Read the leading master's log.");
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 package io.moorage.master.backup;
 
+import java.util.function.Supplier;
 import io.moorage.api.Epoch;
 import io.moorage.api.Role;
 import io.moorage.engine.state.ClusterState;
@@ -43,6 +44,7 @@ public final class AutomaticBackups implements StoreArea, AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock();
     private final MasterContext master;
     private final BackupConfig config;
+    private final Supplier<BackupSchedule> schedule;
     private final BackupRepository repository;
     private final BackupSources sources;
     private final BackupHealth health;
@@ -52,13 +54,14 @@ public final class AutomaticBackups implements StoreArea, AutoCloseable {
     private volatile boolean local;
 
     public AutomaticBackups(
-            MasterContext master, BackupConfig config, BackupRepository repository, BackupSources sources) {
+            MasterContext master, BackupConfig config, Supplier<BackupSchedule> schedule, BackupRepository repository, BackupSources sources) {
         this.master = master;
         this.config = config;
+        this.schedule = schedule;
         this.repository = repository;
         this.sources = sources;
         local = repository.store().scheme().equals("file");
-        health = new BackupHealth(config.interval(), System::nanoTime);
+        health = new BackupHealth(() -> schedule.get().interval(), System::nanoTime);
         worker = new PeriodicWork("back up the cluster", CHECK_INTERVAL, this::check);
     }
 
@@ -184,6 +187,7 @@ public final class AutomaticBackups implements StoreArea, AutoCloseable {
                     new BackupCatalog(
                             repository,
                             config,
+                            schedule,
                             epoch.clusterId(),
                             sources.commit().getAsLong(),
                             () -> {
@@ -227,7 +231,7 @@ public final class AutomaticBackups implements StoreArea, AutoCloseable {
         var catalog = catalog();
         var backups = catalog.stream()
                 .flatMap(known -> known.listed().stream()
-                        .limit(BackupConfig.KEEP_MAX)
+                        .limit(BackupSchedule.KEEP_MAX)
                         .map(one -> new BackupApi.StoredBackup(
                                 one.name().text(),
                                 one.summary().map(BackupIndex.Summary::takenAt),
@@ -238,8 +242,8 @@ public final class AutomaticBackups implements StoreArea, AutoCloseable {
                 true,
                 Optional.of(config.location()),
                 local,
-                Optional.of(config.interval().toSeconds()),
-                Optional.of(config.keep()),
+                Optional.of(schedule.get().interval().toSeconds()),
+                Optional.of(schedule.get().keep()),
                 catalog.flatMap(BackupCatalog::newest)
                         .flatMap(BackupCatalog.Listed::summary)
                         .map(BackupIndex.Summary::takenAt),
@@ -263,7 +267,7 @@ public final class AutomaticBackups implements StoreArea, AutoCloseable {
                         Role.DEFAULT.value(),
                         catalog.get().storedBytes(),
                         Optional.empty(),
-                        "When %d newer backups exist.".formatted(config.keep())));
+                        "When %d newer backups exist.".formatted(schedule.get().keep())));
     }
 
     @Override

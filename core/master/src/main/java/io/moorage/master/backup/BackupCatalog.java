@@ -1,5 +1,6 @@
 package io.moorage.master.backup;
 
+import java.util.function.Supplier;
 import io.moorage.api.ClusterId;
 import java.io.IOException;
 import java.time.Instant;
@@ -24,6 +25,7 @@ final class BackupCatalog {
 
     private final BackupRepository repository;
     private final BackupConfig config;
+    private final Supplier<BackupSchedule> schedule;
     private final ClusterId cluster;
     private final BooleanSupplier mayWrite;
     private final Map<String, Long> verified = new HashMap<>();
@@ -47,10 +49,11 @@ final class BackupCatalog {
      * @param mayWrite whether the leadership lasts, and the cluster is not on hold
      */
     BackupCatalog(
-            BackupRepository repository, BackupConfig config, ClusterId cluster, long commit, BooleanSupplier mayWrite)
+            BackupRepository repository, BackupConfig config, Supplier<BackupSchedule> schedule, ClusterId cluster, long commit, BooleanSupplier mayWrite)
             throws IOException {
         this.repository = repository;
         this.config = config;
+        this.schedule = schedule;
         this.cluster = cluster;
         this.mayWrite = mayWrite;
         refresh();
@@ -84,7 +87,7 @@ final class BackupCatalog {
     boolean isDue(Instant now) {
         return newest().flatMap(Listed::summary)
                 .map(BackupIndex.Summary::takenAt)
-                .filter(at -> !at.isAfter(now) && now.isBefore(at.plus(config.interval())))
+                .filter(at -> !at.isAfter(now) && now.isBefore(at.plus(schedule.get().interval())))
                 .isEmpty();
     }
 
@@ -133,7 +136,7 @@ final class BackupCatalog {
         int good = 0;
         refresh();
         for (var name : listed.stream().map(Listed::name).filter(this::owns).toList()) {
-            if (good == config.keep()) {
+            if (good == schedule.get().keep()) {
                 requireWritable();
                 repository.store().delete(repository.indexKey(name));
                 continue;
@@ -160,7 +163,7 @@ final class BackupCatalog {
             for (var name : listed.stream()
                     .map(Listed::name)
                     .filter(this::owns)
-                    .skip(config.keep())
+                    .skip(schedule.get().keep())
                     .toList()) {
                 read(name).ifPresent(index -> index.entries().forEach(entry -> chunks.addAll(entry.chunks())));
             }

@@ -1,27 +1,21 @@
 package io.moorage.master.backup;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 
 /**
- * The settings of automatic backups.
+ * The location of automatic backups, and the flags that they include.
  *
  * @param location an absolute path, or {@code SCHEME://...}
- * @param keep the number of backups that stay in the store
  * @param flags the master's flags that also apply on another host, by their keys in a config file
  * @param files the files that those flags name, by the same keys
  * @param byDefault whether no flag names the location, so that backups go to the main store
  */
 public record BackupConfig(
         String location,
-        Duration interval,
-        int keep,
         Map<String, String> flags,
         Map<String, Path> files,
         boolean byDefault) {
-    public static final int KEEP_MAX = 1_000;
-
     public BackupConfig {
         flags = Map.copyOf(flags);
         files = Map.copyOf(files);

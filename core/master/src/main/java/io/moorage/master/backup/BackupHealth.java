@@ -1,5 +1,6 @@
 package io.moorage.master.backup;
 
+import java.util.function.Supplier;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +12,7 @@ final class BackupHealth {
     static final Duration LATE = Duration.ofMinutes(15);
     static final Duration RETRY = Duration.ofMinutes(1);
 
-    private final long retryNanos;
+    private final Supplier<Duration> interval;
     private final LongSupplier nanos;
     private OptionalLong dueSince = OptionalLong.empty();
     private Optional<String> failure = Optional.empty();
@@ -19,8 +20,8 @@ final class BackupHealth {
     private long failedAt;
     private long failures;
 
-    BackupHealth(Duration interval, LongSupplier nanos) {
-        retryNanos = Math.min(interval.toNanos(), RETRY.toNanos());
+    BackupHealth(Supplier<Duration> interval, LongSupplier nanos) {
+        this.interval = interval;
         this.nanos = nanos;
     }
 
@@ -53,7 +54,7 @@ final class BackupHealth {
     }
 
     synchronized boolean mayAttempt() {
-        return failure.isEmpty() || nanos.getAsLong() - failedAt >= retryNanos;
+        return failure.isEmpty() || nanos.getAsLong() - failedAt >= Math.min(interval.get().toNanos(), RETRY.toNanos());
     }
 
     synchronized long failures() {

@@ -1,5 +1,6 @@
 package io.moorage.master.bundles;
 
+import java.util.function.Supplier;
 import io.moorage.api.ClusterId;
 import io.moorage.api.Role;
 import io.moorage.api.bundle.BundleManifest;
@@ -44,7 +45,7 @@ final class BundleCatalog {
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<Role, RoleBundles> roles = new HashMap<>();
     private final List<Upload> uploads = new ArrayList<>();
-    private final BundleConfig config;
+    private final Supplier<BundleConfig> config;
     private final ObjectStore store;
     private final InUse inUse;
     private final InstantSource clock;
@@ -68,13 +69,13 @@ final class BundleCatalog {
      */
     record Account(Role role, Predicate<Role> tenant) {}
 
-    BundleCatalog(BundleConfig config, ObjectStore store, InUse inUse, InstantSource clock) {
+    BundleCatalog(Supplier<BundleConfig> config, ObjectStore store, InUse inUse, InstantSource clock) {
         this(config, store, inUse, Set::of, Optional.empty(), clock);
     }
 
     /** {@code heir} is the ID of the cluster if it must spare {@link InheritedBundles}. */
     BundleCatalog(
-            BundleConfig config,
+            Supplier<BundleConfig> config,
             ObjectStore store,
             InUse inUse,
             InUse inBackups,
@@ -92,7 +93,7 @@ final class BundleCatalog {
     List<BundleManifest.Part> create(Account account, BundleManifest manifest) throws IOException {
         boolean image = StoredImage.isImage(manifest);
         // The quota counts a repeated part once, so it does not limit what an agent would load.
-        long bytesMax = image ? Math.min(config.quotaBytes(), StoredImage.BYTES_MAX) : config.bundleBytesMax();
+        long bytesMax = image ? Math.min(config.get().quotaBytes(), StoredImage.BYTES_MAX) : config.get().bundleBytesMax();
         if (manifest.bytes() > bytesMax) {
             throw new HttpException(
                     PAYLOAD_TOO_LARGE,
@@ -193,7 +194,7 @@ final class BundleCatalog {
                             bytes,
                             used.contains(digest),
                             one.image(digest).map(StoredImage::name)))));
-            return new BundleApi.BundleList(bundles, usage(visible), config.quotaBytes());
+            return new BundleApi.BundleList(bundles, usage(visible), config.get().quotaBytes());
         });
     }
 
@@ -267,18 +268,18 @@ final class BundleCatalog {
     }
 
     private void makeRoom(Account account, long bytes) throws IOException {
-        if (bytes == 0 || used(account) + bytes <= config.quotaBytes()) {
+        if (bytes == 0 || used(account) + bytes <= config.get().quotaBytes()) {
             return;
         }
         sweep(account.tenant(), KEPT_AT_LEAST);
-        if (used(account) + bytes > config.quotaBytes()) {
+        if (used(account) + bytes > config.get().quotaBytes()) {
             throw new HttpException(
                     PAYLOAD_TOO_LARGE,
                     "The bundles of role '%s' use %s of their quota of %s, and this one needs %s more.%s"
                             .formatted(
                                     account.role().value(),
                                     size(used(account)),
-                                    size(config.quotaBytes()),
+                                    size(config.get().quotaBytes()),
                                     size(bytes),
                                     heir.isPresent() ? SPARED_ADVICE : ""));
         }

@@ -55,14 +55,14 @@ public final class Bundles implements StoreArea.Open, AutoCloseable {
     private final StoreThreads threads;
     private final Grants grants;
     private final MasterContext master;
-    private final BundleConfig config;
+    private final Supplier<BundleConfig> config;
     private final BundleStore store;
     private final PeriodicWork upkeep;
     private Optional<Map.Entry<Epoch, BundleCatalog>> current = Optional.empty();
     private volatile Optional<BundleCatalog.InUse> inBackups = Optional.empty();
     private Instant nextSweep = Instant.now().plus(SWEEP_INTERVAL);
 
-    public Bundles(MasterContext master, BundleConfig config, BundleStore store, Grants grants, StoreThreads threads) {
+    public Bundles(MasterContext master, Supplier<BundleConfig> config, BundleStore store, Grants grants, StoreThreads threads) {
         this.grants = grants;
         this.threads = threads;
         this.master = master;
@@ -77,7 +77,7 @@ public final class Bundles implements StoreArea.Open, AutoCloseable {
     }
 
     BundleConfig config() {
-        return config;
+        return config.get();
     }
 
     /** Drops what this leader knows of the store's content, because the cluster has accepted another store. */
@@ -104,7 +104,7 @@ public final class Bundles implements StoreArea.Open, AutoCloseable {
                                 name(),
                                 use.role(),
                                 use.bytes(),
-                                Optional.of(config.quotaBytes()),
+                                Optional.of(config.get().quotaBytes()),
                                 "A day after the last use, or sooner to make room."))
                         .toList();
     }

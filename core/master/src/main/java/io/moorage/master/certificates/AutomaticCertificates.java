@@ -1,5 +1,6 @@
 package io.moorage.master.certificates;
 
+import java.util.function.Supplier;
 import io.moorage.api.Epoch;
 import io.moorage.engine.change.SecretId;
 import io.moorage.master.acme.AcmeChallenges;
@@ -35,12 +36,13 @@ public final class AutomaticCertificates implements Feature, AutoCloseable {
     private final MasterContext master;
     private final NamedCertificates named;
     private final AcmeSecrets secrets;
-    private final Optional<String> service;
-    private final Optional<CertificateOrders> orders;
+    private final Supplier<Optional<AcmeConfig>> config;
     private final AcmeChallenges challenges = new AcmeChallenges(System::nanoTime);
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("acme").factory());
     private volatile Optional<Listed> listed = Optional.empty();
+    private volatile Optional<CertificateOrders> orders = Optional.empty();
+    private volatile Optional<AcmeConfig> ordersConfig = Optional.empty();
     private volatile OrderPlan plan = OrderPlan.NONE;
 
     private record Listed(List<AutomaticHost> hosts, long atNanos) {}
@@ -49,13 +51,11 @@ public final class AutomaticCertificates implements Feature, AutoCloseable {
     public record Trouble(String app, String kind, AcmeCertificate certificate) {}
 
     public AutomaticCertificates(
-            MasterContext master, NamedCertificates named, Secrets stored, Optional<AcmeConfig> config) {
+            MasterContext master, NamedCertificates named, Secrets stored, Supplier<Optional<AcmeConfig>> config) {
         this.master = master;
         this.named = named;
-        var own = new AcmeSecrets(master.loop(), stored);
-        secrets = own;
-        service = config.map(one -> one.directory().toString());
-        orders = config.map(one -> new CertificateOrders(one, challenges, own));
+        this.config = config;
+        secrets = new AcmeSecrets(master.loop(), stored);
     }
 
     public AutomaticCertificates start() {
@@ -122,7 +122,7 @@ public final class AutomaticCertificates implements Feature, AutoCloseable {
     AcmeCertificate describe(AutomaticHost host) {
         var id = host.secret();
         var report =
-                new OrderReport(host.name(), service, challenges.ingresses() > 0, plan.pausedUntil(), Instant.now());
+                new OrderReport(host.name(), service(), challenges.ingresses() > 0, plan.pausedUntil(), Instant.now());
         var obstacle = plan.excess().contains(id)
                 ? Optional.of(
                         "The top-level role has %d automatic certificates, which is the limit. Remove routes, or set 'proxy.certificate'"
@@ -137,14 +137,28 @@ public final class AutomaticCertificates implements Feature, AutoCloseable {
 
     private AcmeApi.AcmeStatus status(Caller caller) throws IOException {
         return new AcmeApi.AcmeStatus(
-                service.isPresent(),
-                service.filter(any -> master.authority().sight(caller).flags()),
+                service().isPresent(),
+                service().filter(any -> master.authority().sight(caller).flags()),
                 challenges.ingresses(),
                 hostsOf(caller).stream().map(this::describe).toList());
     }
 
+    private Optional<String> service() {
+        return config.get().map(one -> one.directory().toString());
+    }
+
+    private void followSettings() {
+        var current = config.get();
+        if (!current.equals(ordersConfig)) {
+            orders.ifPresent(CertificateOrders::close);
+            orders = current.map(one -> new CertificateOrders(one, challenges, secrets));
+            ordersConfig = current;
+        }
+    }
+
     private void tick() {
         try {
+            followSettings();
             var published = master.loop().published();
             if (published.epoch().isPresent() && !published.state().decided().held()) {
                 reconcile(published.epoch().get());
@@ -163,7 +177,7 @@ public final class AutomaticCertificates implements Feature, AutoCloseable {
                 .toList();
         var stored = new HashMap<SecretId, OrderState>();
         secrets.ids().forEach(id -> readable(id).ifPresent(state -> stored.put(id, state)));
-        var next = OrderPlan.of(hosts, stored, service.orElse(""), Instant.now());
+        var next = OrderPlan.of(hosts, stored, service().orElse(""), Instant.now());
         plan = next;
         next.unused().forEach(id -> secrets.remove(epoch, id));
         if (challenges.ingresses() > 0) {
@@ -181,7 +195,7 @@ public final class AutomaticCertificates implements Feature, AutoCloseable {
             return fresh.get().hosts();
         }
         var hosts = named.automatic(master.authority().rules().current().launchPolicy()).stream()
-                .filter(host -> service.isPresent() || validChain(host).isPresent())
+                .filter(host -> service().isPresent() || validChain(host).isPresent())
                 .toList();
         listed = Optional.of(new Listed(hosts, System.nanoTime()));
         return hosts;
@@ -200,7 +214,7 @@ public final class AutomaticCertificates implements Feature, AutoCloseable {
     }
 
     private boolean active() {
-        return service.isPresent() || !secrets.ids().isEmpty();
+        return service().isPresent() || !secrets.ids().isEmpty();
     }
 
     private Optional<OrderState> readable(SecretId id) {

@@ -15,7 +15,7 @@ record OrderReport(String host, Optional<String> service, boolean hasIngress, In
         var expiry = state.held().map(held -> held.chain().notAfter());
         var next = service.map(url -> Collections.max(List.of(state.nextOrderAt(url, now), pausedUntil)));
         var blocked = service.isEmpty()
-                ? Optional.of("The leading master cannot renew it without --acme-directory")
+                ? Optional.of("The cluster cannot renew it without the setting 'acme-directory'")
                 : obstacle;
         var sentences = new ArrayList<String>();
         sentences.add(expiry.map(at -> "The automatic certificate of '%s' %s at %s"

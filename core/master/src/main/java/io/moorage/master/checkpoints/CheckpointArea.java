@@ -1,5 +1,6 @@
 package io.moorage.master.checkpoints;
 
+import java.util.function.LongSupplier;
 import io.moorage.api.Epoch;
 import io.moorage.api.Role;
 import io.moorage.master.bundles.BundleStore;
@@ -20,7 +21,6 @@ import java.util.function.Predicate;
  * The store's area of checkpoints. A directory is kept while a plugin's state has the key {@code checkpoints/ID}. Thread-safe.
  */
 public final class CheckpointArea implements StoreArea, AutoCloseable {
-    public static final long DEFAULT_QUOTA_BYTES = 100L << 30;
 
     private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(30);
 
@@ -29,11 +29,11 @@ public final class CheckpointArea implements StoreArea, AutoCloseable {
 
     private final MasterContext master;
     private final BundleStore store;
-    private final long quotaBytes;
+    private final LongSupplier quotaBytes;
     private final PeriodicWork sweeper;
     private Optional<Map.Entry<Epoch, CheckpointCatalog>> current = Optional.empty();
 
-    public CheckpointArea(MasterContext master, BundleStore store, long quotaBytes) {
+    public CheckpointArea(MasterContext master, BundleStore store, LongSupplier quotaBytes) {
         this.master = master;
         this.store = store;
         this.quotaBytes = quotaBytes;
@@ -55,7 +55,7 @@ public final class CheckpointArea implements StoreArea, AutoCloseable {
                                 name(),
                                 use.getKey().value(),
                                 use.getValue(),
-                                Optional.of(quotaBytes),
+                                Optional.of(quotaBytes.getAsLong()),
                                 "When the engine replaces them, or with 'moor rm --purge'."))
                         .sorted(Comparator.comparing(StoreApi.StoreAreaUse::role))
                         .toList();

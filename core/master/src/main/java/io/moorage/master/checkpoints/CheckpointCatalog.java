@@ -1,5 +1,6 @@
 package io.moorage.master.checkpoints;
 
+import java.util.function.LongSupplier;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.moorage.api.Role;
@@ -28,7 +29,7 @@ final class CheckpointCatalog {
 
     private final ObjectStore store;
     private final String clusterId;
-    private final long quotaBytes;
+    private final LongSupplier quotaBytes;
     private final Map<CheckpointDirectory, Content> directories = new ConcurrentHashMap<>();
 
     /** The bytes that are being uploaded, by tenant. */
@@ -38,7 +39,7 @@ final class CheckpointCatalog {
     private record Content(String clusterId, Map<String, Long> sizes) {}
 
     /** Reads the store. */
-    CheckpointCatalog(ObjectStore store, String clusterId, long quotaBytes) throws IOException {
+    CheckpointCatalog(ObjectStore store, String clusterId, LongSupplier quotaBytes) throws IOException {
         this.store = store;
         this.clusterId = clusterId;
         this.quotaBytes = quotaBytes;
@@ -85,11 +86,11 @@ final class CheckpointCatalog {
                 .filter(entry -> entry.getKey().tenant().equals(tenant))
                 .mapToLong(entry -> CHARGED_BYTES_MIN + charged(entry.getValue()))
                 .sum();
-        if (used + reserved.getOrDefault(tenant, 0L) + bytes > quotaBytes) {
+        if (used + reserved.getOrDefault(tenant, 0L) + bytes > quotaBytes.getAsLong()) {
             throw new HttpException(
                     413,
-                    "The checkpoints of role '%s' have reached their quota of %d MiB. Delete unused engines with 'moor rm --purge', or ask an operator to raise --checkpoint-quota."
-                            .formatted(tenant, quotaBytes >> 20));
+                    "The checkpoints of role '%s' have reached their quota of %d MiB. Delete unused engines with 'moor rm --purge', or ask an operator to raise the setting 'checkpoint-quota'."
+                            .formatted(tenant, quotaBytes.getAsLong() >> 20));
         }
         reserved.merge(tenant, bytes, Long::sum);
     }

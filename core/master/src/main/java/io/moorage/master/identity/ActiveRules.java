@@ -1,5 +1,7 @@
 package io.moorage.master.identity;
 
+import java.util.stream.Stream;
+import java.util.function.BiFunction;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.engine.change.ClusterRules;
 import io.moorage.engine.state.Decided;
@@ -15,6 +17,7 @@ public final class ActiveRules {
 
     private final IdentityConfig flags;
     private final MasterLoop loop;
+    private final BiFunction<ClusterRules, Acls, Acls> limits;
     private final Supplier<Decided> committed;
     private final PasswordHasher hasher = new PasswordHasher(StoredPasswords.Salt::hash);
     private volatile Version current;
@@ -22,7 +25,9 @@ public final class ActiveRules {
     /** One version of the rules, parsed. */
     public record Version(ClusterRules stored, LaunchPolicy launchPolicy, Acls acls, Passwords credentials) {}
 
-    public ActiveRules(IdentityConfig flags, MasterLoop loop, Supplier<Decided> committed) {
+    /** @param limits adds what the settings in the rules forbid to the ACLs */
+    public ActiveRules(IdentityConfig flags, MasterLoop loop, Supplier<Decided> committed, BiFunction<ClusterRules, Acls, Acls> limits) {
+        this.limits = limits;
         this.flags = flags;
         this.loop = loop;
         this.committed = committed;
@@ -64,7 +69,7 @@ public final class ActiveRules {
     /** Returns false if the stored rules may have changed without this master's knowledge. */
     boolean settled() {
         return loop.readable().leads()
-                || (loop.registryCaughtUp() && current().stored().version() == 0);
+                || (loop.registryCaughtUp() && Stream.of(RuleKind.values()).map(RuleKind::key).noneMatch(current().stored().files()::containsKey));
     }
 
     private void advance(ClusterRules stored) {
@@ -82,7 +87,7 @@ public final class ActiveRules {
         return new Version(
                 stored,
                 stored.launchPolicy().orElse(flags.launchPolicy()),
-                acls.onlyIn(flags.acls().roles()).submittingRoot(flags.acls().root()),
+                limits.apply(stored, acls),
                 text(stored, RuleKind.CREDENTIALS)
                         .<Passwords>map(text -> hasher.decode(text, previous))
                         .orElse(flags.credentials()));

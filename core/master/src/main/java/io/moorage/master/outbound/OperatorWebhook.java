@@ -1,5 +1,6 @@
 package io.moorage.master.outbound;
 
+import org.jspecify.annotations.Nullable;
 import io.moorage.api.tenancy.UrlPattern;
 import java.net.InetAddress;
 import java.net.URI;
@@ -12,7 +13,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A webhook from the master's flags, which needs no grant of the launch policy. No text that it returns has the URL's secret parts. */
+/** A webhook from the cluster's settings, which needs no grant of the launch policy. No text that it returns has the URL's secret parts. */
 public final class OperatorWebhook {
     private static final int TIMEOUT_SECONDS = 8;
     private static final int PORT_MAX = 65_535;
@@ -62,5 +63,15 @@ public final class OperatorWebhook {
     public String toString() {
         return url.getHost().replaceFirst("^.+(\\.[^.]+\\.[A-Za-z][^.]*\\.?)$", "*$1")
                 + (url.getPort() < 0 ? "" : ":" + url.getPort());
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof OperatorWebhook webhook && url.equals(webhook.url);
+    }
+
+    @Override
+    public int hashCode() {
+        return url.hashCode();
     }
 }

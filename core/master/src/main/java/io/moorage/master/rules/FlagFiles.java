@@ -1,5 +1,9 @@
 package io.moorage.master.rules;
 
+import io.moorage.codec.Sha256;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.Map;
 import io.moorage.codec.DiskFiles;
 import io.moorage.codec.text.UserText;
 import io.moorage.engine.change.ClusterRules;
@@ -19,14 +23,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The rule files that this master's flags name. It remembers their contents across restarts, which tells a file that
+ * The rule files and settings in this master's flags. It remembers their contents across restarts, which tells a file that
  * was edited from one that is only out of date.
  */
 public final class FlagFiles {
     private static final Logger LOG = LoggerFactory.getLogger(FlagFiles.class);
     private static final int VERSION = 2;
 
+    private static final String SETTINGS = "settings";
+
     private final List<Flag> flags;
+    private final JsonObject settings;
 
     /**
      * A flag's content at the start.
@@ -45,12 +52,14 @@ public final class FlagFiles {
         }
     }
 
-    private FlagFiles(List<Flag> flags) {
+    private FlagFiles(List<Flag> flags, JsonObject settings) {
+        this.settings = settings;
         this.flags = List.copyOf(flags);
     }
 
     /** Compares the flags with those of the previous start, which are kept in {@code record}, and updates that file. */
-    public static FlagFiles open(Path record, List<RuleContent> contents, Instant now) throws IOException {
+    public static FlagFiles open(Path record, List<RuleContent> contents, Map<String, String> settings, Instant now)
+            throws IOException {
         var previous = read(record);
         // The entry of a flag that is left out stays, so that the flag's return is no edit.
         var next = previous.map(JsonObject::copy).orElseGet(() -> JsonObject.of("v", VERSION));
@@ -64,10 +73,32 @@ public final class FlagFiles {
             }
             flags.add(new Flag(content, Instant.parse(next.getJsonObject(key).getString("editedAt"))));
         }
+        var edits = edits(next.getJsonObject(SETTINGS, new JsonObject()), settings, previous.isEmpty() ? Instant.EPOCH : now);
+        next.put(SETTINGS, edits);
         if (!previous.equals(Optional.of(next))) {
             write(record, next);
         }
-        return new FlagFiles(flags);
+        return new FlagFiles(flags, edits);
+    }
+
+    /** Returns when a setting's flag, which this master has, was added or changed; the epoch if it had it from the first start. */
+    public Instant editedAt(String setting) {
+        return Instant.parse(settings.getJsonObject(setting).getString("editedAt"));
+    }
+
+    /** Keeps only digests, because a value can be a secret. */
+    private static JsonObject edits(JsonObject previous, Map<String, String> settings, Instant now) {
+        var edits = new JsonObject();
+        settings.forEach((name, value) -> {
+            var digest = HexFormat.of().formatHex(Sha256.newDigest().digest(value.getBytes(StandardCharsets.UTF_8)));
+            var old = previous.getJsonObject(name, new JsonObject());
+            edits.put(
+                    name,
+                    digest.equals(old.getString("content"))
+                            ? old
+                            : JsonObject.of("content", digest, "editedAt", now.toString()));
+        });
+        return edits;
     }
 
     List<Flag> atStart() {

@@ -51,7 +51,7 @@ final class Repositories {
     /** Throws an {@link HttpException} if the uploads in progress exceed the quota of the volume's top-level role. */
     void requireRoom(NamedVolume volume) throws IOException {
         var sharing = sharingQuota(volume.role());
-        long quota = store.config().quotaFor(sharing);
+        long quota = store.config().get().quotaFor(sharing);
         long used = 0;
         for (var other : sharing) {
             used += of(other.id()).chargedBytes();
@@ -60,7 +60,7 @@ final class Repositories {
             of(volume.id()).hasGarbage = true;
             throw new HttpException(
                     413,
-                    "The snapshots of role '%s' would exceed their quota of %d MiB. Keep fewer snapshots, or ask an operator to raise --snapshot-quota."
+                    "The snapshots of role '%s' would exceed their quota of %d MiB. Keep fewer snapshots, or ask an operator to raise the setting 'snapshot-quota'."
                             .formatted(topLevel(volume.role()), quota >> 20));
         }
     }
@@ -77,7 +77,7 @@ final class Repositories {
                         AREA,
                         use.getKey().value(),
                         use.getValue(),
-                        Optional.of(store.config().quotaFor(sharingQuota(use.getKey()))),
+                        Optional.of(store.config().get().quotaFor(sharingQuota(use.getKey()))),
                         "When enough newer ones exist, or a day after the volume is destroyed."))
                 .toList();
     }

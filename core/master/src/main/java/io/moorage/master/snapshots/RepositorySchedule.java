@@ -129,7 +129,7 @@ final class RepositorySchedule {
         if (volume.unconfirmed() || volume.destroyedAt().isPresent()) {
             return false;
         }
-        var every = repositories.store.config().verifyEvery();
+        var every = repositories.store.config().get().verifyEvery();
         var interval = Retention.hasDamage(volume) ? Collections.min(List.of(every, VERIFICATION_AFTER_DAMAGE)) : every;
         var due = Stream.concat(
                         last.map(Ended::at).stream(),

@@ -11,7 +11,6 @@ import java.util.Optional;
  * @param quotaBytes of one top-level role; if absent, it follows from the role's volumes
  */
 public record SnapshotConfig(Optional<Long> quotaBytes, Duration verifyEvery) {
-    public static final SnapshotConfig DEFAULT = new SnapshotConfig(Optional.empty(), Duration.ofDays(7));
 
     private static final long SPARE_MIB = 1_024;
 

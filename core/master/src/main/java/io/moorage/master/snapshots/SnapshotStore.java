@@ -1,5 +1,6 @@
 package io.moorage.master.snapshots;
 
+import java.util.function.Supplier;
 import io.moorage.api.store.ObjectStore;
 import io.moorage.engine.change.RotatedKey;
 import io.moorage.master.secrets.SecretCipher;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
  */
 public record SnapshotStore(
         ObjectStore objects,
-        SnapshotConfig config,
+        Supplier<SnapshotConfig> config,
         RecoveryKey recoveryKey,
         SecretCipher cipher,
         Consumer<String> shareKey,

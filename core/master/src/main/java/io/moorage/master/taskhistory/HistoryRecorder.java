@@ -1,5 +1,6 @@
 package io.moorage.master.taskhistory;
 
+import java.util.function.BooleanSupplier;
 import io.moorage.api.AgentId;
 import io.moorage.api.StatusSource;
 import io.moorage.api.TaskInfo;
@@ -39,7 +40,7 @@ public final class HistoryRecorder {
     private static final double MIB = 1 << 20;
 
     private final InstantSource clock;
-    private final boolean enabled;
+    private final BooleanSupplier enabled;
     private final Map<TaskKey, TrackedTask> tasks = new HashMap<>();
 
     /** By launch, because a framework may reuse a task ID at once. */
@@ -55,7 +56,7 @@ public final class HistoryRecorder {
     /** What has changed since the last batch. */
     record Batch(Collection<TrackedTask> tasks, List<CapacityChange> capacity, long dropped) {}
 
-    HistoryRecorder(InstantSource clock, boolean enabled) {
+    HistoryRecorder(InstantSource clock, BooleanSupplier enabled) {
         this.enabled = enabled;
         this.clock = clock;
     }
@@ -73,7 +74,7 @@ public final class HistoryRecorder {
 
     /** Applies a turn of the leader. */
     public synchronized void released(Turn turn) {
-        if (!enabled) {
+        if (!enabled.getAsBoolean()) {
             return;
         }
         var now = now();

@@ -1,5 +1,6 @@
 package io.moorage.master.taskhistory;
 
+import java.util.function.Supplier;
 import io.moorage.api.AgentId;
 import io.moorage.api.TaskKey;
 import io.moorage.master.peers.Peers;
@@ -31,7 +32,7 @@ public final class TaskHistory implements AutoCloseable {
     private static final Duration PRUNE_INTERVAL = Duration.ofSeconds(10);
     private static final Duration COPY_TIMEOUT = Duration.ofSeconds(10);
 
-    private final HistoryConfig config;
+    private final Supplier<HistoryConfig> config;
     private final boolean archived;
     private final InstantSource clock;
     private final HistoryDatabase database;
@@ -49,13 +50,13 @@ public final class TaskHistory implements AutoCloseable {
     public record Backlog(AgentId agentId, long tasks, Instant oldest, Instant newest) {}
 
     /** Opens nothing yet. With {@code archived}, tasks that end are queued for their upload. */
-    public TaskHistory(Path directory, HistoryConfig config, boolean archived, InstantSource clock) {
+    public TaskHistory(Path directory, Supplier<HistoryConfig> config, boolean archived, InstantSource clock) {
         this.config = config;
         this.archived = archived;
         this.clock = clock;
         database = new HistoryDatabase(directory);
         unwritten = new UnwrittenRecords(database);
-        recorder = new HistoryRecorder(clock, config.ageMax().isPositive());
+        recorder = new HistoryRecorder(clock, () -> config.get().ageMax().isPositive());
     }
 
     public HistoryRecorder recorder() {
@@ -187,7 +188,7 @@ public final class TaskHistory implements AutoCloseable {
     }
 
     public HistoryConfig config() {
-        return config;
+        return config.get();
     }
 
     /** Returns the tasks that left the history first and may still have files in the archive, by their places in that queue. */
@@ -316,7 +317,7 @@ public final class TaskHistory implements AutoCloseable {
         boolean more = database.exists() && !keepAll.getAsBoolean();
         while (more) {
             more = database.write(db ->
-                    new HistoryPruner(db, database.id(), recorder.leads(), archived).prune(config, clock.instant()));
+                    new HistoryPruner(db, database.id(), recorder.leads(), archived).prune(config.get(), clock.instant()));
         }
     }
 

@@ -35,7 +35,7 @@ class EnrolmentTest {
     void start(@TempDir Path data) throws IOException {
         trust = new MasterTrust(
                 ClusterSecret.create(data.resolve("secret")), List.of(), InstantSource.fixed(scene.now()));
-        enrolment = new Enrolment(trust);
+        enrolment = new Enrolment(trust, () -> false);
     }
 
     @ParameterizedTest
@@ -81,7 +81,7 @@ class EnrolmentTest {
     @Test
     void shouldLockOutTheOldCertificateOnceAReadmittedAgentHasRegistered() {
         enrolment = new Enrolment(new MasterTrust(
-                trust.secret(), List.of(), new CertificatePolicy(Duration.ofDays(1), true), scene::now));
+                trust.secret(), List.of(), new CertificatePolicy(Duration.ofDays(1)), scene::now), () -> true);
         agent.closeLink();
         assertThat(nameIn(renewExpired("first"))).isEqualTo("first");
 

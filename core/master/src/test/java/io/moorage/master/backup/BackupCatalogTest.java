@@ -26,7 +26,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class BackupCatalogTest {
     private static final BackupConfig CONFIG =
-            new BackupConfig("/store", Duration.ofHours(1), 2, Map.of(), Map.of(), false);
+            new BackupConfig("/store", Map.of(), Map.of(), false);
+    private static final BackupSchedule SCHEDULE = new BackupSchedule(Duration.ofHours(1), 2);
     private static final ClusterId CLUSTER = new ClusterId("00000000-1111-2222-3333-444444444444");
 
     @TempDir
@@ -115,8 +116,8 @@ class BackupCatalogTest {
         backUp();
         history[0]++;
         backUp();
-        var fewer = new BackupConfig("/store", CONFIG.interval(), 1, Map.of(), Map.of(), false);
-        catalog = new BackupCatalog(repository, fewer, CLUSTER, commit, () -> true);
+        var fewer = new BackupSchedule(SCHEDULE.interval(), 1);
+        catalog = new BackupCatalog(repository, CONFIG, () -> fewer, CLUSTER, commit, () -> true);
 
         assertThatThrownBy(() -> catalog.add(commit, now, writer -> {
                     throw new IOException("No space left on device");
@@ -254,7 +255,7 @@ class BackupCatalogTest {
     }
 
     private void elect(ClusterId cluster) throws IOException {
-        catalog = new BackupCatalog(repository, CONFIG, cluster, commit, () -> leads);
+        catalog = new BackupCatalog(repository, CONFIG, () -> SCHEDULE, cluster, commit, () -> leads);
     }
 
     private void backUp(int times) throws IOException {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class BackupHealthTest {
     private long nanos;
-    private final BackupHealth health = new BackupHealth(Duration.ofHours(1), () -> nanos);
+    private final BackupHealth health = new BackupHealth(() -> Duration.ofHours(1), () -> nanos);
 
     @Test
     void shouldReportABackupThatStaysDue() {

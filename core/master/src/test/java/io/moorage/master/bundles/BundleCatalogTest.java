@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 class BundleCatalogTest {
     private static final int MIB = 1 << 20;
     private static final Role TEAM = new Role("team");
-    private static final BundleConfig CONFIG = new BundleConfig(Optional.empty(), 2 * MIB, 7 * MIB / 2);
+    private static final BundleConfig CONFIG = new BundleConfig(2 * MIB, 7 * MIB / 2);
 
     private final Map<String, byte[]> objects = new HashMap<>();
     private final Set<String> inUse = new HashSet<>();
@@ -200,7 +200,7 @@ class BundleCatalogTest {
         objects.clear();
 
         var store = new BundleStore(new FakeStore(), "--archive", own, Optional.empty());
-        catalog = new BundleCatalog(CONFIG, store.get(), () -> inUse, () -> now);
+        catalog = new BundleCatalog(() -> CONFIG, store.get(), () -> inUse, () -> now);
 
         assertThat(listed()).containsExactly(bundle.id());
         assertThat(storedParts()).containsExactly(1);
@@ -277,7 +277,7 @@ class BundleCatalogTest {
 
     private BundleCatalog restoredLeader(Set<String> inBackups) {
         return new BundleCatalog(
-                CONFIG,
+                () -> CONFIG,
                 new FakeStore(),
                 () -> inUse,
                 () -> inBackups,
@@ -309,7 +309,7 @@ class BundleCatalogTest {
     }
 
     private BundleCatalog newLeader() {
-        return new BundleCatalog(CONFIG, new FakeStore(), () -> inUse, () -> now);
+        return new BundleCatalog(() -> CONFIG, new FakeStore(), () -> inUse, () -> now);
     }
 
     private void sweepAfter(Duration duration) throws IOException {

@@ -22,7 +22,7 @@ class CheckpointCatalogTest {
     private final FakeObjectStore store = new FakeObjectStore();
 
     private CheckpointCatalog leader(String clusterId) throws IOException {
-        return new CheckpointCatalog(store, clusterId, 4 * CheckpointCatalog.CHARGED_BYTES_MIN);
+        return new CheckpointCatalog(store, clusterId, () -> 4 * CheckpointCatalog.CHARGED_BYTES_MIN);
     }
 
     private static void write(CheckpointCatalog catalog, CheckpointDirectory directory, String file)
@@ -49,7 +49,7 @@ class CheckpointCatalogTest {
         write(leader("one"), CHILD, "b");
         var catalog = leader("one");
 
-        assertThatThrownBy(() -> write(catalog, RED, "c")).hasMessageContaining("--checkpoint-quota");
+        assertThatThrownBy(() -> write(catalog, RED, "c")).hasMessageContaining("checkpoint-quota");
         assertThatThrownBy(() ->
                         catalog.write(BLUE, "big", CheckpointCatalog.FILE_BYTES_MAX + 1, InputStream.nullInputStream()))
                 .hasMessageContaining("4 GiB");

@@ -66,11 +66,11 @@ class FlagFilesTest {
 
     @Test
     void shouldTreatANewFlagAsAnEditButNotOneThatReturns() throws IOException {
-        FlagFiles.open(directory.resolve("record"), List.of(), AFTER);
+        FlagFiles.open(directory.resolve("record"), List.of(), Map.of(), AFTER);
         assertThat(replacesAtStart("ops first", AFTER)).isTrue();
         assertThat(replacesAtStart("ops second", BEFORE)).isFalse();
 
-        FlagFiles.open(directory.resolve("record"), List.of(), AFTER);
+        FlagFiles.open(directory.resolve("record"), List.of(), Map.of(), AFTER);
 
         assertThat(replacesAtStart("ops second", AFTER)).isFalse();
     }
@@ -89,7 +89,7 @@ class FlagFilesTest {
                 1,
                 Map.of("credentials", new RuleFile(Blob.utf8(STORED), "applied", "ops", STORED_AT)),
                 Optional.empty());
-        return FlagFiles.open(directory.resolve("record"), List.of(content), AFTER.plusSeconds(60))
+        return FlagFiles.open(directory.resolve("record"), List.of(content), Map.of(), AFTER.plusSeconds(60))
                 .atStart()
                 .getFirst()
                 .replaces(stored);

@@ -49,7 +49,7 @@ final class FakeLeader implements VolumeRegistry {
 
     ClusterId cluster = new ClusterId(UUID.randomUUID().toString());
     ClusterSecret secret = ClusterSecret.random();
-    SnapshotConfig config = SnapshotConfig.DEFAULT;
+    SnapshotConfig config = new SnapshotConfig(Optional.empty(), Duration.ofDays(7));
     Optional<RotatedKey> rotated = Optional.empty();
     volatile Instant now = Instant.parse("2030-01-01T00:00:00Z");
     volatile boolean held;
@@ -66,7 +66,7 @@ final class FakeLeader implements VolumeRegistry {
         var cipher = new SecretCipher(new Keyring(secret, Optional.empty(), home.resolve("keys")), () -> rotated);
         var repositories = new Repositories(
                 new SnapshotStore(
-                        store, config, RecoveryKey.of(secret), cipher, key -> {}, home.resolve("scratch"), () -> now),
+                        store, () -> config, RecoveryKey.of(secret), cipher, key -> {}, home.resolve("scratch"), () -> now),
                 this);
         grants = new RepositoryGrants(repositories, new RepositorySchedule(repositories, runs::add));
     }

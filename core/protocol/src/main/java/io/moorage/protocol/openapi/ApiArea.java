@@ -1,5 +1,6 @@
 package io.moorage.protocol.openapi;
 
+import io.moorage.protocol.api.SettingsApi;
 import io.moorage.protocol.Operation;
 import io.moorage.protocol.api.AcmeApi;
 import io.moorage.protocol.api.AgentApi;
@@ -74,7 +75,7 @@ public record ApiArea(String tag, String description, List<Class<?>> declaration
             new ApiArea(
                     "security",
                     "Access tokens, secrets and rules",
-                    List.of(TokenApi.class, LoginApi.class, RightsApi.class, SecretApi.class, RulesApi.class)),
+                    List.of(TokenApi.class, LoginApi.class, RightsApi.class, SecretApi.class, RulesApi.class, SettingsApi.class)),
             new ApiArea("backup", "Backup and restore", List.of(BackupApi.class)),
             new ApiArea("workloads", "Workloads of every kind", List.of(WorkloadApi.class, BundleApi.class)),
             new ApiArea("store", "The store of bundles, logs and outputs", List.of(StoreApi.class)),

@@ -53,9 +53,7 @@ final class ProtectionCheck {
         if (!master.address().secure()) {
             warn.accept("tls", "off. Run 'moor cluster init', and restart the masters with --cluster-secret FILE.");
         }
-        if (isOff(backups)) {
-            onMasters("backups", "none are taken", "--store STORE", "--backups STORE");
-        } else if (backups.path("local").asBoolean()
+        if (backups.path("local").asBoolean()
                 && !isCopied(backups.path("store").asText())) {
             onMasters(
                     "backups",
@@ -66,16 +64,9 @@ final class ProtectionCheck {
         if (flags.isObject() && !flags.has("archive_enabled")) {
             onMasters("archive", "logs and outputs are lost with their agent", "--store STORE", "--archive STORE");
         }
-        if (!flags.path("renew_expired_certificates").asBoolean(true)) {
-            onMasters(
-                    "renewal",
-                    "an agent that is off until its certificate expires cannot return by itself",
-                    "",
-                    "--renew-expired-certificates");
-        }
         var alerts = master.get(AlertApi.GET_ALERTS.url()).json();
         if (isOff(alerts)) {
-            onMasters("alerts", "nobody is told of the cluster's problems", "--alert-webhook URL", "that flag");
+            warn.accept("alerts", "nobody is told of the cluster's problems. Run 'moor settings set alert-webhook=URL'.");
         } else if (alerts.has("error")) {
             warn.accept(
                     "alerts",
@@ -83,7 +74,7 @@ final class ProtectionCheck {
                             .formatted(alerts.path("error").asText()));
         }
         if (isOff(master.get("/moorage/v1/acme").json())) {
-            onMasters("https", "routes get no automatic certificates", "--acme-directory URL", "that flag");
+            warn.accept("https", "routes get no automatic certificates. Run 'moor settings set acme-directory=URL'.");
         }
     }
 

@@ -1,13 +1,11 @@
 package io.moorage.server.master;
 
-import io.moorage.cli.client.FailedException;
+import io.moorage.master.settings.Setting;
 import io.moorage.master.backup.BackupConfig;
 import io.moorage.master.stores.StoreLocations;
 import io.moorage.server.options.ConfigFile;
 import io.moorage.server.options.HostVerb;
-import io.moorage.workload.format.Units;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
@@ -19,8 +17,6 @@ import picocli.CommandLine.Option;
 
 /** The flags of automatic backups. */
 final class BackupOptions {
-    private static final Duration INTERVAL_MAX = Duration.ofDays(365);
-
     /** The flags that would be wrong on the host of a restore. */
     private static final Set<String> HOST_SPECIFIC = Set.of(
             "http", "hostname", "masters", "quorum", "join", "add-self", "data", "config", "cluster-secret", "output");
@@ -32,39 +28,16 @@ final class BackupOptions {
                     "write encrypted backups here; the same on all masters (default: --archive, or else DATA/store)")
     private Optional<String> location = Optional.empty();
 
-    @Option(
-            names = "--backup-interval",
-            paramLabel = "TIME",
-            description = "time between backups (default: ${DEFAULT-VALUE})")
-    private String interval = "1h";
-
-    @Option(
-            names = "--backup-keep",
-            paramLabel = "N",
-            description =
-                    "number of backups to keep; only a new backup displaces an old one (default: ${DEFAULT-VALUE})")
-    private int keep = 72;
-
     /** Without the flag, backups go to {@code mainStore}. */
     BackupConfig config(HostVerb verb, String mainStore) {
-        var pause = Units.duration(interval)
-                .filter(time -> time.toSeconds() >= 1 && time.compareTo(INTERVAL_MAX) <= 0)
-                .orElseThrow(() -> FailedException.usage(
-                        "Invalid value for --backup-interval: '%s'.".formatted(interval),
-                        "Expected a time from 1s to %dd.".formatted(INTERVAL_MAX.toDays()),
-                        "Example: --backup-interval 30m"));
-        if (keep < 1 || keep > BackupConfig.KEEP_MAX) {
-            throw FailedException.usage(
-                    "Invalid value for --backup-keep: %d.".formatted(keep),
-                    "Expected 1 to %d backups.".formatted(BackupConfig.KEEP_MAX),
-                    "Example: --backup-keep 72");
-        }
         var flags = new HashMap<String, String>();
         var files = new HashMap<String, Path>();
         for (var option : masterOptions(verb.commandSpec())) {
             var key = option.longestName().substring("--".length());
             given(verb.commandSpec(), option)
                     .filter(any -> !HOST_SPECIFIC.contains(key) && !key.equals("set"))
+                    // The registry has the settings.
+                    .filter(any -> Setting.find(key).isEmpty())
                     .ifPresent(value -> {
                         flags.put(
                                 key, option.paramLabel().startsWith("DIR") ? StoreLocations.normalized(value) : value);
@@ -78,17 +51,13 @@ final class BackupOptions {
         flags.putAll(ConfigFile.pluginKeys(verb.pluginSettings()));
         return new BackupConfig(
                 RetentionOptions.absolute("--backups", location.orElse(mainStore)),
-                pause,
-                keep,
                 flags,
                 files,
                 location.isEmpty());
     }
 
     private static boolean namesFile(OptionSpec option, String value) {
-        return option.longestName().equals("--alert-webhook")
-                ? AlertOptions.namesFile(value)
-                : option.paramLabel().startsWith("FILE")
+        return option.paramLabel().startsWith("FILE")
                         && !value.stripLeading().startsWith("{");
     }
 

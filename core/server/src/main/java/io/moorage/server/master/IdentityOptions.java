@@ -1,6 +1,5 @@
 package io.moorage.server.master;
 
-import io.moorage.api.Role;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.UserFile;
@@ -18,8 +17,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -67,22 +64,6 @@ final class IdentityOptions {
             paramLabel = "FILE|JSON",
             description = "access control lists in Mesos format (default: allow everything)")
     private Optional<String> acls = Optional.empty();
-
-    @Option(
-            names = "--roles",
-            paramLabel = "ROLE",
-            split = ",",
-            description = "roles that Mesos API frameworks may use in addition to * (default: any)")
-    private Set<String> roles = Set.of();
-
-    @Option(
-            names = "--root-submissions",
-            negatable = true,
-            arity = "0..1",
-            defaultValue = "true",
-            fallbackValue = "true",
-            description = "allow tasks to run as root, subject to the ACLs (default: ${DEFAULT-VALUE})")
-    private boolean rootSubmissions;
 
     @Option(
             names = "--launch-policy",
@@ -134,9 +115,7 @@ final class IdentityOptions {
                     passwords,
                     lists.map(RuleContent::text)
                             .map(Acls::parse)
-                            .orElse(Acls.NONE)
-                            .onlyIn(roles.stream().map(Role::new).collect(Collectors.toUnmodifiableSet()))
-                            .submittingRoot(rootSubmissions),
+                            .orElse(Acls.NONE),
                     clusterSecret,
                     policy.map(RuleContent::text).map(LaunchPolicyReader::read).orElse(LaunchPolicy.NONE),
                     oidc.config(everybody || readwrite || clusterSecret.isPresent(), flags::add),
@@ -149,7 +128,7 @@ final class IdentityOptions {
                     "Create the file or correct the path.");
         } catch (IOException | IllegalArgumentException unusable) {
             throw FailedException.usage(
-                    "Invalid value for --credentials, --acls or --roles.",
+                    "Invalid value for --credentials or --acls.",
                     String.valueOf(unusable.getMessage()),
                     "Fix the error above and retry.");
         }

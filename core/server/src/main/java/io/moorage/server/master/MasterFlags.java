@@ -1,7 +1,6 @@
 package io.moorage.server.master;
 
 import io.moorage.master.MasterConfig;
-import io.moorage.master.alerts.AlertConfig;
 import io.moorage.master.identity.IdentityConfig;
 import io.moorage.master.server.HttpConfig;
 import io.moorage.master.usage.report.Prices;
@@ -12,7 +11,7 @@ import java.util.Optional;
  *
  * @param prices for usage reports
  */
-public record MasterFlags(MasterConfig config, Optional<Prices> prices, Optional<AlertConfig> alerts) {
+public record MasterFlags(MasterConfig config, Optional<Prices> prices) {
     public HttpConfig http() {
         return config.http();
     }

@@ -1,5 +1,6 @@
 package io.moorage.server.master;
 
+import io.moorage.server.settings.SettingOptions;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.MinAllocatable;
 import io.moorage.api.PluginId;
@@ -115,7 +116,7 @@ public final class MasterOptions {
             names = "--registry-max-agent-age",
             paramLabel = "SECONDS",
             description =
-                    "time before an unreachable agent is considered gone (default: 1209600, two weeks; ten years with --renew-expired-certificates)")
+                    "time before an unreachable agent is considered gone (default: 1209600, two weeks; ten years with --cluster-secret)")
     private Optional<Integer> unreachableAgentAge = Optional.empty();
 
     @Option(
@@ -160,7 +161,7 @@ public final class MasterOptions {
     private Optional<String> meshRange = Optional.empty();
 
     @Mixin
-    private AlertOptions alerts = new AlertOptions();
+    private SettingOptions settings = new SettingOptions();
 
     @Mixin
     private IdentityOptions identity = new IdentityOptions();
@@ -173,9 +174,6 @@ public final class MasterOptions {
 
     @Mixin
     private TlsOptions tls = new TlsOptions();
-
-    @Mixin
-    private AcmeOptions acme = new AcmeOptions();
 
     @Option(
             names = "--grid-port",
@@ -197,9 +195,8 @@ public final class MasterOptions {
     }
 
     void checkWithoutFiles(HostVerb verb) {
-        alerts.checkWithoutFiles();
+        settings.checkWithoutFiles(retention.hasArchive());
         var unused = meshRange();
-        acme.checkWithoutFiles();
         retention(verb, Path.of(""));
     }
 
@@ -226,7 +223,7 @@ public final class MasterOptions {
                     verb.insecureListen(),
                     names,
                     Shown.NOTHING,
-                    tls.config(asking.secret().isPresent()).withAcme(acme.config()));
+                    tls.config(asking.secret().isPresent()));
             var plugins = new MasterConfig.Plugins(
                     BundledPlugins.directories(verb.surroundings()),
                     Map.of(),
@@ -238,12 +235,13 @@ public final class MasterOptions {
                     .withGridPort(gridPort)
                     .withPlugins(plugins)
                     .retaining(retention(verb, data))
-                    .withLimits(limits(domain, patience))
+                    .withSettings(settings.values(retention.hasArchive()))
+                    .withLimits(limits(domain, patience, asking.secret().isPresent()))
                     .withAllocator(Optional.of(allocator)
                             .filter(name -> !name.equals("drf"))
                             .map(ChosenAllocator::parse))
                     .asking(asking);
-            return new MasterFlags(config, prices.map(Prices::parse), alerts.config());
+            return new MasterFlags(config, prices.map(Prices::parse));
         } catch (IllegalArgumentException malformed) {
             throw FailedException.usage(
                     "Invalid value for --http, --http-names, --trust, --allow-http, --allocator, --offers-max, "
@@ -257,10 +255,10 @@ public final class MasterOptions {
         return retention.config(backups.config(verb, retention.mainStore(data)));
     }
 
-    private MasterConfig.Limits limits(Optional<FaultDomain> domain, AgentPatience patience) {
+    private MasterConfig.Limits limits(Optional<FaultDomain> domain, AgentPatience patience, boolean secure) {
         var defaults = MasterConfig.Limits.DEFAULT;
         // A removed agent can return only with an empty data directory, which needs an operator.
-        int defaultAge = tls.renewsExpired() ? AGE_SECONDS_MAX : (int) EngineConfig.UNREACHABLE_AGENT_AGE.toSeconds();
+        int defaultAge = secure ? AGE_SECONDS_MAX : (int) EngineConfig.UNREACHABLE_AGENT_AGE.toSeconds();
         return new MasterConfig.Limits(
                 new EngineConfig(
                         patience.reregisterTimeout(),

@@ -124,7 +124,7 @@ public final class MasterVerb extends HostVerb {
         super(surroundings);
     }
 
-    /** Fails for invalid flags of alerts, ACME and the store. It reads no file, because {@code moor setup} may have yet to write it. */
+    /** Fails for invalid flags of the settings and the store. It reads no file, because {@code moor setup} may have yet to write it. */
     public void checkWithoutFiles() {
         options.checkWithoutFiles(this);
     }

@@ -22,7 +22,6 @@ public record RunningMaster(Master master, MasterAddress address) {
         try {
             var master = Master.start(setup.apply(flags.config()), log);
             flags.prices().ifPresent(master.usageReports()::setPrices);
-            flags.alerts().ifPresent(master::sendAlerts);
             boolean secure = flags.identity().secret().isPresent();
             if (secure) {
                 var authority = flags.config().dataDir().resolve("authority.pem");

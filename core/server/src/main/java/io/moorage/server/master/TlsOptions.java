@@ -38,16 +38,6 @@ final class TlsOptions {
                     "lifetime of new certificates of masters and agents, from 1m to 90d; they are renewed after a third of it, and clocks must differ by less than that (default: 90d)")
     private Optional<String> ttl = Optional.empty();
 
-    @Option(
-            names = "--renew-expired-certificates",
-            description =
-                    "let agents return after any time offline: renew an expired certificate unless it was replaced or its agent was marked gone, and keep unreachable agents")
-    private boolean renewExpired;
-
-    boolean renewsExpired() {
-        return renewExpired;
-    }
-
     HttpsConfig config(boolean hasClusterSecret) {
         var version = minVersion.orElse("1.3");
         if (!Set.of("1.2", "1.3").contains(version)) {
@@ -58,7 +48,7 @@ final class TlsOptions {
                     "--tls-cert and --tls-key must be used together.", "Specify both; they may name the same file.");
         }
         if (!hasClusterSecret
-                && (certificate.isPresent() || minVersion.isPresent() || ttl.isPresent() || renewExpired)) {
+                && (certificate.isPresent() || minVersion.isPresent() || ttl.isPresent())) {
             throw invalid(
                     "The master uses TLS only with a cluster secret.",
                     "Run 'moor cluster init' and add --cluster-secret FILE.");
@@ -67,7 +57,7 @@ final class TlsOptions {
                 certificate.map(file -> new CertificateFiles(file, key.orElseThrow())),
                 version.equals("1.2"),
                 new CertificatePolicy(
-                        ttl.map(TlsOptions::lifetime).orElse(CertificatePolicy.DEFAULT.ttl()), renewExpired));
+                        ttl.map(TlsOptions::lifetime).orElse(CertificatePolicy.DEFAULT.ttl())));
     }
 
     private static Duration lifetime(String text) {

@@ -1,5 +1,6 @@
 package io.moorage.server.setup;
 
+import io.moorage.master.settings.Setting;
 import io.moorage.api.mesh.MeshRange;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.FailedException;
@@ -59,7 +60,12 @@ final class MasterSetup extends ServiceSetup {
             config.set("protect-services", options.noFirewall ? "" : "true");
         }
         chooseAddress(hasRun);
-        config.setIfAbsent("renew-expired-certificates", "true");
+        options.settingsOf(service).forEach((flag, value) -> {
+            if (value.isEmpty() && Setting.find(flag).isPresent()) {
+                warnings.add("The cluster keeps its setting '%s'. To restore the default, run 'moor settings unset %s'."
+                        .formatted(flag, flag));
+            }
+        });
         if (options.mesh) {
             config.setIfAbsent("mesh-range", MeshRange.DEFAULT);
         }

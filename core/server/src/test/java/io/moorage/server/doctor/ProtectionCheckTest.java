@@ -23,8 +23,7 @@ class ProtectionCheckTest {
             master.answerNow(
                     "GET /flags",
                     200,
-                    "{\"flags\": {\"renew_expired_certificates\": \"%s\"%s}}"
-                            .formatted(on, on ? ", \"archive_enabled\": \"true\"" : ""));
+                    on ? "{\"flags\": {\"archive_enabled\": \"true\"}}" : "{\"flags\": {}}");
             master.answerNow("GET /moorage/v1/state", 200, "{\"agents\": [{\"hostname\": \"a\"}]}");
             var result = Terminal.at(master, home).run("doctor");
             assertThat(result.exitCode())
@@ -40,11 +39,9 @@ class ProtectionCheckTest {
                 .contains(
                         "moor cluster init",
                         "moor setup master --store STORE",
-                        "--backups STORE",
                         "--archive STORE",
-                        "--renew-expired-certificates",
-                        "moor setup master --alert-webhook URL",
-                        "--acme-directory URL");
+                        "moor settings set alert-webhook=URL",
+                        "acme-directory=URL");
     }
 
     @Test

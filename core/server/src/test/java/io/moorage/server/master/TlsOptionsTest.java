@@ -20,11 +20,11 @@ import picocli.CommandLine;
 class TlsOptionsTest {
     @ParameterizedTest
     @CsvSource({
-        "--certificate-ttl=1m, PT1M, P14D",
+        "--certificate-ttl=1m, PT1M, P3650D",
         "--renew-expired-certificates, P90D, P3650D",
         "--renew-expired-certificates --registry-max-agent-age=60, P90D, PT1M"
     })
-    void shouldKeepUnreachableAgentsOnlyIfTheyCanRenew(String flags, Duration ttl, Duration agentAge) {
+    void shouldKeepUnreachableAgentsBecauseTheyCanRenew(String flags, Duration ttl, Duration agentAge) {
         var config = parse("--cluster-secret=secret " + flags);
 
         assertThat(config.http().https().issued().ttl()).isEqualTo(ttl);
@@ -40,7 +40,7 @@ class TlsOptionsTest {
 
     @Test
     void shouldRequireAClusterSecret() {
-        assertThatThrownBy(() -> parse("--renew-expired-certificates")).hasMessageContaining("Invalid TLS options");
+        assertThatThrownBy(() -> parse("--certificate-ttl=1d")).hasMessageContaining("Invalid TLS options");
     }
 
     private static MasterConfig parse(String flags) {

@@ -70,12 +70,13 @@ class SetupEndToEndTest {
                     .json();
             PROCESSES.add(host.start(result.at("/services/0")));
             assertThat(host.config("master"))
-                    .containsEntry("history-days", "7")
+                    .doesNotContainKey("history-days")
                     .containsEntry("backups", first.config("master").get("backups"));
             assertThat(Path.of(host.config("master").get("acls")))
                     .startsWith(host.root)
                     .hasContent("{\"permissive\": true}");
         }
+        assertThat(ok(first.run("settings")).output()).containsPattern("history-days +7 ");
 
         Await.atMost(Duration.ofMinutes(3))
                 .until(

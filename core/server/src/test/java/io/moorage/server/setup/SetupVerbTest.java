@@ -59,7 +59,7 @@ class SetupVerbTest {
         var result = ok(host.setup("master", "agent", "ingress"));
 
         assertThat(host.config("master"))
-                .containsKeys("cluster-secret", "protect-services", "archive", "backups", "renew-expired-certificates");
+                .containsKeys("cluster-secret", "protect-services", "archive", "backups");
         assertThat(host.config("agent").get("text-attribute")).asString().matches("platform=linux/(amd64|arm64)");
         assertThat(host.config("ingress")).containsKey("credential");
         assertThat(host.root.resolve("var/lib/moorage/agent/agent-plugins/firewall.zip"))
@@ -117,7 +117,7 @@ class SetupVerbTest {
     @ParameterizedTest
     @CsvSource({
         "--set=master.history-day=3,Did you mean 'history-days'",
-        "--set=master.history-days=many,many",
+        "--set=master.history-days=many,Expected a number",
         "--set=history-days=3,after 'master.'",
         "--set=agent.ip=10.0.0.1,does not set up",
         "--ip=0.0.0.0,one IPv4 address",
@@ -125,7 +125,7 @@ class SetupVerbTest {
         "--store=,is empty",
         "--alert-webhook=chat.example.org/hook,http or https URL",
         "--acme-directory=letsencrypt,https:// URL",
-        "--acme-email=ops@example.org,Add --acme-directory",
+        "--acme-email=ops,one address",
         "--set=master.backup-interval=soon,Expected a time",
         "--join=moor-master-1.abc,incomplete"
     })

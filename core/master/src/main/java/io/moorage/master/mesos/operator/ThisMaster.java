@@ -6,7 +6,6 @@ import io.moorage.wire.Message;
 import io.moorage.wire.scheduler.MasterFacts;
 import java.net.InetAddress;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -33,21 +32,17 @@ public record ThisMaster(
         IntSupplier listening,
         Instant started,
         Supplier<Instant> elected,
-        SortedMap<String, String> settings,
+        Supplier<SortedMap<String, String>> settings,
         LoopStatistics statistics,
         ToIntFunction<Lane> waiting,
         IntSupplier followers) {
-    public ThisMaster {
-        settings = Collections.unmodifiableSortedMap(new TreeMap<>(settings));
-    }
-
     int port() {
         return listening.getAsInt();
     }
 
     /** What Mesos' flags would be. */
     SortedMap<String, String> flags() {
-        var flags = new TreeMap<>(settings);
+        var flags = new TreeMap<>(settings.get());
         flags.put("hostname", hostname);
         cluster.ifPresent(name -> flags.put("cluster", name));
         flags.put("ip", ip());

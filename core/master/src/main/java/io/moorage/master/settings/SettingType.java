@@ -1,0 +1,109 @@
+package io.moorage.master.settings;
+
+import io.moorage.api.Role;
+import io.moorage.master.outbound.OperatorWebhook;
+import io.moorage.trust.Pem;
+import io.moorage.workload.format.Units;
+import java.math.BigDecimal;
+import java.net.URI;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The values that a setting accepts.
+ *
+ * @param label the placeholder in help texts
+ * @param expected completes the sentence "Expected ..."
+ * @param parser returns empty, or throws {@link IllegalArgumentException}, for an invalid text
+ */
+public record SettingType<T>(String label, String expected, Function<String, Optional<T>> parser) {
+    public static final SettingType<Boolean> SWITCH = new SettingType<>(
+            "true|false",
+            "true or false",
+            text -> Optional.of(text).filter(Set.of("true", "false")::contains).map(Boolean::valueOf));
+
+    /** A URL that is a secret. */
+    public static final SettingType<OperatorWebhook> WEBHOOK =
+            new SettingType<>("URL", "an http or https URL without a user name or fragment", OperatorWebhook::parse);
+
+    /** The text of a file. */
+    public static final SettingType<List<X509Certificate>> CERTIFICATES =
+            new SettingType<>("FILE", "PEM certificates", SettingType::certificates);
+
+    public static final SettingType<Long> SIZE =
+            new SettingType<>("SIZE", "a positive size with a unit, such as 512KB, 100MB or 2GB", SettingType::bytes);
+
+    static final SettingType<Long> LARGE_SIZE = new SettingType<>(
+            "SIZE", "at least 1MB, with a unit", text -> bytes(text).filter(bytes -> bytes >= 1 << 20));
+
+    static final SettingType<URI> HTTPS_URL = new SettingType<>(
+            "URL",
+            "an https:// URL without a user name",
+            text -> Optional.of(URI.create(text))
+                    .filter(url ->
+                            "https".equals(url.getScheme()) && url.getHost() != null && url.getUserInfo() == null));
+
+    static final SettingType<String> EMAIL = new SettingType<>(
+            "ADDRESS",
+            "one address, such as ops@example.org",
+            text -> Optional.of(text).filter(address -> address.matches("[\\w.+'=-]+@[\\w.-]+")));
+
+    public static final SettingType<Set<Role>> ROLES = new SettingType<>(
+            "ROLE",
+            "role names, separated by commas",
+            text -> Optional.of(
+                    Stream.of(text.split(",", 0)).map(Role::new).collect(Collectors.toUnmodifiableSet())));
+
+    private static final Pattern SIZE_PATTERN = Pattern.compile("(\\d+(?:\\.\\d+)?) ?(B|[KMGT](?:I?B)?)");
+
+    public Optional<T> parse(String text) {
+        try {
+            return parser.apply(text);
+        } catch (IllegalArgumentException invalid) {
+            return Optional.empty();
+        }
+    }
+
+    static SettingType<Integer> number(String label, int min, int max) {
+        return new SettingType<>(
+                label,
+                "a number from %d to %d".formatted(min, max),
+                text -> Optional.of(Integer.parseInt(text)).filter(number -> number >= min && number <= max));
+    }
+
+    static SettingType<Duration> time(Duration max) {
+        return new SettingType<>(
+                "TIME",
+                "a time from 1s to " + Units.text(max),
+                text -> Units.duration(text).filter(time -> time.toSeconds() >= 1 && time.compareTo(max) <= 0));
+    }
+
+    /** Units are powers of 1024, as in Mesos and Docker. */
+    private static Optional<Long> bytes(String text) {
+        var size = SIZE_PATTERN.matcher(text.strip().toUpperCase(Locale.ROOT));
+        if (!size.matches()) {
+            return Optional.empty();
+        }
+        long unit = 1L << (10 * "BKMGT".indexOf(size.group(2).charAt(0)));
+        var bytes =
+                new BigDecimal(size.group(1)).multiply(BigDecimal.valueOf(unit)).toBigInteger();
+        return bytes.signum() > 0 && bytes.bitLength() < Long.SIZE ? Optional.of(bytes.longValue()) : Optional.empty();
+    }
+
+    private static Optional<List<X509Certificate>> certificates(String text) {
+        try {
+            return Optional.of(Pem.certificates(text)).filter(found -> !found.isEmpty());
+        } catch (CertificateException invalid) {
+            return Optional.empty();
+        }
+    }
+}

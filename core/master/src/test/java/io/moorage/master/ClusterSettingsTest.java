@@ -1,0 +1,200 @@
+package io.moorage.master;
+
+import io.moorage.master.server.HttpConfig;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import io.moorage.master.identity.Acls;
+import io.moorage.master.identity.Credentials;
+import io.moorage.master.identity.IdentityConfig;
+import io.moorage.master.peers.MasterAddress;
+import io.moorage.testing.Await;
+import io.moorage.testing.LiveFiles;
+import io.moorage.testing.Ports;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("slow")
+class ClusterSettingsTest {
+    private static final String SETTINGS = "/moorage/v1/settings";
+
+    @TempDir
+    Path data;
+
+    @Test
+    void shouldApplyAllValuesOrNoneWithoutARestartAndHideTheWebhook() throws IOException {
+        var received = new CopyOnWriteArrayList<String>();
+        var receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        receiver.createContext("/", exchange -> {
+            received.add(exchange.getRequestURI().getPath());
+            exchange.sendResponseHeaders(204, -1);
+            exchange.close();
+        });
+        receiver.start();
+        var webhook = "http://127.0.0.1:%d/k4711".formatted(receiver.getAddress().getPort());
+        try (var master = start("m", Map.of())) {
+            var ops = Asker.basic(master, "ops");
+
+            assertThat(set(ops, "bundle-quota", "1GB", "alert-webhook", "k4711"))
+                    .startsWith("400")
+                    .contains("'alert-webhook'")
+                    .doesNotContain("k4711");
+            assertThat(set(ops, "bundle-qota", "1GB")).startsWith("400").contains("bundle-quota");
+            assertThat(set(ops)).startsWith("400");
+            assertThat(set(Asker.basic(master, "ann"), "bundle-quota", "1GB")).startsWith("403");
+            assertThat(Asker.basic(master, "ann").ask("GET", SETTINGS, "").statusCode())
+                    .isEqualTo(403);
+            assertThat(setting(ops, "bundle-quota").containsKey("changedAt")).isFalse();
+
+            assertThat(set(ops, "bundle-quota", "1GB", "alert-webhook", webhook, "root-submissions", "false"))
+                    .startsWith("200");
+            assertThat(set(ops, "acme-directory", "https://127.0.0.1:1/")).startsWith("200");
+
+            assertThat(ops.json("/moorage/v1/bundle-limits").getLong("quotaBytes")).isEqualTo(1L << 30);
+            assertThat(ops.json("/moorage/v1/acme/challenges").getBoolean("automatic")).isTrue();
+            assertThat(master.master.features.context.authority().rules().current().acls().root())
+                    .isFalse();
+            assertThat(ops.ask("GET", "/flags", "").body()).contains("\"root_submissions\":\"false\"");
+            assertThat(ops.ask("POST", "/moorage/v1/alerts/test", "").body()).contains("\"delivered\":true");
+            assertThat(received).contains("/k4711");
+            assertThat(ops.ask("GET", SETTINGS, "").body()).contains("hidden").doesNotContain("k4711");
+
+            ops.ask("POST", SETTINGS, "{\"unset\": [\"alert-webhook\"]}");
+            assertThat(ops.json("/moorage/v1/alerts").getBoolean("enabled")).isFalse();
+        } finally {
+            receiver.stop(0);
+        }
+        try (var files = LiveFiles.walk(data)) {
+            for (var file : files.filter(Files::isRegularFile).toList()) {
+                assertThat(LiveFiles.read(file).contains("k4711")).as("%s", file).isFalse();
+            }
+        }
+    }
+
+    @Test
+    void shouldLetTheNewestChangeWinAcrossRestartsAndARestore() throws Exception {
+        var backup = data.resolve("backup");
+        try (var master = start("m", Map.of("backup-keep", "5", "history-days", "7", "bundle-max", "2GB"))) {
+            var ops = Asker.basic(master, "ops");
+            awaitStored(ops, "backup-keep");
+            set(ops, "history-days", "90", "bundle-max", "3GB");
+        }
+
+        // One flag is removed, one is unchanged, and one is edited.
+        try (var master = start("m", Map.of("history-days", "7", "bundle-max", "4GB"))) {
+            var ops = Asker.basic(master, "ops");
+            assertThat(values(ops)).containsExactly("5", "90", "4GB");
+            assertThat(setting(ops, "history-days").getString("warning")).contains("--history-days has no effect");
+            awaitStored(ops, "bundle-max");
+            RunningMaster.HTTP.send(
+                    ops.request("POST", "/moorage/v1/backup", "").build(), HttpResponse.BodyHandlers.ofFile(backup));
+        }
+
+        DataRestore.restore(backup, data.resolve("new"), Instant.now());
+
+        try (var master = start("new", Map.of("backup-keep", "1"))) {
+            assertThat(values(Asker.basic(master, "ops"))).containsExactly("5", "90", "4GB");
+        }
+    }
+
+    @Test
+    void shouldKeepTheSettingsWhenAMasterWithOtherFlagsTakesOver() throws Exception {
+        var addresses = Stream.generate(Ports::masterAddress)
+                .limit(3)
+                .map(MasterAddress::parse)
+                .toList();
+        var masters = new ArrayList<RunningMaster>();
+        try {
+            for (var address : addresses) {
+                var config = config("m" + address.port(), Map.of("backup-keep", String.valueOf(masters.size() + 1)))
+                        .listeningOn(HttpConfig.on(address.host(), address.port()));
+                masters.add(new RunningMaster(Master.start(config.among(addresses))));
+            }
+            var leader = awaitLeader(masters);
+            var ops = Asker.basic(leader, "ops");
+            awaitStored(ops, "backup-keep");
+            assertThat(set(ops, "history-days", "90", "alert-webhook", "http://127.0.0.1:1/k4711"))
+                    .startsWith("200");
+            var before = values(ops);
+            var key = leader.master.features.resources.keys().currentId();
+            Await.eventually("all masters have the key of the webhook", () -> masters.stream()
+                    .allMatch(master -> master.master.features.resources.keys().has(key)));
+
+            leader.close();
+            masters.remove(leader);
+
+            var next = Asker.basic(awaitLeader(masters), "ops");
+            assertThat(values(next)).isEqualTo(before).contains("90");
+            assertThat(setting(next, "backup-keep").getString("warning")).contains("no effect");
+            assertThat(next.json("/moorage/v1/alerts").getBoolean("enabled")).isTrue();
+        } finally {
+            masters.forEach(RunningMaster::close);
+        }
+    }
+
+    private static RunningMaster awaitLeader(List<RunningMaster> masters) {
+        Await.eventually("a master leads", () -> masters.stream().anyMatch(ClusterSettingsTest::leads));
+        return masters.stream().filter(ClusterSettingsTest::leads).findFirst().orElseThrow();
+    }
+
+    private static boolean leads(RunningMaster master) {
+        return master.master.features.context.loop().published().leads();
+    }
+
+    private RunningMaster start(String directory, Map<String, String> flags) throws IOException {
+        return RunningMaster.start(config(directory, flags));
+    }
+
+    private MasterConfig config(String directory, Map<String, String> flags) throws IOException {
+        var acls = Acls.parse("""
+                {"manage_tokens": [{"principals": {"values": ["ann"]}, "token_principals": {"type": "NONE"}}]}""");
+        return RunningMaster.config(data.resolve(directory), Map.of())
+                .asking(IdentityConfig.asking(Credentials.parse("ops opssecret\nann annsecret"), acls))
+                .withSettings(flags);
+    }
+
+    private static void awaitStored(Asker ops, String name) {
+        Await.eventually(
+                "the flag is stored",
+                () -> String.valueOf(setting(ops, name).getString("changedBy")).startsWith("flag on "));
+    }
+
+    private static List<String> values(Asker ops) {
+        return Stream.of("backup-keep", "history-days", "bundle-max")
+                .map(name -> String.valueOf(setting(ops, name).getString("value")))
+                .toList();
+    }
+
+    private static JsonObject setting(Asker ops, String name) {
+        return ops.json(SETTINGS).getJsonArray("settings").stream()
+                .map(JsonObject.class::cast)
+                .filter(setting -> setting.getString("name").equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static String set(Asker caller, String... namesAndValues) {
+        var values = new JsonObject();
+        for (int i = 0; i < namesAndValues.length; i += 2) {
+            values.put(namesAndValues[i], namesAndValues[i + 1]);
+        }
+        var response = caller.ask("POST", SETTINGS, JsonObject.of("set", values).encode());
+        return response.statusCode() + " " + response.body();
+    }
+}
