@@ -31,7 +31,7 @@ const ROUTE_COLUMNS: Column<Route>[] = [
   { id: 'host', title: 'Host name', cell: (route) => <strong>{route.host}</strong> },
   { id: 'path', title: 'Path', cell: ({ path }) => (path ? <code>{path}</code> : 'All paths') },
   { id: 'strip', title: 'Removed prefix', cell: ({ strip }) => strip && <code>{strip}</code> },
-  { id: 'redirect', title: 'HTTP', value: (route) => (route.redirect ? 'Redirects to HTTPS' : 'Served') },
+  { id: 'redirect', title: 'HTTP', value: (route) => (!route.redirect ? 'Served' : route.tlsSecret ? 'Redirects to HTTPS' : 'Served until it has a certificate') },
 ];
 
 function Status({ certificate: { problem, denial, acme, expiresAt = '' } }: { certificate: HostCertificate }) {

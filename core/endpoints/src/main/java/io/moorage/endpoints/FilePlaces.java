@@ -1,5 +1,10 @@
 package io.moorage.endpoints;
 
+import java.util.Set;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.LinkOption;
+import java.nio.channels.SeekableByteChannel;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +26,15 @@ public interface FilePlaces {
 
     /** Absent if nothing is shown there. */
     Optional<Place> find(List<String> path);
+
+    /** Opens a regular file. Places in which tasks write must override this, because a task could make it wait on a pipe. */
+    default SeekableByteChannel open(Place place) throws IOException {
+        return FileSteps.reach(
+                place.root(),
+                place.steps(),
+                (folder, name) ->
+                        folder.newByteChannel(name, Set.of(StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS)));
+    }
 
     /** The offset before which a file has been trimmed. It may grow at any time. */
     default long firstOffset(Place place) {

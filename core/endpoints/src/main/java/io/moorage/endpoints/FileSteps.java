@@ -97,7 +97,7 @@ public final class FileSteps {
     }
 
     private static SecureDirectoryStream<Path> secure(Path folder) throws IOException {
-        var stream = Files.newDirectoryStream(folder);
+        var stream = Files.newDirectoryStream(folder.resolve("."));
         if (stream instanceof SecureDirectoryStream<Path> secure) {
             return secure;
         }

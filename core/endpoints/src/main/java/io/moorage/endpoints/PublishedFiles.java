@@ -12,13 +12,11 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SecureDirectoryStream;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -170,7 +168,7 @@ public final class PublishedFiles {
             if (!attributes.isRegularFile()) {
                 throw new NoSuchFileException(path);
             }
-            var channel = folder.newByteChannel(name, Set.of(StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS));
+            var channel = places.open(place);
             return new Open(name.toString(), channel.size(), channel, () -> places.firstOffset(place));
         });
     }

@@ -1,5 +1,7 @@
 package io.moorage.link;
 
+import io.moorage.api.format.Compatible;
+import io.moorage.api.tenancy.HostGrants;
 import io.moorage.api.FrameworkCapability;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.FrameworkProfile;
@@ -16,12 +18,14 @@ import java.util.TreeMap;
  * @param framework who it is, for people who ask the agent; without offer terms or long labels. Absent when a
  *     master has not said it
  * @param startingState whether TASK_STARTING always precedes TASK_RUNNING, as Mesos frameworks expect
+ * @param grants present if the tasks are a team's, which get nothing else of the host
  */
 public record LaunchTerms(
-        Optional<Role> role, boolean killingState, Optional<FrameworkInfo> framework, Boolean startingState) {
+        Optional<Role> role, boolean killingState, Optional<FrameworkInfo> framework, Boolean startingState,
+        @Compatible("An older agent enforces none of these limits.") Optional<HostGrants> grants) {
 
     /** Of a launch by a master that did not state them. */
-    public static final LaunchTerms UNSTATED = new LaunchTerms(Optional.empty(), false, Optional.empty(), false);
+    public static final LaunchTerms UNSTATED = new LaunchTerms(Optional.empty(), false, Optional.empty(), false, Optional.empty());
 
     /** Labels are sent and journalled with every launch. */
     private static final int LABEL_CHARS_MAX = 4_096;
@@ -30,6 +34,7 @@ public record LaunchTerms(
         // Journals can lack these fields.
         startingState = Boolean.TRUE.equals(startingState);
         framework = framework == null ? Optional.empty() : framework;
+        grants = grants == null ? Optional.empty() : grants;
     }
 
     /** Those of a task that the framework launches in that role. */
@@ -38,11 +43,16 @@ public record LaunchTerms(
                 Optional.of(role),
                 framework.capabilities().contains(FrameworkCapability.TASK_KILLING_STATE),
                 Optional.of(brief(framework)),
-                false);
+                false,
+                Optional.empty());
     }
 
     public LaunchTerms withStartingState(boolean reported) {
-        return new LaunchTerms(role, killingState, framework, reported);
+        return new LaunchTerms(role, killingState, framework, reported, grants);
+    }
+
+    public LaunchTerms withGrants(Optional<HostGrants> granted) {
+        return new LaunchTerms(role, killingState, framework, startingState, granted);
     }
 
     /** Most say nothing that may be long, and then nothing is copied for each launch. */

@@ -60,7 +60,7 @@ class TenancyEndToEndTest {
                 "--launch-policy",
                 Files.writeString(
                                 up.home().resolve("policy.json"),
-                                "{\"roles\": {\"pink\": {}, \"pink/locked\": {\"exec\": false, \"users\": [\"root\"]}}}")
+                                "{\"roles\": {\"pink\": {\"local_urls\": [\"http://localhost:*\", \"https://localhost:*\"]}, \"pink/locked\": {\"exec\": false, \"users\": [\"root\"]}}}")
                         .toString());
         TokenHolder.create(up, "cleanup --admin --save");
         assertThat(operator.moor("plugin", "restart", "cron", "--out-of-process")

@@ -74,7 +74,7 @@ class RulesAndIngressPagesTest extends DetailPageTest {
                 ,'instances':0,'role':'shop','ports':[0,0],
                 'secrets':{'pw':{'source':'db/password','onChange':'restart'}},'env':{'PW':{'secret':'pw'}},
                 'labels':{'HAPROXY_0_VHOST':'shop.test','HAPROXY_0_PATH':'/api','MOORAGE_0_TLS_SECRET':'shop-tls',
-                  'HAPROXY_0_HTTP_BACKEND_PROXYPASS_PATH':'/api','HAPROXY_0_REDIRECT_TO_HTTPS':'true',
+                  'HAPROXY_0_HTTP_BACKEND_PROXYPASS_PATH':'/api','HAPROXY_1_REDIRECT_TO_HTTPS':'false',
                   'HAPROXY_1_VHOST':'admin.test','MOORAGE_1_TLS_SECRET':'admin-tls'}"""));
         asOwner("PUT", "/v2/discovery/proxies/p", json("{'httpPort':8080,'httpsPort':8443}"));
         signIn("ann", ",'roles':['shop']", "Role shop");

@@ -48,7 +48,7 @@ class AutomaticHttpsTest {
             routes: [broken.test, Shop.test, shop.localhost]
             files: {www/index.html: welcome, www/.well-known/acme-challenge/own: mine}
             """
-            + idle("closed", "closed.test/a, t-closed.test/a, " + LONG_NAME, "redirect: true, allow: [192.0.2.0/24]")
+            + idle("closed", "closed.test/a, t-closed.test/a, " + LONG_NAME, "allow: [192.0.2.0/24]")
             + idle("login", "login.test, t-login.test", "login: 'staff:ann:{SHA}CEo1Ae3vaEXy8eQZjsOiuBz1xrw='")
             + idle("named", "named.test", "certificate: named")
             + idle("own", "t-own.test", "acme: true");
@@ -125,7 +125,7 @@ class AutomaticHttpsTest {
                 team.await(curl(ingress, path) + " -i --http1.1", "HTTP/1.1 403");
             }
             assertThat(plain(ingress, "closed.test/a")).contains("https://closed.test");
-            assertThat(plain(ingress, "shop.test/")).contains("welcome");
+            assertThat(plain(ingress, "shop.test/")).contains("https://shop.test");
             team.await(curl(ingress, "named.test") + " -i --http1.1 --cacert named.pem", "HTTP/1.1 503");
         }
         var traefik = INGRESSES.getLast();

@@ -37,6 +37,10 @@ class ModelsTest {
         TestHost.install(cluster.home());
         cluster.startMasterAndAgent("--resources=cpus:4;mem:4096;disk:1024");
         shell = TestHost.clientOf(cluster, "client").with("HF_ENDPOINT", hub.url());
+        // The hubs and the S3 server are on loopback.
+        shell.output("""
+                echo '{"default": {"unrestricted": true}}' >policy.json
+                moor rules apply --launch-policy policy.json""");
     }
 
     @AfterAll

@@ -32,12 +32,11 @@ class ChronosFeaturesTest extends CronScenario {
     }
 
     @Test
-    void shouldIgnorePortMappingsAndAnonymousVolumes() {
+    void shouldIgnorePortMappings() {
         create(
                 "a",
-                "'container':{'image':'i','volumes':[{'containerPath':'/c'}],'networkInfos':[{'name':'n','portMappings':[{'hostPort':1}]}]}");
+                "'container':{'image':'i','networkInfos':[{'name':'n','portMappings':[{'hostPort':1}]}]}");
         var container = onlyTask("a").info().container().orElseThrow();
-        assertThat(container.volumes()).isEmpty();
         assertThat(container.portMappings()).isEmpty();
     }
 

@@ -89,6 +89,17 @@ class CronKindTest {
                 .isEqualTo(201);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"'mode':'RW'", "'persistent':{'size':8}"})
+    void shouldRejectAVolumeWithoutASourceOnChronosRoutes(String fields) {
+        var job = "{'name':'a','command':'true','schedule':'R//P1D','container':{'image':'i','volumes':[{'containerPath':'/d',%s}]}}";
+
+        var response = host().request("POST", "/v1/scheduler/iso8601", job.formatted(fields));
+
+        assertThat(response.status()).isBetween(400, 422);
+        assertThat(response.body().toUtf8()).contains("without 'hostPath'");
+    }
+
     private static SchedulerHost host() {
         return new SchedulerHost(new CronSchedulerFactory(), 1);
     }

@@ -1,5 +1,6 @@
 package io.moorage.agent.daemon;
 
+import java.nio.file.AccessDeniedException;
 import io.moorage.endpoints.FileSteps;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
@@ -54,7 +55,7 @@ final class FolderRemoval {
         }
         boolean again = true;
         while (again) {
-            try (var top = parent.newDirectoryStream(name, LinkOption.NOFOLLOW_LINKS)) {
+            try (var top = FileSteps.openDirectory(parent, name)) {
                 var removal = new FolderRemoval(top, device(attributes));
                 removal.empty(top, 1);
                 again = removal.movedUp;
@@ -84,8 +85,10 @@ final class FolderRemoval {
             folder.move(name, top, Path.of(UUID.randomUUID().toString()));
             movedUp = true;
         } else {
-            try (var inner = folder.newDirectoryStream(name, LinkOption.NOFOLLOW_LINKS)) {
+            try (var inner = FileSteps.openDirectory(folder, name)) {
                 empty(inner, depth + 1);
+            } catch (AccessDeniedException closed) {
+                // An empty directory can be deleted without the right to enter it.
             }
             folder.deleteDirectory(name);
         }

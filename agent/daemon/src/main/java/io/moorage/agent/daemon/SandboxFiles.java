@@ -1,5 +1,7 @@
 package io.moorage.agent.daemon;
 
+import io.moorage.trust.files.TaskFile;
+import io.moorage.agent.daemon.disk.TaskFileAccess;
 import io.moorage.agent.daemon.disk.GroupSandbox;
 import io.moorage.agent.daemon.disk.LogTimes;
 import io.moorage.agent.daemon.disk.SparseFile;
@@ -26,7 +28,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.SecureDirectoryStream;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributeView;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
@@ -34,7 +35,6 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -79,7 +79,7 @@ final class SandboxFiles {
         } else if (request.forArchive() && steps.size() == 1) {
             channel = SparseFile.openUnshared(sandbox.resolve(steps.getFirst()));
         } else {
-            channel = FileSteps.reach(sandbox, steps, SandboxFiles::openRegular);
+            channel = TaskFileAccess.OPENER.read(sandbox, steps);
         }
         return new PublishedFiles.Open(
                 request.path(), channel.size(), channel, () -> TaskLog.firstOffset(sandbox, steps));
@@ -126,14 +126,6 @@ final class SandboxFiles {
         return steps;
     }
 
-    private static SeekableByteChannel openRegular(SecureDirectoryStream<Path> folder, Path name) throws IOException {
-        var attributes = attributes(folder, name);
-        if (!attributes.isRegularFile()) {
-            throw new Unreadable(attributes.isDirectory() ? "is a directory" : "not a regular file");
-        }
-        return folder.newByteChannel(name, Set.of(StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS));
-    }
-
     private static ToMaster.FileContent read(PublishedFiles.Open file, ToAgent.ReadFile request) throws IOException {
         var channel = file.channel();
         try (channel) {
@@ -176,6 +168,8 @@ final class SandboxFiles {
     private static String sentence(String verb, String path, IOException e) {
         var why = switch (e) {
             case Unreadable unreadable -> String.valueOf(unreadable.getMessage());
+            case TaskFile.NotRegularException other ->
+                other.isDirectory() ? "is a directory" : "not a regular file";
             case NoSuchFileException none -> "no such file";
             case NotDirectoryException file -> "a path component is not a directory";
             default ->

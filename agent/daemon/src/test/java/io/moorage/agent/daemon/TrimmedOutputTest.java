@@ -55,9 +55,9 @@ class TrimmedOutputTest {
         var data = Files.writeString(directory.resolve("data"), OUTPUT);
 
         var symbolic = new TaskLog(Files.createSymbolicLink(directory.resolve("stdout"), data));
-        assertThatThrownBy(() -> symbolic.trimTo(1)).hasMessageContaining("is a link");
+        assertThatThrownBy(() -> symbolic.trimTo(1)).hasMessageMatching(".* (is not a regular file|has a second hard link)");
         var hard = new TaskLog(Files.createLink(directory.resolve("stderr"), data));
-        assertThatThrownBy(hard::clear).hasMessageContaining("is a link");
+        assertThatThrownBy(hard::clear).hasMessageMatching(".* (is not a regular file|has a second hard link)");
 
         assertThat(Files.readString(data)).isEqualTo(OUTPUT);
     }

@@ -139,7 +139,7 @@ class CompletionTimeTest {
 
     private void launch(Duration max) {
         TaskInfo task = task("t").with(Optional.of(max), Optional.empty());
-        var terms = new LaunchTerms(Optional.of(Role.DEFAULT), true, Optional.empty(), false);
+        var terms = new LaunchTerms(Optional.of(Role.DEFAULT), true, Optional.empty(), false, Optional.empty());
         harness.say(new ToAgent.Launch(
                 EngineHarness.FRAMEWORK, harness.engine.image().agentVersion(), List.of(task), terms, List.of()));
     }

@@ -219,7 +219,7 @@ class KillsTest {
     }
 
     private static void launchToldOfKills(EngineHarness harness) {
-        var terms = new LaunchTerms(Optional.of(Role.DEFAULT), true, Optional.empty(), false);
+        var terms = new LaunchTerms(Optional.of(Role.DEFAULT), true, Optional.empty(), false, Optional.empty());
         harness.say(new ToAgent.Launch(
                 FRAMEWORK, harness.engine.image().agentVersion(), List.of(task("t")), terms, List.of()));
     }

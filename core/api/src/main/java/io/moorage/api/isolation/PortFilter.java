@@ -55,6 +55,9 @@ public interface PortFilter extends Isolator {
 
         /** Returns who may connect to a container, or empty if everyone may. May block to look up a user. */
         Optional<Access> of(ContainerConfig container);
+
+        /** Returns the only link-local addresses to which a starting container may connect, or empty for all. May block. */
+        Optional<List<String>> linkLocal(ContainerConfig container);
     }
 
     /**

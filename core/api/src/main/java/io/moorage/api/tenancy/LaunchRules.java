@@ -23,27 +23,20 @@ import java.util.regex.Pattern;
 public record LaunchRules(
         Optional<String> defaultUser, boolean privileged, boolean exec, Map<String, List<String>> lists) {
     /** The rules that list values, with their defaults. */
-    public static final Map<String, List<String>> LISTS = Map.of(
-            "users",
-            List.of(),
-            "host_paths",
-            List.of(),
-            "read_only_host_paths",
-            List.of(),
-            "file_uris",
-            List.of(),
-            "hadoop_uris",
-            List.of(),
-            "networks",
-            List.of(),
-            "webhooks",
-            List.of(),
-            "proxy_hosts",
-            List.of(),
-            "devices",
-            List.of("*"),
-            "docker_parameters",
-            List.of(
+    public static final Map<String, List<String>> LISTS = Map.ofEntries(
+            Map.entry("users", List.of()),
+            Map.entry("host_paths", List.of()),
+            Map.entry("read_only_host_paths", List.of()),
+            Map.entry("file_uris", List.of()),
+            Map.entry("hadoop_uris", List.of()),
+            Map.entry("networks", List.of()),
+            Map.entry("webhooks", List.of()),
+            Map.entry("proxy_hosts", List.of()),
+            Map.entry(HostGrants.LOCAL_URLS, List.of()),
+            Map.entry(HostGrants.LINK_LOCAL, List.of()),
+            Map.entry(HostGrants.REGISTRY_LOGINS, List.of()),
+            Map.entry("devices", List.of("*")),
+            Map.entry("docker_parameters", List.of(
                     "add-host",
                     "cap-drop",
                     "dns",
@@ -60,7 +53,7 @@ public record LaunchRules(
                     "rm",
                     "shm-size",
                     "stop-signal",
-                    "workdir"));
+                    "workdir")));
 
     /** The rules of a confined caller to whom the operator granted nothing. */
     public static final LaunchRules RESTRICTED = new LaunchRules(Optional.empty(), false, true, Map.of());
@@ -89,6 +82,11 @@ public record LaunchRules(
                 .anyMatch(allowed -> allowed.equals("*")
                         || allowed.equals(host)
                         || (allowed.startsWith("*.") && host.endsWith(allowed.substring(1))));
+    }
+
+    public HostGrants hostGrants() {
+        return new HostGrants(
+                values(HostGrants.LOCAL_URLS), values(HostGrants.LINK_LOCAL), values(HostGrants.REGISTRY_LOGINS));
     }
 
     private List<String> values(String rule) {

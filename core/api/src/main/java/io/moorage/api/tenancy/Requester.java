@@ -65,6 +65,20 @@ public record Requester(
                 .filter(rules -> !rules.equals(LaunchRules.UNRESTRICTED));
     }
 
+    /**
+     * Returns what the tasks may use of their host, or empty if there is no limit. A plugin does not name the submitter of a
+     * task, so a role's user marks it as a team's.
+     */
+    @Experimental
+    public Optional<HostGrants> hostGrants(Role role, List<TaskInfo> tasks) {
+        boolean ofTeam = !confined()
+                && ServiceProtection.covers(role)
+                && tasks.stream()
+                        .flatMap(ProcessAccess::all)
+                        .anyMatch(process -> RoleUser.id(process.user()).isPresent());
+        return (ofTeam ? of(List.of(role), policy) : this).rules(role).map(LaunchRules::hostGrants);
+    }
+
     /** Returns the user of the caller's tasks that name none, or empty for the user of the agent or image. */
     public Optional<String> defaultUser(Role role) {
         return rules(role).map(rules -> rules.defaultUser().orElseGet(() -> RoleUser.of(tenant(role))));

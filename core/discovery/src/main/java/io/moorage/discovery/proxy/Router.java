@@ -68,6 +68,7 @@ interface Router {
             var rule = match.entry().rule();
             if (rule.redirect()
                     && hasTls
+                    && !head.uri().startsWith(ChallengeFeed.PREFIX)
                     && httpsPort != 0
                     && !client.secure(head.message().headers())) {
                 throw new Rejection(308, "Use HTTPS.", httpsUrl(head));

@@ -177,6 +177,10 @@ record DynamicConfig(
                 rule,
                 service,
                 secure && route.redirect() ? List.of(REDIRECT) : middlewares);
+        if (secure && route.redirect() && route.path().isEmpty()) {
+            var challenges = rule + " && PathPrefix(`%s`)".formatted(ChallengeFeed.PREFIX);
+            router(http, name + ":acme", TraefikProcess.HTTP, challenges, service, middlewares);
+        }
         if (secure) {
             var tls = router(http, name + ":https", TraefikProcess.HTTPS, rule, service, middlewares)
                     .putObject("tls");

@@ -150,6 +150,13 @@ class TlsTest {
     }
 
     @Test
+    void shouldLeaveAServicesOwnAcmeChallengeOnHttp() throws IOException {
+        through.http("GET /.well-known/acme-challenge/own HTTP/1.1|Host: web.test||");
+
+        assertThat(through.accept().head()).contains("acme-challenge/own");
+    }
+
+    @Test
     void shouldRedirectOnlyOnceAnAutomaticCertificateExists() throws Exception {
         through.order("plain.test", "t");
         through.http("GET / HTTP/1.1|Host: plain.test||");

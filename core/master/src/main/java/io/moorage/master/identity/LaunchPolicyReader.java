@@ -1,6 +1,7 @@
 package io.moorage.master.identity;
 
 import com.fasterxml.jackson.databind.node.BooleanNode;
+import io.moorage.api.tenancy.HostGrants;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
@@ -18,7 +19,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -29,7 +29,6 @@ public final class LaunchPolicyReader {
     private static final int PREFIXES_MAX = 500;
     private static final int PREFIX_LENGTH_MAX = 63;
     private static final Pattern PREFIX = Pattern.compile("/?[a-z0-9]+([-./][a-z0-9]+)*");
-    private static final Set<String> PATH_RULES = Set.of("host_paths", "read_only_host_paths", "file_uris");
 
     private final SourceMap source = new SourceMap();
 
@@ -193,18 +192,38 @@ public final class LaunchPolicyReader {
                 lists);
     }
 
+    /** The valid values of a list, and their description. */
+    private record Form(Predicate<String> valid, String expected) {
+        static Form of(String rule) {
+            return switch (rule) {
+                case "host_paths", "read_only_host_paths", "file_uris" ->
+                    new Form(value -> value.matches("/.*"), "absolute paths");
+                case "hadoop_uris" ->
+                    new Form(
+                            value -> value.matches("(?!(file|https?|ftps?):)[a-z][a-z0-9+.-]*://[^*]*"),
+                            "directories such as hdfs://HOST/apps");
+                case HostGrants.LOCAL_URLS ->
+                    new Form(
+                            value -> UrlPattern.parse(value)
+                                    .filter(url -> url.namesAddress() || url.host().equals("localhost"))
+                                    .isPresent(),
+                            "URLs with an IP address or localhost, such as http://localhost:8081/files");
+                case HostGrants.LINK_LOCAL ->
+                    new Form(HostGrants::isLinkLocalAddress, "link-local addresses such as 169.254.20.10 or fe80::1");
+                case HostGrants.REGISTRY_LOGINS ->
+                    new Form(
+                            value -> value.matches("(localhost|[a-z0-9-]+[.:][a-z0-9.:-]+)(/[a-z0-9._/-]*)?"),
+                            "image prefixes that start with a registry, such as docker.io/acme");
+                default -> new Form(value -> value.matches(".+"), "names");
+            };
+        }
+    }
+
     private List<String> values(JsonNode entry, String rule) {
-        boolean paths = PATH_RULES.contains(rule);
-        boolean uris = rule.equals("hadoop_uris");
-        var form = paths ? "[*]|/.*" : uris ? "[*]|(?!(file|https?|ftps?):)[a-z][a-z0-9+.-]*://[^*]*" : ".+";
-        Predicate<JsonNode> valid = value -> value.isTextual() && value.asText().matches(form);
-        return field(
-                        entry,
-                        rule,
-                        node -> node.isArray() && node.valueStream().allMatch(valid),
-                        paths
-                                ? "a list of absolute paths"
-                                : uris ? "a list of directories such as hdfs://HOST/apps" : "a list of names")
+        var form = Form.of(rule);
+        Predicate<JsonNode> valid = value ->
+                value.isTextual() && (value.asText().equals("*") || form.valid().test(value.asText()));
+        return field(entry, rule, node -> node.isArray() && node.valueStream().allMatch(valid), "a list of " + form.expected())
                 .valueStream()
                 .map(JsonNode::asText)
                 .toList();

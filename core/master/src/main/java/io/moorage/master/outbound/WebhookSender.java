@@ -1,5 +1,6 @@
 package io.moorage.master.outbound;
 
+import io.moorage.trust.outbound.AddressGuard;
 import io.moorage.api.Blob;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoEvent;

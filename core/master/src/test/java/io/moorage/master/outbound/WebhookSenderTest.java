@@ -1,6 +1,7 @@
 package io.moorage.master.outbound;
 
 import io.moorage.api.RelayMark;
+import io.moorage.trust.outbound.AddressGuard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -1,5 +1,7 @@
 package io.moorage.server.agent;
 
+import io.moorage.link.LaunchTerms;
+import io.moorage.api.tenancy.HostGrants;
 import io.moorage.agent.daemon.Agent;
 import io.moorage.agent.daemon.AgentSettings;
 import io.moorage.agent.daemon.Host;
@@ -76,6 +78,7 @@ public final class AgentPart {
     private final List<Containerizer> runtimes;
     private boolean meshed;
     private final CompletableFuture<Function<ContainerId, Optional<Role>>> roles = new CompletableFuture<>();
+    private final CompletableFuture<Function<ContainerId, Optional<LaunchTerms>>> terms = new CompletableFuture<>();
 
     /**
      * Creates the runtimes, which needs no master.
@@ -106,8 +109,11 @@ public final class AgentPart {
         if (keeperAhead) {
             processes.ifPresent(ProcessContainerizer::startKeeperAhead);
         }
+        fetcher.findGrantsWith(this::grantsOf);
+        access.findGrantsWith(this::grantsOf);
         var docker = DockerPart.runtime(flags, data, ip, plugins.prepared(), secrets, names.source(), runtime -> {
             runtime.imageAccess().findRolesWith(id -> roles.join().apply(id));
+            runtime.imageAccess().findGrantsWith(this::grantsOf);
             runtime.storedImages().connect(fetcher.imageDownloads(), fetcher.images());
         });
         views = processes.map(ProcessContainerizer::views);
@@ -124,13 +130,18 @@ public final class AgentPart {
         runtimes = runtimes(processes, ip);
     }
 
+    /** Waits until the agent has read its journal. */
+    private Optional<HostGrants> grantsOf(ContainerId id) {
+        return terms.join().apply(id).flatMap(LaunchTerms::grants);
+    }
+
     private TaskModels models(Path work) {
         var hub = Optional.ofNullable(System.getenv("HF_ENDPOINT")).filter(url -> !url.isBlank());
         return new TaskModels(
                 work.resolve("models"),
                 () -> -DiskSpace.read(work).missingBytes(),
                 new TaskModels.Sources(
-                        fetcher.transport(), hub, secrets::resolve, (time, cause) -> Thread.sleep(time)));
+                        id -> fetcher.transport(id, hub), hub, secrets::resolve, (time, cause) -> Thread.sleep(time)));
     }
 
     /** Passes the membership to the mesh's plugin. Call it before {@link #start}. */
@@ -209,6 +220,7 @@ public final class AgentPart {
                                     data.resolve(PrivateViews.VAR_TMP_DIRECTORY),
                                     flags.retention().limits().manageDisk()),
                             meshed));
+            terms.complete(id -> agent.image().termsOf(InstallContainer.taskOf(id)));
             names.connect(agent);
             secrets.connect(agent::resolveSecrets, agent::secretVersions);
             Function<ContainerId, Optional<Role>> roleOf = id -> agent.image().roleOf(InstallContainer.taskOf(id));
@@ -221,7 +233,7 @@ public final class AgentPart {
             fetcher.images().connect(data.resolve("image-layers"), agent.bundles()::imageStore);
             agent.forwardPortsWith(new TaskSockets(users, settings.ip())::connect);
             agent.findAddressUseWith(this::addressUse);
-            access.connect(id -> agent.image().termsOf(InstallContainer.taskOf(id)));
+            access.connect(terms.join());
             agent.sendProtectionTo(protection -> {
                 access.receive(protection);
                 fetcher.protectServices(access.enabled());

@@ -1,5 +1,6 @@
 package io.moorage.server.agent;
 
+import io.moorage.api.tenancy.HostGrants;
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.discovery.AddressBook;
 import io.moorage.api.ContainerId;
@@ -27,6 +28,7 @@ final class ServiceAccess implements PortFilter.Rules {
     private final AddressBook book;
     private final Map<String, Optional<Integer>> userIds = new ConcurrentHashMap<>();
     private volatile Function<ContainerId, Optional<LaunchTerms>> terms = id -> Optional.empty();
+    private volatile Function<ContainerId, Optional<HostGrants>> grants = id -> Optional.empty();
     private volatile Optional<Protection> received = Optional.empty();
 
     ServiceAccess(AddressBook book) {
@@ -36,6 +38,15 @@ final class ServiceAccess implements PortFilter.Rules {
     /** Sets the source of each container's role and framework. Call it before {@link #receive}. */
     void connect(Function<ContainerId, Optional<LaunchTerms>> source) {
         terms = source;
+    }
+
+    void findGrantsWith(Function<ContainerId, Optional<HostGrants>> source) {
+        grants = source;
+    }
+
+    @Override
+    public Optional<List<String>> linkLocal(ContainerConfig container) {
+        return grants.apply(container.containerId()).map(HostGrants::linkLocal).filter(all -> !all.contains("*"));
     }
 
     void receive(Protection protection) {

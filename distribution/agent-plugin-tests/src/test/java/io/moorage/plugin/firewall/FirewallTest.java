@@ -95,6 +95,28 @@ class FirewallTest extends IsolatorContract {
     }
 
     @Test
+    void shouldKeepATeamFromLinkLocalAddressesAlsoAfterARestart() {
+        var task = task(1000, 31_000, Map.of());
+        var rules = new FakeRules();
+        rules.linkLocal = Optional.of(List.of("169.254.7.8", "1; flush ruleset"));
+        var first = (PortFilter) start();
+        first.follow(rules);
+        first.prepare(task);
+        assertThat(kernel)
+                .contains("link_local meta skuid 1000 reject", "skuid 1000 ip daddr 169.254.7.8 accept")
+                .doesNotContain("flush ruleset");
+        var before = kernel;
+        first.close();
+
+        kernel = "";
+        var second = start(task.config());
+        assertThat(kernel).isEqualTo(before);
+
+        second.cleanup(task.config().containerId());
+        assertThat(kernel).doesNotContain("link_local");
+    }
+
+    @Test
     void shouldRestoreDeletedRulesOrElseKillOnlyProtectedTasks() {
         var firewall = start();
         var guarded = task(1000, 31_000, PROTECT);
@@ -227,7 +249,7 @@ class FirewallTest extends IsolatorContract {
                 config,
                 new Ruleset.Task(1000, none, Optional.empty(), Optional.empty(), false),
                 new Ruleset("host", 20_000, none),
-                true);
+                true, "");
 
         assertThat(kernel.contains("tcp ackseq set 1000")).isEqualTo(loaded);
     }
@@ -243,6 +265,13 @@ class FirewallTest extends IsolatorContract {
     }
 
     private static final class FakeRules implements PortFilter.Rules {
+        Optional<List<String>> linkLocal = Optional.empty();
+
+        @Override
+        public Optional<List<String>> linkLocal(ContainerConfig container) {
+            return linkLocal;
+        }
+
         PortFilter.Access access = new PortFilter.Access(
                 List.of(7), List.of(31_000), List.of(8), List.of("10.0.0.0/8"), List.of(), List.of(), List.of());
         boolean complete = true;

@@ -1,6 +1,5 @@
 package io.moorage.cron.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.TaskState;
 import io.moorage.cron.engine.CronEngine;
 import io.moorage.cron.engine.HistoryEntry;
@@ -110,24 +109,13 @@ public final class CronKind extends ForwardingKind {
     public Runnable prepare(Change change, Cursor definition) {
         var job = SharedFields.toChronos(fields(definition));
         SharedFields.validate(definition);
-        volumeProblem(job).ifPresent(problem -> definition.invalidAt("container", "%s", problem));
+        JobAccess.volumeProblem(job).ifPresent(problem -> definition.invalidAt("container", "%s", problem));
         if (!definition.problems().all().isEmpty()) {
             return () -> {};
         }
         forward(change, "POST", ROOT + "dry-run", Map.of(), JsonText.object().set("job", job));
         return () -> forward(
                 change, "POST", ROOT + (job.path("parents").isEmpty() ? "iso8601" : "dependency"), Map.of(), job);
-    }
-
-    /** Chronos' routes ignore a persistent volume. With a kind it is rejected, because each run would lose what it writes there. */
-    static Optional<String> volumeProblem(JsonNode job) {
-        return job.at("/container/volumes")
-                .valueStream()
-                .filter(volume -> volume.hasNonNull("persistent"))
-                .filter(volume -> !volume.hasNonNull("hostPath") && !volume.hasNonNull("external"))
-                .findFirst()
-                .map(volume -> "A cron job cannot have a persistent volume. To keep a run's files, list them in"
-                        + " 'outputs: {paths: [...]}', or use a hostPath.");
     }
 
     @Override

@@ -42,7 +42,7 @@ record DefinitionRoutes(CronEngine engine) {
         if (!job.path("kind").asText().equals("cron")) {
             return job;
         }
-        SharedFields.problem(job).or(() -> CronKind.volumeProblem(job)).ifPresent(problem -> {
+        SharedFields.problem(job).ifPresent(problem -> {
             throw reject(Kind.INVALID, problem);
         });
         return SharedFields.toChronos(job);

@@ -1,5 +1,7 @@
 package io.moorage.cron.http;
 
+import io.moorage.cron.model.JobWriter;
+import com.fasterxml.jackson.databind.JsonNode;
 import static io.moorage.framework.http.Routes.reject;
 import static io.moorage.framework.http.Routes.require;
 
@@ -27,6 +29,8 @@ import java.util.function.Supplier;
 
 /** Applies the roles and launch policy of one caller before a route reads or changes a job. */
 record JobAccess(CronState state, Requester caller) {
+    private static final String VOLUMES = "/container/volumes";
+
     /** Reads a job's name. Another tenant's job gets the same response as an unknown one. */
     JobName name(String text) {
         var name = require(JobName.parse(text));
@@ -65,9 +69,27 @@ record JobAccess(CronState state, Requester caller) {
 
     /** Returns the definition to store. An unchanged task is exempt, so that a stored job can be disabled. */
     JobDefinition admit(Turn turn, ObjectNode body, Supplier<Result<JobDefinition>> reader) {
+        var volumes = body.at(VOLUMES).deepCopy();
+        var problem = volumeProblem(body);
         var given = require(read(body, reader));
         checkNames(given);
+        if (problem.isPresent()
+                && state.job(given.name())
+                        .filter(stored -> JobWriter.write(stored.definition()).at(VOLUMES).equals(volumes))
+                        .isEmpty()) {
+            throw reject(Kind.INVALID, problem.get());
+        }
         return checkRest(turn, admitTask(given));
+    }
+
+    /** Each run would lose what it writes to a volume without a source. */
+    static Optional<String> volumeProblem(JsonNode job) {
+        return job.at(VOLUMES)
+                .valueStream()
+                .filter(volume -> !volume.hasNonNull("hostPath") && !volume.hasNonNull("external"))
+                .findFirst()
+                .map(volume -> "A cron job cannot have a persistent volume, or another without 'hostPath' or 'external'."
+                        + " To keep a run's files, list them in 'outputs: {paths: [...]}', or use a hostPath.");
     }
 
     /** Like {@link #admit}. The batch framework admits the tasks of its own work. */

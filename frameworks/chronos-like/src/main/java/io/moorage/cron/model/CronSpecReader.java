@@ -179,7 +179,7 @@ final class CronSpecReader extends SpecReader {
         return ContainerReader.namedNetwork(info, "name", labels);
     }
 
-    /** A volume without a source lasts as long as its container, so the container's own file system serves instead. */
+    /** A volume without a source lasts as long as its container, so the container's own file system serves instead. Only stored jobs have one. */
     private static void dropAnonymousVolumes(Cursor container) {
         if (container.get("volumes") instanceof ArrayNode volumes) {
             for (var volume : volumes) {

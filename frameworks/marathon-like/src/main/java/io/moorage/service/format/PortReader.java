@@ -117,7 +117,7 @@ final class PortReader {
         var proxy = port.object("proxy")
                 .map(given -> proxy(given, !routes.isEmpty(), published.isPresent()))
                 .orElse(new Exposure.Proxy(
-                        "", false, false, List.of(), "", false, false, !routes.isEmpty(), List.of(), true));
+                        "", false, true, List.of(), "", false, false, !routes.isEmpty(), List.of(), true));
         return new Exposure(number, routes, published, proxy);
     }
 

@@ -63,7 +63,6 @@ record PortWriter(AppDefinition app, boolean byPath, Consumer<String> lost) {
         var proxy = JsonText.object()
                 .put("certificate", given.certificate())
                 .put("acme", given.acme())
-                .put("redirect", given.redirect())
                 .put("login", given.login())
                 .put("sticky", given.sticky())
                 .put("http2", given.http2())
@@ -72,6 +71,9 @@ record PortWriter(AppDefinition app, boolean byPath, Consumer<String> lost) {
                 value -> value.equals(BooleanNode.FALSE) || value.asText().isEmpty());
         given.allow().forEach(network -> proxy.withArrayProperty("allow").add(network));
         given.groups().forEach(group -> proxy.withArrayProperty("groups").add(group));
+        if (!given.redirect()) {
+            proxy.put("redirect", false);
+        }
         if (!given.traefik() && exposure.published().isPresent()) {
             proxy.put("traefik", false);
         }

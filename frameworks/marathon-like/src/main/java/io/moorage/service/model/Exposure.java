@@ -79,7 +79,9 @@ public record Exposure(int number, List<Route> routes, Optional<Integer> publish
         add.accept(haproxy + "ENABLED", String.valueOf(published.isPresent() && proxy.traefik()));
         add.accept(haproxy + "MODE", proxy.http() ? "http" : "tcp");
         add.accept(haproxy + "GROUP", String.join(",", proxy.groups()));
-        add.accept(haproxy + "REDIRECT_TO_HTTPS", String.valueOf(proxy.redirect()));
+        if (!proxy.redirect()) {
+            labels.put(haproxy + "REDIRECT_TO_HTTPS", "false");
+        }
         add.accept(haproxy + "BACKEND_NETWORK_ALLOWED_ACL", String.join(" ", proxy.allow()));
         add.accept(haproxy + "AUTH", proxy.login());
         add.accept(haproxy + "STICKY", String.valueOf(proxy.sticky()));

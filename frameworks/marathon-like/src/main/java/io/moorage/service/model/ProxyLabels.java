@@ -65,7 +65,7 @@ public record ProxyLabels(AppDefinition app, Map<String, String> labels) {
     }
 
     public boolean redirects(int index) {
-        return label(index, "REDIRECT_TO_HTTPS").orElse("").equalsIgnoreCase("true");
+        return !label(index, "REDIRECT_TO_HTTPS").orElse("").equalsIgnoreCase("false");
     }
 
     public List<String> groups(int index) {

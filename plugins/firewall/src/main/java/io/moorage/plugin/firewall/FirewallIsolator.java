@@ -59,6 +59,7 @@ public final class FirewallIsolator implements PortFilter, Configurable {
     private final Path proc;
 
     private final Map<ContainerId, ContainerConfig> configs = new ConcurrentHashMap<>();
+    private final LinkLocalRules linkLocal = new LinkLocalRules();
     private final PrivateNetworks networks;
 
     /** Also held to remove a task, which a refresh would otherwise add again. */
@@ -109,7 +110,7 @@ public final class FirewallIsolator implements PortFilter, Configurable {
                 "moorage_" + hash(context.stateDirectory()).substring(0, 8),
                 Math.min(first, values.get(LOWEST_PORT)),
                 Ranges.of(first, Long.parseLong(range[1])));
-        table = new HostTable(ruleset, nftables, nanos);
+        table = new HostTable(ruleset, nftables, nanos, linkLocal);
     }
 
     @Override
@@ -129,11 +130,11 @@ public final class FirewallIsolator implements PortFilter, Configurable {
         var files = known.stream()
                 .map(ContainerConfig::containerId)
                 .flatMap(id -> Stream.of(
-                        userFile(id), fixedPortsFile(id), accessFile(id).path()))
+                        userFile(id), fixedPortsFile(id), linkLocalFile(id), accessFile(id).path()))
                 .collect(Collectors.toSet());
         try (var recorded = Files.list(stateDirectory)) {
             for (var file : recorded.filter(
-                            file -> file.toString().matches(".*\\.(uid|fixed|access|new)") && !files.contains(file))
+                            file -> file.toString().matches(".*\\.(uid|fixed|local|access|new)") && !files.contains(file))
                     .toList()) {
                 Files.delete(file);
             }
@@ -150,6 +151,9 @@ public final class FirewallIsolator implements PortFilter, Configurable {
                         : Optional.<Protection>empty();
                 var access = accessFile(id).read();
                 access.ifPresent(any -> networks.recover(id));
+                if (Files.exists(linkLocalFile(id))) {
+                    linkLocal.add(id, uid, Optional.of(Files.readAllLines(linkLocalFile(id))));
+                }
                 configs.put(id, config);
                 tasks.put(id, new Ruleset.Task(uid, config.hostPorts(), protection, access, isConfined(config)));
             }
@@ -266,6 +270,14 @@ public final class FirewallIsolator implements PortFilter, Configurable {
             recordServices(true);
             table().protectServices(true);
         }
+        var granted = rules.flatMap(source -> source.linkLocal(config));
+        linkLocal.add(id, task.uid(), granted);
+        if (granted.isPresent()) {
+            Files.write(linkLocalFile(id), granted.get());
+            if (!config.networks().isEmpty() || (config.hasImage() && !hasHostNetwork(config))) {
+                linkLocal.awaitNetwork(id);
+            }
+        }
         configs.put(id, config);
         return table().add(Map.of(id, task));
     }
@@ -293,8 +305,7 @@ public final class FirewallIsolator implements PortFilter, Configurable {
             return Optional.of("it must run as a user other than root or the agent's");
         }
         if (!config.networks().isEmpty()
-                || (config.hasImage()
-                        && config.task().container().orElseThrow().network() != ContainerInfo.Network.HOST)) {
+                || (config.hasImage() && !hasHostNetwork(config))) {
             return Optional.of("it must use the host's network");
         }
         if (sysctl("tcp_syncookies").equals("2")) {
@@ -351,8 +362,17 @@ public final class FirewallIsolator implements PortFilter, Configurable {
     private void updatePrivateNetwork(ContainerId id, Ruleset.Task task) {
         var config = configs.get(id);
         if (config != null) {
-            networks.update(config, task, ruleset, table().protectsServices());
+            networks.update(config, task, ruleset, table().protectsServices(), linkLocal.networkScript(id));
+            // An image has its network from the start, so without one of its own it has the host's, or has exited.
+            boolean ready = networks.hasRules(id) || (config.hasImage() && networks.startedWithoutNamespace(id));
+            if (ready && linkLocal.networkReady(id)) {
+                table().add(Map.of());
+            }
         }
+    }
+
+    private static boolean hasHostNetwork(ContainerConfig config) {
+        return config.task().container().orElseThrow().network() == ContainerInfo.Network.HOST;
     }
 
     private static boolean isConfined(ContainerConfig config) {
@@ -365,7 +385,9 @@ public final class FirewallIsolator implements PortFilter, Configurable {
         refreshing.lock();
         try {
             configs.remove(containerId);
+            linkLocal.remove(containerId);
             table().remove(containerId);
+            Files.deleteIfExists(linkLocalFile(containerId));
             accessFile(containerId).write(Optional.empty());
             Files.deleteIfExists(userFile(containerId));
             Files.deleteIfExists(fixedPortsFile(containerId));
@@ -394,6 +416,11 @@ public final class FirewallIsolator implements PortFilter, Configurable {
     /** Exists if the task's request covers fixed ports. */
     private Path fixedPortsFile(ContainerId id) {
         return stateDirectory.resolve(hash(id.value()) + ".fixed");
+    }
+
+    /** Exists if the task may reach only the link-local addresses that it lists. */
+    private Path linkLocalFile(ContainerId id) {
+        return stateDirectory.resolve(hash(id.value()) + ".local");
     }
 
     private static String hash(String text) {

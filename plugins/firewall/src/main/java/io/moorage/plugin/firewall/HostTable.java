@@ -27,6 +27,8 @@ final class HostTable {
     /** A user stays after its last task, so that short tasks do not reload the table. */
     private final NavigableSet<Integer> users = new TreeSet<>();
 
+    private final LinkLocalRules linkLocal;
+
     private volatile boolean services;
     private String loaded = "";
     private String listing = "";
@@ -34,7 +36,8 @@ final class HostTable {
     private long failingSince;
     private Optional<String> failure = Optional.empty();
 
-    HostTable(Ruleset ruleset, Nftables nftables, LongSupplier nanos) {
+    HostTable(Ruleset ruleset, Nftables nftables, LongSupplier nanos, LinkLocalRules linkLocal) {
+        this.linkLocal = linkLocal;
         this.ruleset = ruleset;
         this.nftables = nftables;
         this.nanos = nanos;
@@ -89,6 +92,7 @@ final class HostTable {
     synchronized void close() {
         if (tasks.values().stream().noneMatch(task -> task.uid() > 0 || services) && isNeeded()) {
             users.clear();
+            linkLocal.clear();
             services = false;
             update(false);
         }
@@ -99,7 +103,7 @@ final class HostTable {
     }
 
     private Optional<String> update(boolean compare) {
-        var script = ruleset.script(users, tasks.values(), services);
+        var script = ruleset.script(users, tasks.values(), services) + linkLocal.hostScript(ruleset.table());
         if (script.equals(loaded) && !compare) {
             return failure;
         }

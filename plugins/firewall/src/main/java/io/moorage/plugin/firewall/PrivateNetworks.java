@@ -29,6 +29,7 @@ final class PrivateNetworks {
     /** The script that each namespace has; empty if that is unknown. */
     private final Map<ContainerId, String> scripts = new ConcurrentHashMap<>();
 
+    private final Set<ContainerId> withRules = ConcurrentHashMap.newKeySet();
     private final Set<ContainerId> closed = ConcurrentHashMap.newKeySet();
 
     PrivateNetworks(Nftables nftables, Path proc) {
@@ -48,6 +49,7 @@ final class PrivateNetworks {
     void remove(ContainerId id) {
         pids.remove(id);
         scripts.remove(id);
+        withRules.remove(id);
         closed.remove(id);
     }
 
@@ -56,12 +58,20 @@ final class PrivateNetworks {
         return closed.contains(id);
     }
 
-    void update(ContainerConfig config, Ruleset.Task task, Ruleset host, boolean services) {
+    boolean hasRules(ContainerId id) {
+        return withRules.contains(id);
+    }
+
+    boolean startedWithoutNamespace(ContainerId id) {
+        return pids.containsKey(id) && namespace(id).isEmpty();
+    }
+
+    void update(ContainerConfig config, Ruleset.Task task, Ruleset host, boolean services, String linkLocal) {
         var id = config.containerId();
         boolean tagged = task.uid() > 0 || services;
         // A build's connections leave through slirp4netns, which the host's rules tag. Linux allows no tags in its user
         // namespace.
-        if ((!tagged && !scripts.containsKey(id)) || ImageBuild.isBuild(config.task())) {
+        if ((!tagged && linkLocal.isEmpty() && !scripts.containsKey(id)) || ImageBuild.isBuild(config.task())) {
             return;
         }
         namespace(id).ifPresent(namespace -> {
@@ -85,7 +95,7 @@ final class PrivateNetworks {
                             .isEmpty()) {
                 script += ContainerRules.onlyByName(host.lowestPort());
             }
-            load(id, namespace, script, closes, services);
+            load(id, namespace, script + linkLocal, closes, services || !linkLocal.isEmpty());
         });
     }
 
@@ -96,6 +106,7 @@ final class PrivateNetworks {
         }
         try {
             nftables.run(List.of("nsenter", "--net=" + namespace), script);
+            withRules.add(id);
             if (closes) {
                 closed.add(id);
             } else {

@@ -1,9 +1,10 @@
 package io.moorage.agent.daemon.disk;
 
+import io.moorage.trust.files.TaskFile;
+import java.util.List;
 import com.sun.jna.Function;
 import com.sun.jna.LastErrorException;
 import com.sun.jna.NativeLibrary;
-import com.sun.jna.Platform;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -13,34 +14,28 @@ import java.util.Map;
 
 /** An open regular file, with the Linux calls for holes and preallocation that the JDK lacks. See fallocate(2) and lseek(2). */
 public final class SparseFile implements AutoCloseable {
-    private static final int O_RDONLY = 0;
-    private static final int O_RDWR = 2;
-    private static final int O_NONBLOCK = 0x800;
-    private static final int O_CLOEXEC = 0x80000;
-    private static final int O_PATH = 0x200000;
-    private static final int O_NOFOLLOW = Platform.isARM() || Platform.isPPC() ? 0x8000 : 0x20000;
     private static final int KEEP_SIZE = 1;
     private static final int PUNCH_HOLE = 2;
     private static final int SEEK_DATA = 3;
 
-    private final int descriptor;
+    private final TaskFile file;
 
-    private SparseFile(int descriptor) {
-        this.descriptor = descriptor;
+    private SparseFile(TaskFile file) {
+        this.file = file;
     }
 
-    /** Opens a file in a directory that a task may write to. Rejects links, pipes and devices without opening them. */
+    /** Opens a file in a directory that a task may write to. */
     static SparseFile open(Path file, boolean write) throws IOException {
-        try (var handle =
-                new SparseFile(call(Integer.class, "open", file.toString(), O_PATH | O_NOFOLLOW | O_CLOEXEC))) {
+        var open = TaskFileAccess.OPENER.open(file, List.of(), write);
+        try {
             // A second hard link may be another user's file or part of a volume.
-            if (!Files.isRegularFile(handle.path())
-                    || (write
-                            && !Files.getAttribute(handle.path(), "unix:nlink").equals(1))) {
-                throw new IOException("'%s' is a link or not a regular file".formatted(file));
+            if (write && !Files.getAttribute(open.path(), "unix:nlink").equals(1)) {
+                throw new IOException("'%s' has a second hard link".formatted(file));
             }
-            int flags = (write ? O_RDWR : O_RDONLY) | O_NONBLOCK | O_CLOEXEC;
-            return new SparseFile(call(Integer.class, "open", handle.path().toString(), flags));
+            return new SparseFile(open);
+        } catch (IOException e) {
+            open.close();
+            throw e;
         }
     }
 
@@ -60,13 +55,13 @@ public final class SparseFile implements AutoCloseable {
     /** Allocates space past the end of a file without changing its size, so that appending succeeds on a full disk. */
     public static void reserve(Path file, long bytes) throws IOException {
         try (var open = open(file, true)) {
-            call(Integer.class, "fallocate", open.descriptor, KEEP_SIZE, open.size(), bytes);
+            call(Integer.class, "fallocate", open.file.descriptor(), KEEP_SIZE, open.size(), bytes);
         }
     }
 
     /** A path to this very file, even if its name now refers to another. */
     Path path() {
-        return Path.of("/proc/self/fd/" + descriptor);
+        return file.path();
     }
 
     long size() throws IOException {
@@ -76,7 +71,7 @@ public final class SparseFile implements AutoCloseable {
     /** The offset of the first byte that is not in a hole; 0 if there is none. */
     long firstData() {
         try {
-            return call(Long.class, "lseek", descriptor, 0L, SEEK_DATA);
+            return call(Long.class, "lseek", file.descriptor(), 0L, SEEK_DATA);
         } catch (IOException noData) {
             return 0;
         }
@@ -84,12 +79,12 @@ public final class SparseFile implements AutoCloseable {
 
     /** Frees the space before an offset. The size and all later offsets stay the same. */
     void punchBefore(long offset) throws IOException {
-        call(Integer.class, "fallocate", descriptor, PUNCH_HOLE | KEEP_SIZE, 0L, offset);
+        call(Integer.class, "fallocate", file.descriptor(), PUNCH_HOLE | KEEP_SIZE, 0L, offset);
     }
 
     @Override
-    public void close() throws IOException {
-        call(Integer.class, "close", descriptor);
+    public void close() {
+        file.close();
     }
 
     private static <T extends Number> T call(Class<T> type, String name, Object... arguments) throws IOException {

@@ -1,8 +1,8 @@
 package io.moorage.agent.daemon.disk;
 
+import io.moorage.trust.files.TaskFile;
 import io.moorage.api.containerizer.UploadDirectory;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
@@ -15,14 +15,12 @@ public final class Subdirectories {
 
     /** Returns the directories in {@code parent}, except those of uploads; none if it does not exist. */
     public static List<Path> of(Path parent) throws IOException {
-        try (var entries = Files.list(parent)) {
-            return entries.filter(
+        try {
+            return TaskFile.list(parent).stream().filter(
                             entry -> Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS) && !UploadDirectory.is(entry))
                     .toList();
         } catch (NoSuchFileException none) {
             return List.of();
-        } catch (UncheckedIOException e) {
-            throw e.getCause();
         }
     }
 }

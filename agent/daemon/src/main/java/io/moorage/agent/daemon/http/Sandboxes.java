@@ -1,5 +1,7 @@
 package io.moorage.agent.daemon.http;
 
+import io.moorage.agent.daemon.disk.TaskFileAccess;
+import java.nio.channels.SeekableByteChannel;
 import io.moorage.agent.daemon.disk.GroupSandbox;
 import io.moorage.agent.daemon.disk.TaskLog;
 import io.moorage.agent.engine.AgentImage;
@@ -147,5 +149,10 @@ final class Sandboxes implements FilePlaces {
                             .formatted(executor.frameworkId().value(), executor.id()),
                     directory);
         }
+    }
+
+    @Override
+    public SeekableByteChannel open(Place place) throws IOException {
+        return TaskFileAccess.OPENER.read(place.root(), place.steps());
     }
 }

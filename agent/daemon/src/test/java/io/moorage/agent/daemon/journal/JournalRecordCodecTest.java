@@ -132,7 +132,7 @@ class JournalRecordCodecTest {
                         TASK,
                         Optional.of(task()),
                         Optional.of(config()),
-                        new LaunchTerms(Optional.of(new Role("web")), true, Optional.empty(), false),
+                        new LaunchTerms(Optional.of(new Role("web")), true, Optional.empty(), false, Optional.empty()),
                         TaskState.TASK_RUNNING,
                         Optional.of(4711L),
                         "",

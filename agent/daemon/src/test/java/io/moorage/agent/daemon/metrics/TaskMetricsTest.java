@@ -55,7 +55,7 @@ class TaskMetricsTest {
                 .command(CommandInfo.shell("true", new TreeMap<>()))
                 .build()
                 .with(new TaskLimits(Optional.empty(), memLimit));
-        var terms = new LaunchTerms(Optional.of(new Role("eng")), false, Optional.empty(), false);
+        var terms = new LaunchTerms(Optional.of(new Role("eng")), false, Optional.empty(), false, Optional.empty());
         return new TaskMetrics.Container(new FrameworkId("f"), id, task, terms, 7, NOW.minusSeconds(ageSeconds));
     }
 

@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.build;
 
+import io.moorage.agent.runtime.TaskFileAccess;
 import io.moorage.agent.runtime.HostUser;
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.api.bundle.ImageBuild;
@@ -33,12 +34,18 @@ record BuildResults(ImageBuilds.Host host, HostUsers users) {
                 ? host.publishLayout(role, sandbox, BuildCommands.LAYOUT)
                 : host.publishFromDocker(
                         role,
-                        Files.readString(sandbox.resolve(BuildCommands.IMAGE_ID))
+                        imageId(sandbox)
                                 .strip());
         var finish = List.of(
                 "/bin/sh", "-c", FINISH, "finish", name, ImageBuild.RESULT, BuildCommands.LAYOUT, ImageBuild.CONTEXT);
         if (!run(user, sandbox, finish)) {
             throw new IOException("cannot write its name into the sandbox");
+        }
+    }
+
+    private static String imageId(Path sandbox) throws IOException {
+        try (var file = TaskFileAccess.OPENER.open(sandbox, List.of(BuildCommands.IMAGE_ID), false)) {
+            return Files.readString(file.path());
         }
     }
 

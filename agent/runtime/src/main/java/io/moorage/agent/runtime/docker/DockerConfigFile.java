@@ -1,5 +1,9 @@
 package io.moorage.agent.runtime.docker;
 
+import io.moorage.trust.files.TaskFile;
+import io.moorage.agent.runtime.TaskFileAccess;
+import java.nio.file.FileSystemException;
+import java.util.List;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -35,6 +39,22 @@ final class DockerConfigFile {
             root = parseObject(in.readNBytes(BYTES_MAX + 1), source);
         } catch (AccessDeniedException e) {
             throw new IOException("'%s' is not readable by the agent".formatted(file), e);
+        }
+    }
+
+    /** Reads a file that a task controls. */
+    DockerConfigFile(Path sandbox, String name) throws IOException {
+        source = "'" + sandbox.resolve(name) + "'";
+        try (var file = TaskFileAccess.OPENER.open(sandbox, List.of(name.split("/", -1)), false);
+                var in = Files.newInputStream(file.path())) {
+            if (!Files.getAttribute(file.path(), "unix:nlink").equals(1)) {
+                throw new FileSystemException(name);
+            }
+            root = parseObject(in.readNBytes(BYTES_MAX + 1), source);
+        } catch (AccessDeniedException e) {
+            throw new IOException("%s is not readable by the agent".formatted(source), e);
+        } catch (TaskFile.NotRegularException | FileSystemException e) {
+            throw new IOException("%s must be a regular file; links are not followed".formatted(source), e);
         }
     }
 

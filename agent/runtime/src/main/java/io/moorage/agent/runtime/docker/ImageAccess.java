@@ -1,5 +1,8 @@
 package io.moorage.agent.runtime.docker;
 
+import io.moorage.agent.runtime.fetch.LocalAddresses;
+import java.net.InetAddress;
+import io.moorage.api.tenancy.HostGrants;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.core.DockerClientConfig;
 import io.moorage.api.ContainerId;
@@ -21,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Lets a task run an image that came with a task's credentials only after its own role has pulled it, as in Kubernetes'
- * KEP-2535. The agent's own credentials serve every role. A stored image runs only under its stored name, for its own role. Blocks; thread-safe.
+ * KEP-2535. One that came with the agent's credentials is open to the tasks that may use those. A stored image runs only under its stored name, for its own role. Blocks; thread-safe.
  *
  * <p>A role keeps its access until the image is removed, even if its login is revoked. Agents that share an engine do not
  * know of each other's pulls.
@@ -32,10 +35,14 @@ public final class ImageAccess {
     /** How long the engine may continue a pull that nobody waits for. */
     private static final Duration ABANDONED_PULL = Duration.ofMinutes(1);
 
+    private static final String AGENT_LOGIN = "agent login";
+
     private final DockerEngine engine;
     private final PrivateImages records;
     private final LoadedImages loaded;
     private volatile Function<ContainerId, Optional<Role>> roles = id -> Optional.empty();
+
+    private volatile Function<ContainerId, Optional<HostGrants>> grants = id -> Optional.empty();
 
     /** Guards the fields below, and keeps an outdated list of images from dropping a new grant. */
     private final ReentrantLock lock = new ReentrantLock();
@@ -53,6 +60,35 @@ public final class ImageAccess {
 
     public void findRolesWith(Function<ContainerId, Optional<Role>> source) {
         roles = source;
+    }
+
+    public void findGrantsWith(Function<ContainerId, Optional<HostGrants>> source) {
+        grants = source;
+    }
+
+    boolean allowsAgentLogin(ContainerConfig container) {
+        return allowsAgentLogin(grants.apply(container.containerId()), imageOf(container));
+    }
+
+    static boolean allowsAgentLogin(Optional<HostGrants> granted, String image) {
+        var repository = LocalImage.repository(LocalImage.normalize(image));
+        var full = isFromHub(repository)
+                ? "docker.io/" + (repository.contains("/") ? "" : "library/") + repository
+                : repository;
+        return granted.map(own -> own.allowsLogin(full)).orElse(true);
+    }
+
+    private static boolean isFromHub(String image) {
+        return DockerConfigFile.registryOf(image).equals(DockerConfigFile.registryOf("library/any"));
+    }
+
+    /** Throws if the image's registry is at a loopback or link-local address that the container may not use. */
+    void checkRegistry(ContainerConfig container) throws IOException {
+        var image = imageOf(container);
+        var limits = LocalAddresses.of(grants.apply(container.containerId()), InetAddress::getAllByName);
+        if (limits.isPresent() && !isFromHub(image) && !allowsAgentLogin(container)) {
+            limits.get().checkRegistry(image.substring(0, image.indexOf('/')));
+        }
     }
 
     LoadedImages loaded() {
@@ -107,16 +143,16 @@ public final class ImageAccess {
                             .formatted(name));
         }
         var repository = LocalImage.repository(LocalImage.normalize(name));
-        boolean ownLogin = login.ofTask();
+        boolean withLogin = login.credentials().isPresent();
         boolean succeeded = false;
         try {
-            begin(repository, ownLogin);
+            begin(repository, withLogin);
             var error = pull.run();
             if (error.isEmpty() && name.contains("@")) {
                 error = checkDigest(name, login);
             }
             if (error.isEmpty()) {
-                grant(name, ownLogin ? owner(container) : PrivateImages.EVERYONE);
+                grant(name, login.ofTask() ? owner(container) : withLogin ? AGENT_LOGIN : PrivateImages.EVERYONE);
                 succeeded = true;
             }
             return error;
@@ -125,7 +161,7 @@ public final class ImageAccess {
             return Optional.of("the pull of image '%s' cannot be recorded (%s). Check the agent's disk"
                     .formatted(name, String.valueOf(e.getMessage()).replace("No space", "no space")));
         } finally {
-            end(repository, ownLogin && !succeeded);
+            end(repository, withLogin && !succeeded);
         }
     }
 
@@ -145,11 +181,11 @@ public final class ImageAccess {
                                 .formatted(name, why, login.description()));
     }
 
-    private void begin(String repository, boolean ownLogin) throws EngineUnavailableException, IOException {
+    private void begin(String repository, boolean withLogin) throws EngineUnavailableException, IOException {
         lock.lock();
         try {
             pulling.add(repository);
-            if (ownLogin) {
+            if (withLogin) {
                 if (!records.unsettled().contains(repository)) {
                     // A stored image is not open, so it must not become so when the pull gives it a name.
                     records.begin(
@@ -209,8 +245,13 @@ public final class ImageAccess {
         boolean restricts = restricts();
         return restricts || !loaded.isEmpty()
                 ? inspect(name)
-                        .filter(image -> loaded.hides(image) || (restricts && !records.allows(image, owner(container))))
+                        .filter(image -> loaded.hides(image) || (restricts && !isOpenTo(container, image)))
                 : Optional.empty();
+    }
+
+    private boolean isOpenTo(ContainerConfig container, LocalImage image) {
+        return records.allows(image, owner(container))
+                || (records.allows(image, AGENT_LOGIN) && allowsAgentLogin(container));
     }
 
     /** Child roles can be separate tenants, so each pulls for itself. */

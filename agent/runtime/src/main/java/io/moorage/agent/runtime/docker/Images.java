@@ -53,7 +53,7 @@ final class Images {
     Optional<String> pull(
             String image, Path sandbox, Optional<Blob> pullConfig, boolean forced, Consumer<String> progress)
             throws EngineUnavailableException, InterruptedException {
-        return pull(image, sandbox, pullConfig, forced, progress, (login, pull) -> pull.run());
+        return pull(image, sandbox, pullConfig, true, forced, progress, (login, pull) -> pull.run());
     }
 
     /** Runs a pull once its login is known. */
@@ -67,6 +67,7 @@ final class Images {
             String image,
             Path sandbox,
             Optional<Blob> pullConfig,
+            boolean agentLogin,
             boolean forced,
             Consumer<String> progress,
             Recorder recorder)
@@ -77,18 +78,18 @@ final class Images {
         progress.accept("Pulling image '%s'.".formatted(image));
         RegistryCredentials.Login login;
         try {
-            login = login(image, sandbox, pullConfig);
+            login = login(image, sandbox, pullConfig, agentLogin);
         } catch (IOException e) {
             return Optional.of("the credentials for image '%s' cannot be read: %s".formatted(image, e.getMessage()));
         }
         return recorder.run(login, () -> pullWith(login, image, forced, progress));
     }
 
-    RegistryCredentials.Login login(String image, Path sandbox, Optional<Blob> pullConfig)
+    RegistryCredentials.Login login(String image, Path sandbox, Optional<Blob> pullConfig, boolean agentLogin)
             throws IOException, InterruptedException {
         return pullConfig.isPresent()
                 ? RegistryCredentials.ofSecret(image, pullConfig.get())
-                : credentials.find(image, sandbox);
+                : credentials.find(image, sandbox, agentLogin);
     }
 
     private Optional<String> pullWith(

@@ -1,12 +1,13 @@
 package io.moorage.agent.runtime.docker;
 
+import io.moorage.agent.runtime.TaskFileAccess;
+import java.nio.file.FileAlreadyExistsException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
@@ -71,17 +72,13 @@ final class LogFiles implements AutoCloseable {
         }
     }
 
-    /** A task may replace its output file with a link, which must not be followed. */
+    /** A task may replace its output file with a link or a pipe. */
     private static FileChannel openOutput(Path path) throws IOException {
-        if (Files.exists(path, LinkOption.NOFOLLOW_LINKS) && !Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) {
-            throw new IOException("'%s' is not a regular file".formatted(path));
+        try {
+            return FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.APPEND);
+        } catch (FileAlreadyExistsException e) {
+            return TaskFileAccess.OPENER.write(path, StandardOpenOption.APPEND);
         }
-        return FileChannel.open(
-                path,
-                StandardOpenOption.CREATE,
-                StandardOpenOption.WRITE,
-                StandardOpenOption.APPEND,
-                LinkOption.NOFOLLOW_LINKS);
     }
 
     private void resume() throws IOException {

@@ -15,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The durable record of the images that came with a task's credentials, and of who has pulled each. All other images are
+ * The durable record of the images that came with credentials, and of who has pulled each. All other images are
  * open to every task. A pull is recorded before it starts, so neither a launch meanwhile nor a crash opens its image.
  * There is at most one entry for each image of the engine. Thread-safe.
  */

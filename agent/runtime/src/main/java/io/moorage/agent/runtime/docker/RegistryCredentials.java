@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.docker;
 
+import io.moorage.api.tenancy.HostGrants;
 import com.github.dockerjava.api.model.AuthConfig;
 import io.moorage.api.Blob;
 import java.io.IOException;
@@ -46,14 +47,15 @@ final class RegistryCredentials {
     /**
      * Looks up the login for an image. A fault in the agent's configuration gives no credentials, so public images still work.
      *
+     * @param agentLogin whether the task may use the agent's credentials
      * @throws IOException if the sandbox has an invalid file
      */
-    Login find(String image, Path sandbox) throws IOException, InterruptedException {
+    Login find(String image, Path sandbox, boolean agentLogin) throws IOException, InterruptedException {
         var registry = DockerConfigFile.registryOf(image);
         var note = "";
         for (var name : FILES) {
             if (Files.exists(sandbox.resolve(name), LinkOption.NOFOLLOW_LINKS)) {
-                var file = new DockerConfigFile(regularFile(sandbox, name));
+                var file = new DockerConfigFile(sandbox, name);
                 var credentials = file.credentials(registry);
                 if (credentials.isPresent()) {
                     return new Login(credentials, "used the credentials in the sandbox's " + name, true);
@@ -62,6 +64,13 @@ final class RegistryCredentials {
                     note = "; credential helpers named in a sandbox are ignored";
                 }
             }
+        }
+        if (!agentLogin) {
+            return new Login(
+                    Optional.empty(),
+                    "sent no credentials, because launch policy rule '%s' does not grant the agent's%s"
+                            .formatted(HostGrants.REGISTRY_LOGINS, note),
+                    false);
         }
         try {
             var credentials = ofAgent(registry);
@@ -92,16 +101,5 @@ final class RegistryCredentials {
         var helper = file.helper(registry);
         var credentials = helper.isPresent() ? helpers.get(helper.get(), registry) : Optional.<AuthConfig>empty();
         return credentials.isPresent() ? credentials : file.credentials(registry);
-    }
-
-    /** A fetched archive can contain links and FIFOs. The task has not started, so the file cannot change after this check. */
-    private static Path regularFile(Path sandbox, String name) throws IOException {
-        var file = sandbox.toRealPath().resolve(name);
-        if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
-                || !file.toRealPath().equals(file)
-                || !Files.getAttribute(file, "unix:nlink").equals(1)) {
-            throw new IOException("the sandbox's %s must be a regular file; links are not followed".formatted(name));
-        }
-        return file;
     }
 }

@@ -1,9 +1,10 @@
 package io.moorage.agent.runtime.docker;
 
+import io.moorage.trust.files.TaskFile;
+import java.util.ArrayDeque;
 import io.moorage.agent.runtime.HostVolumes;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -98,16 +99,15 @@ final class SandboxAccess {
     /** Lists the sandbox last, so that its new owner cannot interfere. Skips links, which may lead to the host's files. */
     private static List<Path> contents(Path sandbox) throws IOException {
         var found = new ArrayList<Path>();
-        try (var paths = Files.walk(sandbox)) {
-            for (var path : paths.toList()) {
-                if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)
-                        || (Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)
-                                && Files.getAttribute(path, "unix:nlink").equals(1))) {
-                    found.add(path);
-                }
+        for (var next = new ArrayDeque<>(List.of(sandbox)); !next.isEmpty(); ) {
+            var path = next.remove();
+            if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+                found.add(path);
+                next.addAll(TaskFile.list(path));
+            } else if (Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)
+                    && Files.getAttribute(path, "unix:nlink").equals(1)) {
+                found.add(path);
             }
-        } catch (UncheckedIOException e) {
-            throw new IOException(e.getMessage(), e);
         }
         return found.reversed();
     }

@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.docker;
 
+import java.io.IOException;
 import io.moorage.api.Blob;
 import io.moorage.api.ContainerId;
 import io.moorage.api.bundle.StoredImage;
@@ -91,12 +92,18 @@ final class TaskImages {
     private Optional<String> pull(ContainerConfig container, boolean forced, Consumer<String> progress)
             throws EngineUnavailableException, InterruptedException {
         var image = imageOf(container);
+        try {
+            access.checkRegistry(container);
+        } catch (IOException e) {
+            return Optional.of("image '%s' cannot be pulled: %s".formatted(image, e.getMessage()));
+        }
         return collector.add(
                 image,
                 () -> images.pull(
                         image,
                         Path.of(container.sandbox()),
                         pullConfigs.apply(container.containerId()),
+                        access.allowsAgentLogin(container),
                         forced,
                         progress,
                         (login, pull) -> access.pull(container, login, pull)));
@@ -107,8 +114,15 @@ final class TaskImages {
         return new ImageTags(
                 engine,
                 image,
-                () -> images.login(image, Path.of(container.sandbox()), pullConfigs.apply(container.containerId()))
-                        .credentials());
+                () -> {
+                    access.checkRegistry(container);
+                    return images.login(
+                                    image,
+                                    Path.of(container.sandbox()),
+                                    pullConfigs.apply(container.containerId()),
+                                    access.allowsAgentLogin(container))
+                            .credentials();
+                });
     }
 
     /** Returns the digest to which a started container's tag was resolved, unless the tag moved before its creation. */

@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.fetch;
 
+import io.moorage.api.tenancy.HostGrants;
 import io.moorage.agent.runtime.HostUser;
 import io.moorage.api.Role;
 import io.moorage.api.containerizer.ContainerConfig;
@@ -26,5 +27,10 @@ record CacheScope(String owner, List<String> users) {
                 role.map(known -> "role " + known.value())
                         .orElse("framework " + container.frameworkId().value()),
                 List.copyOf(users));
+    }
+
+    /** Returns the scope of the tasks that may download from the same local addresses. */
+    CacheScope limitedTo(Optional<HostGrants> grants) {
+        return new CacheScope(owner + grants.map(given -> " " + given.localUrls()).orElse(""), users);
     }
 }

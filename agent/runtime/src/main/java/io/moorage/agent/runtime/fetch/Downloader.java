@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.fetch;
 
+import io.moorage.api.tenancy.HostGrants;
 import io.moorage.trust.model.ModelTransport;
 import java.io.IOException;
 import java.io.InputStream;
@@ -43,11 +44,18 @@ final class Downloader {
     private final Duration stall;
     private final ProxyVariables proxies;
     private final DownloadGuard guard;
+    private final Optional<LocalAddresses> limits;
 
-    Downloader(Duration stall, ProxyVariables proxies, DownloadGuard guard) {
+    Downloader(Duration stall, ProxyVariables proxies, DownloadGuard guard, Optional<LocalAddresses> limits) {
+        this.limits = limits;
         this.guard = guard;
         this.stall = stall;
         this.proxies = proxies;
+    }
+
+    /** Returns a downloader for a task with these grants. */
+    Downloader limitedTo(Optional<HostGrants> grants) {
+        return new Downloader(stall, proxies, guard, LocalAddresses.of(grants, guard::resolve));
     }
 
     /** The consumer of a download. */
@@ -68,7 +76,7 @@ final class Downloader {
     /** Sends one request, and follows no redirect. */
     ModelTransport.Response get(URI address, Map<String, String> headers) throws IOException {
         var url = FetchUrl.parse(address.toString());
-        var call = new HttpCall(url, proxies.proxyFor(url), stall, guard);
+        var call = new HttpCall(url, proxies.proxyFor(url), stall, guard, limits);
         try {
             var response = call.send(headers);
             var body = response.getEntity();
@@ -77,6 +85,9 @@ final class Downloader {
                     name -> Optional.ofNullable(response.getFirstHeader(name)).map(Header::getValue),
                     body == null ? InputStream.nullInputStream() : body.getContent(),
                     call::close);
+        } catch (LocalAddresses.NotGrantedException e) {
+            call.close();
+            throw new IllegalArgumentException(e.getMessage(), e); // Callers repeat a request after an IOException.
         } catch (IOException | RuntimeException e) {
             call.close();
             throw e;
@@ -87,7 +98,7 @@ final class Downloader {
     boolean isCurrent(FetchUrl url, Map<String, String> version) throws IOException, InterruptedException {
         var current = new AtomicBoolean(true);
         // A silent server must not delay a task whose file is cached.
-        var hurried = new Downloader(Collections.min(List.of(stall, CHECK_TIMEOUT)), proxies, guard);
+        var hurried = new Downloader(Collections.min(List.of(stall, CHECK_TIMEOUT)), proxies, guard, limits);
         try {
             hurried.http(url, HttpVersions.conditions(version), (body, announced, found) -> {
                 current.set(found.equals(version) && !version.equals(HttpVersions.TOO_RECENT));
@@ -104,7 +115,7 @@ final class Downloader {
         var url = first;
         for (int hop = 0; hop <= REDIRECTS_MAX; hop++) {
             var proxy = proxies.proxyFor(url);
-            try (var call = new HttpCall(url, proxy, stall, guard)) {
+            try (var call = new HttpCall(url, proxy, stall, guard, limits)) {
                 var response = call.send(conditions);
                 if (response.getCode() == HttpStatus.SC_NOT_MODIFIED && !conditions.isEmpty()) {
                     return;
@@ -147,8 +158,9 @@ final class Downloader {
     private void ftp(FetchUrl url, Receiver receiver) throws IOException, InterruptedException {
         var login = url.userInfo().isEmpty() ? "" : escape(url.user()) + ":" + escape(url.password()) + "@";
         var path = NOT_IN_URI.matcher(url.target()).replaceAll(match -> escape(match.group()));
-        var connection =
-                URI.create("ftp://" + login + url.hostAndPort() + path).toURL().openConnection();
+        var host = limits.isEmpty() ? url.host() : limits.get().resolve(url)[0].getHostAddress();
+        var server = new FetchUrl(url.scheme(), "", host, url.port(), "/");
+        var connection = URI.create("ftp://" + login + server.hostAndPort() + path).toURL().openConnection();
         connection.setConnectTimeout(Math.toIntExact(stall.toMillis()));
         connection.setReadTimeout(Math.toIntExact(stall.toMillis()));
         try (var in = connection.getInputStream()) {

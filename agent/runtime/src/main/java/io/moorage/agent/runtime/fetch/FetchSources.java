@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.fetch;
 
+import io.moorage.api.tenancy.HostGrants;
 import io.moorage.agent.runtime.HostUser;
 import io.moorage.api.FetchUri;
 import java.io.IOException;
@@ -8,7 +9,7 @@ import java.util.Optional;
 
 /** Chooses the source of a URI by its scheme. */
 record FetchSources(Downloader downloader, HadoopClient hadoop) {
-    FetchSource of(FetchUri uri, Optional<HostUser> user) throws IOException {
+    FetchSource of(FetchUri uri, Optional<HostUser> user, Optional<HostGrants> grants) throws IOException {
         if (uri.value().startsWith("/")) {
             return new LocalSource(Path.of(uri.value()), user);
         }
@@ -20,7 +21,7 @@ record FetchSources(Downloader downloader, HadoopClient hadoop) {
         return switch (scheme) {
             case "file" ->
                 new LocalSource(Path.of(FetchUrl.decode(path(address))).toAbsolutePath(), user);
-            case "http", "https", "ftp" -> new RemoteSource(downloader, FetchUrl.parse(address));
+            case "http", "https", "ftp" -> new RemoteSource(downloader.limitedTo(grants), FetchUrl.parse(address));
             default ->
                 throw new IOException(
                         "fetching from '%s' is not supported; use http, https, ftp, file or a Hadoop URI such as hdfs://HOST/PATH"

@@ -1,5 +1,7 @@
 package io.moorage.agent.runtime.fetch;
 
+import java.util.stream.Stream;
+import io.moorage.api.tenancy.HostGrants;
 import io.moorage.agent.runtime.HostUser;
 import io.moorage.api.ContainerId;
 import io.moorage.api.FetchUri;
@@ -30,13 +32,14 @@ public final class Fetcher {
     private final ImageDownloads imageDownloads;
     private final TaskInputs inputs = new TaskInputs();
     private final CompletableFuture<Function<ContainerId, Optional<Role>>> roles = new CompletableFuture<>();
+    private volatile Function<ContainerId, Optional<HostGrants>> grants = id -> Optional.empty();
     private final LongAdder succeeded = new LongAdder();
     private final LongAdder failed = new LongAdder();
 
     /** @param environment the agent's variables, for proxies and the Hadoop client */
     public Fetcher(FetchSettings settings, Map<String, String> environment) {
         sources = new FetchSources(
-                new Downloader(settings.stall(), new ProxyVariables(environment), guard),
+                new Downloader(settings.stall(), new ProxyVariables(environment), guard, Optional.empty()),
                 new HadoopClient(settings.hadoopHome(), settings.hadoopTimeout(), environment));
         cache = new FetchCache(settings.cacheDirectory(), settings.cacheBytes(), FetchCache.FILES_MAX);
         bundles = new TaskBundles(cache);
@@ -47,6 +50,11 @@ public final class Fetcher {
     /** Sets whether downloads are kept from protected services. */
     public void protectServices(boolean enabled) {
         guard.enable(enabled);
+    }
+
+    /** Sets the source of each container's grants. Call this before the first container is launched. */
+    public void findGrantsWith(Function<ContainerId, Optional<HostGrants>> source) {
+        grants = source;
     }
 
     /** Clears the cache and opens it. Call this once the agent has locked its data, so that no running agent loses files. */
@@ -124,9 +132,18 @@ public final class Fetcher {
         return inputs;
     }
 
-    /** Returns single requests that have the proxies, stall timeout and address rules of all downloads. */
-    public ModelTransport transport() {
-        return sources.downloader()::get;
+    /**
+     * Returns single requests that have the proxies, stall timeout and address rules of the container's downloads.
+     *
+     * @param mirror a URL that the operator has configured, which needs no grant
+     */
+    public ModelTransport transport(ContainerId container, Optional<String> mirror) {
+        var granted = grants.apply(container)
+                .map(own -> new HostGrants(
+                        Stream.concat(own.localUrls().stream(), mirror.stream()).toList(),
+                        own.linkLocal(),
+                        own.registryLogins()));
+        return sources.downloader().limitedTo(granted)::get;
     }
 
     public TaskBundles bundles() {
@@ -163,10 +180,12 @@ public final class Fetcher {
             return Optional.empty();
         }
         var target = target(writer.sandbox(), uri);
-        var source = sources.of(uri, writer.user());
+        var granted = grants.apply(container.containerId());
+        var source = sources.of(uri, writer.user(), granted);
         var result = Optional.<FetchCache.Result>empty();
         if (uri.cache()) {
-            var scope = CacheScope.of(container, roles.join().apply(container.containerId()), writer.user());
+            var scope = CacheScope.of(container, roles.join().apply(container.containerId()), writer.user())
+                    .limitedTo(granted);
             result = Optional.of(cache.fetch(
                     new CacheEntries.Key(scope, uri.value()), source, file -> writer.copyOfAgent(file, target)));
         }

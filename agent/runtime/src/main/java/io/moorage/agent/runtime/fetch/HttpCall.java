@@ -1,6 +1,10 @@
 package io.moorage.agent.runtime.fetch;
 
 import io.moorage.api.RelayMark;
+import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.client5.http.SystemDefaultDnsResolver;
+import java.net.UnknownHostException;
+import java.net.InetAddress;
 import java.io.IOException;
 import java.net.ProxySelector;
 import java.time.Duration;
@@ -37,14 +41,23 @@ final class HttpCall implements AutoCloseable {
 
     private final FetchUrl url;
     private final Optional<FetchUrl> proxy;
+    private final Optional<LocalAddresses> limits;
     private final CloseableHttpClient client;
+    private boolean proxied;
 
-    HttpCall(FetchUrl url, Optional<FetchUrl> proxy, Duration stall, DownloadGuard guard) {
+    HttpCall(FetchUrl url, Optional<FetchUrl> proxy, Duration stall, DownloadGuard guard, Optional<LocalAddresses> limits) {
+        this.limits = limits;
         this.url = url;
         this.proxy = proxy;
         var timeout = Timeout.of(stall);
         var connections = PoolingHttpClientConnectionManagerBuilder.create()
-                .setDnsResolver(guard)
+                .setDnsResolver(new SystemDefaultDnsResolver() {
+                    @Override
+                    public InetAddress[] resolve(String host) throws UnknownHostException {
+                        // A proxy is the operator's choice, so it may be on loopback.
+                        return limits.isEmpty() || proxied ? guard.resolve(host) : limits.get().resolve(url);
+                    }
+                })
                 .setDetachedSocketFactory(socksProxy -> guard.socket())
                 .setConnectionFactory(ManagedHttpClientConnectionFactory.builder()
                         .http1Config(HEADER_LIMITS)
@@ -102,7 +115,21 @@ final class HttpCall implements AutoCloseable {
                     new UsernamePasswordCredentials(via.user(), via.password().toCharArray()));
             context.resetAuthExchange(host(via), basic);
         });
+        if (limits.isPresent()) {
+            proxied = proxy.isPresent() || usesJvmProxy(server, context);
+            if (proxied) {
+                limits.get().check(url);
+            }
+        }
         return client.executeOpen(server, request, context);
+    }
+
+    private boolean usesJvmProxy(HttpHost server, HttpClientContext context) throws IOException {
+        try {
+            return route().determineRoute(server, context).getProxyHost() != null;
+        } catch (HttpException e) {
+            throw new IOException(e.getMessage(), e);
+        }
     }
 
     private static HttpHost host(FetchUrl url) {

@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.fetch;
 
+import io.moorage.trust.files.TaskFile;
 import io.moorage.agent.runtime.HostUser;
 import java.io.IOException;
 import java.io.InputStream;
@@ -132,9 +133,7 @@ record SandboxWriter(Path sandbox, Optional<HostUser> user) {
     }
 
     private Set<String> entries() throws IOException {
-        try (var entries = Files.list(sandbox)) {
-            return entries.map(this::here).collect(Collectors.toSet());
-        }
+        return TaskFile.list(sandbox).stream().map(this::here).collect(Collectors.toSet());
     }
 
     private void deleteAll(List<String> paths) throws IOException, InterruptedException {

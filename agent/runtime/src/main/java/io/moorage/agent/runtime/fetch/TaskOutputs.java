@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.fetch;
 
+import io.moorage.agent.runtime.TaskFileAccess;
 import io.moorage.agent.runtime.HostUser;
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.ImageUserFiles;
@@ -78,7 +79,7 @@ record TaskOutputs(HostUsers users, long bytesMax) {
         Files.deleteIfExists(partial);
         Files.createFile(partial, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         try (var tar = new TarProcess(sandbox, user, command);
-                var file = FileChannel.open(partial, StandardOpenOption.WRITE)) {
+                var file = TaskFileAccess.OPENER.write(partial, StandardOpenOption.WRITE)) {
             var process = tar.process();
             var unused = process.onExit()
                     .orTimeout(TIMEOUT_MINUTES, TimeUnit.MINUTES)
@@ -97,7 +98,7 @@ record TaskOutputs(HostUsers users, long bytesMax) {
             tar.awaitSuccess();
             file.force(true);
             Files.move(partial, sandbox.resolve(TaskFiles.ARCHIVE), StandardCopyOption.ATOMIC_MOVE);
-            try (var directory = FileChannel.open(sandbox)) {
+            try (var directory = FileChannel.open(sandbox.resolve("."))) {
                 directory.force(true);
             }
         } finally {

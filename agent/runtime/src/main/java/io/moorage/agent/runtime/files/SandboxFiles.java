@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.files;
 
+import io.moorage.agent.runtime.TaskFileAccess;
 import io.moorage.api.Blob;
 import io.moorage.api.bundle.BundleEntry;
 import java.io.IOException;
@@ -16,7 +17,6 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 
 /**
  * Replaces files in a sandbox atomically, also while its task runs. The task controls every name in the sandbox, so the
@@ -35,36 +35,15 @@ public record SandboxFiles(Path sandbox) {
         }
     }
 
-    /** Opens a regular file without following a link. The agent needs the right to write it. */
+    /** Opens a regular file without following a link. */
     public InputStream read(String path) throws IOException {
         if (!BundleEntry.isInside(path)) {
             throw new IOException("'%.200s' is not inside the sandbox".formatted(path));
         }
-        try (var root = open(sandbox)) {
-            return read(root, Path.of(path));
+        try {
+            return Channels.newInputStream(TaskFileAccess.OPENER.read(sandbox, List.of(path.split("/", -1))));
         } catch (NoSuchFileException e) {
             throw new IOException("'%.200s' does not exist".formatted(path), e);
-        }
-    }
-
-    private static InputStream read(SecureDirectoryStream<Path> directory, Path path) throws IOException {
-        var name = path.getName(0);
-        if (path.getNameCount() > 1) {
-            try (var next = enter(directory, name)) {
-                return read(next, path.subpath(1, path.getNameCount()));
-            }
-        }
-        if (!attributes(directory, name).isRegularFile()) {
-            throw new IOException("'%s' is not a regular file".formatted(name));
-        }
-        // A FIFO may replace the file now. Opening it for both directions does not block, and it has no position.
-        var channel = directory.newByteChannel(
-                name, Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS));
-        try {
-            return Channels.newInputStream(channel.position(0));
-        } catch (IOException e) {
-            channel.close();
-            throw e;
         }
     }
 
@@ -146,7 +125,7 @@ public record SandboxFiles(Path sandbox) {
 
     @SuppressWarnings("StreamResourceLeak") // The caller closes it.
     private static SecureDirectoryStream<Path> open(Path directory) throws IOException {
-        var stream = Files.newDirectoryStream(directory);
+        var stream = Files.newDirectoryStream(directory.resolve("."));
         if (stream instanceof SecureDirectoryStream<Path> secure) {
             return secure;
         }

@@ -52,7 +52,7 @@ public final class TaskModels {
      * @param defaultHub the agent's {@code HF_ENDPOINT}
      */
     public record Sources(
-            ModelTransport transport, Optional<String> defaultHub, TaskSecrets.Source secrets, Retries.Pause pause) {}
+            Function<ContainerId, ModelTransport> transports, Optional<String> defaultHub, TaskSecrets.Source secrets, Retries.Pause pause) {}
 
     /** A running download. Its result is the cause of a failure, and is empty after a success or a kill. */
     private record Attempt(TaskModel model, DownloadProgress progress, CompletableFuture<Optional<String>> result) {}
@@ -127,7 +127,7 @@ public final class TaskModels {
                             model.source().label(),
                             running.progress().describe()));
             if (running.equals(own)) {
-                download(id, own, credentials);
+                download(id, own, credentials, sources.transports().apply(container.containerId()));
             }
             var failure = await(running);
             // Another secret or signed URL may succeed.
@@ -155,13 +155,13 @@ public final class TaskModels {
         return Optional.empty();
     }
 
-    private void download(String id, Attempt attempt, Optional<String> credentials) throws InterruptedException {
+    private void download(String id, Attempt attempt, Optional<String> credentials, ModelTransport transport) throws InterruptedException {
         var source = attempt.model().source();
         var failure = Optional.<String>empty();
         try {
             if (!cache.use(id)) {
                 LOG.info("Downloading the model '{}' at '{}' into '{}'.", source.label(), source.pin(), id);
-                var repository = ModelRepository.of(source, credentials, sources.defaultHub(), sources.transport());
+                var repository = ModelRepository.of(source, credentials, sources.defaultHub(), transport);
                 new ModelDownload(cache, id, repository, attempt.progress(), sources.pause()).run();
             }
         } catch (IOException | RuntimeException e) {

@@ -121,8 +121,8 @@ record TeamDirectories(Path data, int uid, boolean engine) {
     private static List<Path> secrets(Path directory) throws IOException {
         var found = new ArrayList<Path>();
         if (Files.isDirectory(directory)) {
-            try (var entries = Files.newDirectoryStream(directory, SECRETS)) {
-                entries.forEach(found::add);
+            try (var entries = Files.newDirectoryStream(directory.resolve("."), SECRETS)) {
+                entries.forEach(entry -> found.add(directory.resolve(entry.getFileName())));
             }
         }
         return found;

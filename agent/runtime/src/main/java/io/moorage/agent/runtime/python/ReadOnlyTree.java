@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.python;
 
+import io.moorage.trust.files.TaskFile;
 import io.moorage.agent.runtime.HostUser;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
@@ -74,10 +75,8 @@ final class ReadOnlyTree {
         Files.setAttribute(path, "unix:mode", type == DIRECTORY || (mode & 0100) != 0 ? 0550 : 0440);
         bytes += (long) Objects.requireNonNull(unix.get("size"));
         if (type == DIRECTORY) {
-            try (var entries = Files.newDirectoryStream(path)) {
-                for (var entry : entries) {
-                    take(entry, depth + 1);
-                }
+            for (var entry : TaskFile.list(path)) {
+                take(entry, depth + 1);
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.secret;
 
+import io.moorage.agent.runtime.TaskFileAccess;
 import io.moorage.agent.runtime.HostUser;
 import io.moorage.api.Blob;
 import io.moorage.api.ContainerId;
@@ -8,7 +9,6 @@ import io.moorage.api.TaskToken;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -131,7 +131,7 @@ public final class SecretFiles {
             writable.add(PosixFilePermission.OWNER_WRITE);
             Files.setPosixFilePermissions(file, writable);
         }
-        try (var channel = FileChannel.open(file, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
+        try (var channel = TaskFileAccess.OPENER.write(file, StandardOpenOption.WRITE)) {
             var bytes = ByteBuffer.wrap(content.toBytes());
             while (bytes.hasRemaining()) {
                 channel.write(bytes);

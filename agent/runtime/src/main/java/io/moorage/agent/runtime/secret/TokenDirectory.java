@@ -1,5 +1,8 @@
 package io.moorage.agent.runtime.secret;
 
+import io.moorage.agent.runtime.TaskFileAccess;
+import java.nio.charset.StandardCharsets;
+import java.nio.channels.Channels;
 import io.moorage.agent.runtime.HostUser;
 import io.moorage.api.Blob;
 import io.moorage.api.TaskToken;
@@ -43,6 +46,9 @@ record TokenDirectory(Path path) {
         var draft = path.resolve(".new");
         Files.deleteIfExists(draft);
         Files.createFile(draft, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        return Files.writeString(draft, text, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
+        try (var out = Channels.newOutputStream(TaskFileAccess.OPENER.write(draft, StandardOpenOption.WRITE))) {
+            out.write(text.getBytes(StandardCharsets.UTF_8));
+        }
+        return draft;
     }
 }

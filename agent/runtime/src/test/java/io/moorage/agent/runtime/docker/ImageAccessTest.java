@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.docker;
 
+import io.moorage.api.tenancy.HostGrants;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.agent.runtime.contract.Events;
@@ -126,6 +127,17 @@ class ImageAccessTest {
     @Tag("scenarios")
     void shouldNotRestrictLocalImages() throws Exception {
         assertRuns(launch("blue", TestEngine.IMAGE, ""));
+    }
+
+    @Test
+    void shouldPullFromLoopbackForATeamOnlyWithAGrant() throws Exception {
+        runtime.imageAccess().findGrantsWith(id -> Optional.of(HostGrants.NONE));
+        assertThat(events.failed(launch("blue", name, PASSWORD)).sentence()).contains("'local_urls'");
+
+        var grants = new HostGrants(List.of("http://localhost:*"), List.of(), List.of());
+        runtime.imageAccess().findGrantsWith(id -> Optional.of(grants));
+        assertThat(events.failed(launch("blue", name, "")).sentence()).contains("'registry_logins'");
+        assertRuns(launch("blue", name, PASSWORD));
     }
 
     private void assertRuns(ContainerId id) {

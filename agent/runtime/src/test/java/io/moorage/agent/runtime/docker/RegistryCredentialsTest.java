@@ -1,5 +1,8 @@
 package io.moorage.agent.runtime.docker;
 
+import java.util.Optional;
+import java.util.List;
+import io.moorage.api.tenancy.HostGrants;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -105,13 +108,40 @@ class RegistryCredentialsTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "r.test/red/app:1, r.test/red, true",
+        "r.test/red@sha256:0, r.test/red/, true",
+        "r.test/reddish/app, r.test/red, false",
+        "r.test/red/../blue/app, r.test/red, false",
+        "r.test.other/app, r.test, false",
+        "r.test:5000/app, r.test, false",
+        "acme/app, docker.io/acme, true",
+        "index.docker.io/acme/app, docker.io/acme, true",
+        "busybox, docker.io/library, true",
+        "other/app, docker.io/acme, false",
+        "r.test/app, *, true"
+    })
+    void shouldGiveATeamTheAgentsLoginOnlyBelowAGrantedPrefix(String image, String prefix, boolean used)
+            throws Exception {
+        configure(home, login(DockerConfigFile.registryOf(image), "secret"));
+        var grants = new HostGrants(List.of(), List.of(), List.of(prefix));
+
+        var login = credentials(home).find(image, sandbox, ImageAccess.allowsAgentLogin(Optional.of(grants), image));
+
+        assertThat(login.credentials().isPresent()).isEqualTo(used);
+        assertThat(login.description().contains("'registry_logins'")).isNotEqualTo(used);
+        assertThat(ImageAccess.allowsAgentLogin(Optional.of(HostGrants.NONE), image))
+                .isFalse();
+    }
+
     private void assertRejected(Path link) throws IOException {
         assertThatThrownBy(() -> find("r.test/app")).hasMessageContaining("links are not followed");
         Files.delete(link);
     }
 
     private RegistryCredentials.Login find(String image) throws IOException, InterruptedException {
-        return credentials(home).find(image, sandbox);
+        return credentials(home).find(image, sandbox, true);
     }
 
     static RegistryCredentials credentials(Path home) {

@@ -68,7 +68,7 @@ class ImagePublisherTest {
         assertThatThrownBy(() -> publish(SHOP, "out/image")).hasMessageContaining("not a regular file");
 
         Files.createSymbolicLink(directory.resolve("sandbox/link"), image);
-        assertThatThrownBy(() -> publish(SHOP, "link")).hasMessageContaining("is a link");
+        assertThatThrownBy(() -> publish(SHOP, "link")).hasMessageContaining("symbolic links are not followed");
         assertThatThrownBy(() -> publish(SHOP, "../sandbox/out/image")).hasMessageContaining("not inside");
         assertThatThrownBy(() -> publish(SHOP, "none")).hasMessageContaining("does not exist");
 

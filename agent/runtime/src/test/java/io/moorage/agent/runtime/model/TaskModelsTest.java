@@ -94,7 +94,7 @@ class TaskModelsTest {
 
     private void startAgent(ContainerConfig... running) {
         var sources = new TaskModels.Sources(
-                Fetchers.withoutCache(stall, Map.of()).transport(),
+                id -> Fetchers.withoutCache(stall, Map.of()).transport(id, Optional.empty()),
                 Optional.of(hub.url() + "/"),
                 (container, references) -> {
                     secretRequests.incrementAndGet();

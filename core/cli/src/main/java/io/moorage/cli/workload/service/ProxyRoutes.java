@@ -73,7 +73,8 @@ final class ProxyRoutes {
         if (!route.path("strip").asText().isEmpty()) {
             notes.add("strips " + route.path("strip").asText());
         }
-        if (route.path("redirect").asBoolean()) {
+        if (route.path("redirect").asBoolean()
+                && !route.path("tlsSecret").asText().isEmpty()) {
             notes.add("redirects to HTTPS");
         }
         var address = "host " + route.path("host").asText() + route.path("path").asText();

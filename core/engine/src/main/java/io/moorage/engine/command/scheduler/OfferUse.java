@@ -1,5 +1,6 @@
 package io.moorage.engine.command.scheduler;
 
+import io.moorage.api.tenancy.Requester;
 import io.moorage.api.AgentId;
 import io.moorage.api.Devices;
 import io.moorage.api.ExecutorInfo;
@@ -92,7 +93,7 @@ final class OfferUse {
         executors = new ExecutorLaunches(agent, frameworkId, role);
     }
 
-    void apply(List<Operation> operations, TaskValidation validation, AlikeTasks alike) {
+    void apply(List<Operation> operations, Requester requester, TaskValidation validation, AlikeTasks alike) {
         for (var operation : operations) {
             switch (operation) {
                 case SchedulerCall.LaunchGroup group -> launchGroup(group, validation, alike);
@@ -111,7 +112,9 @@ final class OfferUse {
                     .values()
                     .forEach(executor -> draft.change(new LiveChange.ExecutorAdded(agent.id(), executor)));
             draft.change(new TasksLaunched(frameworkId, role, agent.id(), launched, held));
-            var terms = LaunchTerms.of(role, framework()).withStartingState(view.usesMesosApi(frameworkId));
+            var terms = LaunchTerms.of(role, framework())
+                    .withStartingState(view.usesMesosApi(frameworkId))
+                    .withGrants(requester.hostGrants(role, launched));
             draft.effect(new SendToAgent(
                     agent.session(),
                     new ToAgent.Launch(

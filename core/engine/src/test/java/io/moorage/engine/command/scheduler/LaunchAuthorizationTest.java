@@ -1,5 +1,7 @@
 package io.moorage.engine.command.scheduler;
 
+import io.moorage.link.ToAgent;
+import io.moorage.api.tenancy.HostGrants;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.CommandInfo;
@@ -45,6 +47,26 @@ class LaunchAuthorizationTest {
 
         assertThat(launches("root")).isFalse();
         assertThat(launches(RoleUser.of(RED))).isTrue();
+    }
+
+    @Test
+    void shouldSendTheHostGrantsOfATeamAndNoneForOthers() {
+        var logins = List.of("registry.test/red");
+        var granting = new LaunchRules(Optional.empty(), false, true, Map.of(HostGrants.REGISTRY_LOGINS, logins));
+
+        assertThat(grants(Map.of(), "root")).isEmpty();
+        assertThat(grants(Map.of(), RoleUser.of(RED))).contains(HostGrants.NONE);
+        assertThat(grants(Map.of(RED, granting), RoleUser.of(RED)))
+                .contains(new HostGrants(List.of(), List.of(), logins));
+        assertThat(grants(Map.of(RED, LaunchRules.UNRESTRICTED), RoleUser.of(RED)))
+                .isEmpty();
+    }
+
+    private Optional<HostGrants> grants(Map<Role, LaunchRules> roles, String user) {
+        restart(new LaunchPolicy(roles, Optional.empty(), false));
+        declare();
+        assertThat(launches(user)).isTrue();
+        return agent.heard(ToAgent.Launch.class).getLast().terms().grants();
     }
 
     @Test

@@ -47,7 +47,8 @@ final class PortFields {
                     "How the proxies serve the routes and the published port.",
                     Field.text("certificate", "The name of the secret with the certificate and key for the routes."),
                     Field.flag("acme", "Whether Traefik orders certificates for the routes."),
-                    Field.flag("redirect", "Whether HTTP is redirected to HTTPS."),
+                    Field.flag("redirect", "Whether HTTP is redirected to HTTPS once the host name has a certificate.")
+                            .byDefault(true),
                     Field.text("allow", "The addresses or networks of the only clients that may connect.")
                             .list(100),
                     Field.text("login", "A password that Traefik requires, as REALM:USER:HASH."),
