@@ -4,10 +4,16 @@ import { apiPath } from '../data/http';
 import { useData } from '../data/use-data';
 import type { Token, TokenList } from '../schema';
 
+function access(token: Token): string {
+  if (token.principal.startsWith('join:')) return 'join';
+  const writes = token.roles.length === 0 ? 'admin' : 'read-write';
+  return token.renewing ?? (token.readOnly ? 'read-only' : writes);
+}
+
 const COLUMNS: Column<Token>[] = [
   { id: 'name', title: 'Name', value: (token) => token.principal },
   { id: 'roles', title: 'Roles', value: (token) => token.roles.join(', ') || 'all' },
-  { id: 'access', title: 'Access', value: (token) => token.renewing ?? (token.readOnly ? 'read-only' : token.roles.length === 0 ? 'admin' : 'read-write') },
+  { id: 'access', title: 'Access', value: access },
   { id: 'expires', title: 'Expires', value: (token) => token.expiresAt, cell: (token) => (token.renewing ? 'never (renewing)' : <Time iso={token.expiresAt} />) },
 ];
 

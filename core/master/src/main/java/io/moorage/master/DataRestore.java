@@ -1,5 +1,6 @@
 package io.moorage.master;
 
+import io.moorage.engine.change.IssuedToken;
 import io.moorage.api.ClusterId;
 import io.moorage.api.ClusterLineage;
 import io.moorage.codec.DiskFiles;
@@ -34,6 +35,12 @@ public final class DataRestore {
 
     /** Restores a backup into a missing or empty directory. After a failure the directory is still empty. */
     public static Restored restore(Path file, Path directory, Instant now) throws IOException, InterruptedException {
+        return restore(file, directory, now, List.of());
+    }
+
+    /** The same, with the markers of tokens that have ended since the backup. */
+    static Restored restore(Path file, Path directory, Instant now, List<IssuedToken> ended)
+            throws IOException, InterruptedException {
         var manifest = BackupFile.verify(file);
         manifest.checkSupported();
         requireEmpty(directory);
@@ -43,6 +50,9 @@ public final class DataRestore {
         try (var data = DataDirectory.open(staging)) {
             try (var registry = open(data.registry(), id, new DecidedImage(new CborChangeCodec()))) {
                 BackupFile.extract(file, registry::append, data.plugins());
+                for (var command : BackupCommands.ending(ended, new CborChangeCodec()).toList()) {
+                    registry.append(command);
+                }
             }
             for (var part : List.of(data.plugins(), data.registry())) {
                 Files.move(part, directory.resolve(staging.relativize(part)));

@@ -1,5 +1,7 @@
 package io.moorage.master;
 
+import io.moorage.master.backup.StoredRevocations;
+import io.moorage.engine.change.IssuedToken;
 import io.moorage.api.ClusterId;
 import io.moorage.codec.DiskFiles;
 import io.moorage.master.backup.BackupChoice;
@@ -85,7 +87,7 @@ public final class StoreRestore {
                 }
             }
             var secret = secretToWrite(staging.resolve(BackupIndex.CLUSTER_SECRET), secretFile);
-            var restored = DataRestore.restore(staging.resolve(BackupIndex.STATE), data, now);
+            var restored = DataRestore.restore(staging.resolve(BackupIndex.STATE), data, now, endedTokens());
             restoreFiles(files, data);
             takeOverStore(index, data);
             if (damagedRecords > 0) {
@@ -126,6 +128,19 @@ public final class StoreRestore {
                             .formatted(target));
         }
         return Optional.empty();
+    }
+
+    private List<IssuedToken> endedTokens() throws IOException {
+        var revocations = new StoredRevocations(repository);
+        var markers = new ArrayList<IssuedToken>();
+        for (var key : revocations.keys()) {
+            try {
+                markers.addAll(revocations.read(key));
+            } catch (DamagedBackupException e) {
+                skip("A list of revoked tokens is damaged, so check 'moor token list' afterwards.", e);
+            }
+        }
+        return markers;
     }
 
     private void restoreFiles(List<BackupIndex.Entry> entries, Path data) throws IOException {

@@ -67,6 +67,7 @@ class EveryRouteTest {
             "/moorage/v1/cluster/join",
             "/moorage/v1/cluster/program",
             "/moorage/v1/cluster/setup/master",
+            "/moorage/v1/cluster/join-tokens",
             "/moorage/v1/cluster/setup/ingress",
             "/moorage/v1/cluster/renewal",
             // Its ticket comes from an authorized request.

@@ -33,10 +33,8 @@ public record JoinToken(String id, Instant expires, int uses, String fingerprint
 
     /** One that nobody has seen yet. */
     public static JoinToken of(Authority authority, Instant expires, int uses, List<String> masters) {
-        var id = new byte[8];
-        new SecureRandom().nextBytes(id);
         return new JoinToken(
-                HexFormat.of().formatHex(id),
+                newId(),
                 Instant.ofEpochSecond(expires.getEpochSecond()),
                 uses,
                 Certificates.fingerprint(authority.certificate()),
@@ -54,6 +52,18 @@ public record JoinToken(String id, Instant expires, int uses, String fingerprint
             throw new IllegalArgumentException("Expected an agent's ID, ID suffix or hostname.");
         }
         return new JoinToken(id + "@" + agent, expires, 1, fingerprint, masters);
+    }
+
+    /** Returns a random ID for a join token of any kind. */
+    public static String newId() {
+        var id = new byte[8];
+        new SecureRandom().nextBytes(id);
+        return HexFormat.of().formatHex(id);
+    }
+
+    /** Returns the ID without the agent that the token readmits. */
+    public String baseId() {
+        return id.split("@", 2)[0];
     }
 
     /** Returns the agent that this token readmits; empty if it admits new agents. */

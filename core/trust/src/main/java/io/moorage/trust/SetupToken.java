@@ -13,10 +13,11 @@ import java.util.regex.Pattern;
  * A short-lived token with which a host becomes a master or an ingress: {@code moor-KIND-1.CONTENT.PROOF}. Agents use a
  * {@link JoinToken} instead. A master's token yields the cluster secret.
  *
+ * @param id unique, so that the token can be revoked or used up alone
  * @param fingerprint identifies the cluster's CA, so that the host sends the token to no other server
  * @param masters as {@code HOST:PORT}
  */
-public record SetupToken(Kind kind, Instant expires, String fingerprint, List<String> masters) {
+public record SetupToken(Kind kind, String id, Instant expires, String fingerprint, List<String> masters) {
     private static final Pattern FORMAT = Pattern.compile("moor-(master|ingress)-1\\.([\\w-]{1,4096})\\.[\\w-]{43}");
 
     /** The service that a token admits. */
@@ -31,7 +32,7 @@ public record SetupToken(Kind kind, Instant expires, String fingerprint, List<St
 
     public String text(ClusterSecret secret) {
         var base64 = Base64.getUrlEncoder().withoutPadding();
-        var content = expires.getEpochSecond() + "|" + fingerprint + "|" + String.join(",", masters);
+        var content = expires.getEpochSecond() + "|" + fingerprint + "|" + String.join(",", masters) + "|" + id;
         var signed = "moor-%s-1.%s".formatted(kind, base64.encodeToString(bytes(content)));
         return signed + "." + base64.encodeToString(Hkdf.mac(secret.derive("setup"), bytes(signed)));
     }
@@ -45,10 +46,11 @@ public record SetupToken(Kind kind, Instant expires, String fingerprint, List<St
         try {
             var fields =
                     new String(Base64.getUrlDecoder().decode(parts.group(2)), StandardCharsets.UTF_8).split("\\|", -1);
-            return fields.length != 3
+            return fields.length != 4
                     ? Optional.empty()
                     : Optional.of(new SetupToken(
                             Kind.valueOf(parts.group(1)),
+                            fields[3],
                             Instant.ofEpochSecond(Long.parseLong(fields[0])),
                             fields[1],
                             List.of(fields[2].split(",", -1))));

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class SetupTokenTest {
     private final ClusterSecret secret = ClusterSecret.random();
     private final SetupToken token = new SetupToken(
-            SetupToken.Kind.ingress, Instant.ofEpochSecond(1_800_000_000), "ab12", List.of("a:1", "b:2"));
+            SetupToken.Kind.ingress, "1f", Instant.ofEpochSecond(1_800_000_000), "ab12", List.of("a:1", "b:2"));
 
     @Test
     void shouldVerifyOnlyWithItsOwnSecret() {

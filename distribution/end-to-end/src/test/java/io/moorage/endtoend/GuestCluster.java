@@ -109,15 +109,15 @@ final class GuestCluster {
                 .formatted(UnpackedArchive.build(directory)));
         team.output("ip tuntap add %1$s mode tap; ip link set %1$s up; ip route add %2$s dev %1$s src %3$s"
                 .formatted(GUEST, GUEST_ADDRESS, ROUTER));
-        var lines = services.setUp(master1, "moor setup master --no-firewall" + startStore())
+        var lines = services.setUp(master1, "moor setup master --no-firewall --invite master,agent,ingress" + startStore())
                 .required("join");
         master1.output("cp .moor/authorities/* ../authority.pem");
         team = team.with("CURL_CA_BUNDLE", directory.resolve("authority.pem").toString());
         awaitReady(master1);
         master1.output("moor token create admin --admin --save");
-        services.setUp(master2, lines.required("master").asText());
-        services.setUp(node1, lines.required("agent").asText() + AGENT_FLAGS + " --set agent.hostname=node1");
-        services.setUp(edge, lines.required("ingress").asText());
+        services.setUp(master2, lines.requiredAt("/master/0").asText());
+        services.setUp(node1, lines.requiredAt("/agent/0").asText() + AGENT_FLAGS + " --set agent.hostname=node1");
+        services.setUp(edge, lines.requiredAt("/ingress/0").asText());
         // The cluster has no leader for a few seconds while the second master joins.
         awaitReady(master2);
         awaitReady(master1);
@@ -153,8 +153,8 @@ final class GuestCluster {
         guest.copy(directory.toString(), "/root", "release");
         guest.run(PREPARE_GUEST);
         guest.reboot();
-        var line = Json.read(master1.output("moor setup --root root --output json"))
-                .requiredAt("/join/master")
+        var line = Json.read(master1.output("moor setup --invite master --root root --output json"))
+                .requiredAt("/join/master/0")
                 .asText();
         guest.run("MOOR_NO_CACHE=1 /root/release/" + line.replace("setup master", "setup master agent") + AGENT_FLAGS
                 + "; sync");

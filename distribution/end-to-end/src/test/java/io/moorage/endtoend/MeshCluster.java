@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** A cluster from {@code moor setup --mesh} in the office of {@link ThreeSites}, and the line that it prints in each cloud. */
+/** A cluster from {@code moor setup --invite agent --mesh} in the office of {@link ThreeSites}, and the line that it prints in each cloud. */
 final class MeshCluster {
     private static final String API = "https://" + ThreeSites.OFFICE_ADDRESS + ":5050/moorage/v1";
 
@@ -34,7 +34,7 @@ final class MeshCluster {
             start(
                     cloud,
                     cloud.name(),
-                    setUp(cloud, printed.requiredAt("/join/agent").asText()).requiredAt("/services/0"));
+                    setUp(cloud, printed.requiredAt("/join/agent/0").asText()).requiredAt("/services/0"));
         }
         office.output("moor token create admin --admin --save");
         token = office.output("moor token create tests --admin 2>/dev/null").strip();

@@ -49,7 +49,7 @@ final class YearCluster {
     }
 
     void setUpFirstMaster(String flags) throws IOException {
-        printed = services.setUp(operator(), "moor setup master " + flags);
+        printed = services.setUp(operator(), "moor setup master --invite master,master,agent,ingress " + flags);
         operator().output("cp .moor/authorities/* ../authority.pem");
         awaitReady(operator());
     }
@@ -62,7 +62,8 @@ final class YearCluster {
     }
 
     private void join(TestHost host, String service, String flags) throws IOException {
-        services.setUp(host, printed.requiredAt("/join/" + service).asText() + " " + flags);
+        int line = service.equals("master") ? site.masters.indexOf(host) - 1 : 0;
+        services.setUp(host, printed.requiredAt("/join/" + service + "/" + line).asText() + " " + flags);
     }
 
     /** Gives the operator and the team new tokens. People's tokens do not renew themselves. */

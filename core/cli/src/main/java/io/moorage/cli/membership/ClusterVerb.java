@@ -1,5 +1,7 @@
 package io.moorage.cli.membership;
 
+import io.moorage.cli.client.PinnedCluster;
+import io.moorage.cli.client.JoinTokenListing;
 import io.moorage.cli.client.Authorities;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
@@ -167,6 +169,9 @@ public final class ClusterVerb extends Verb {
                 : MasterAddress.parseAll(named, "--master");
         var addresses = listed.stream().map(MasterAddress::authority).toList();
         var token = forAgent(JoinToken.of(Authority.of(secret), now().plus(life), uses, addresses));
+        if (!JoinTokenListing.add(new PinnedCluster(listed, token.fingerprint()), token.text(secret), surroundings())) {
+            warn(JoinTokenListing.UNLISTED);
+        }
         answer(Json.object()
                 .put("token", token.text(secret))
                 .put("expiresAt", token.expires().toString())

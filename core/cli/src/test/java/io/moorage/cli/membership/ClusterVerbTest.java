@@ -60,12 +60,13 @@ class ClusterVerbTest {
 
         // when
         var printed = terminal.run(
-                "cluster", "token", "--master", "https://10.0.0.1:5050,10.0.0.2", "--uses", "3", "--ttl", "30m");
+                "cluster", "token", "--master", "https://127.0.0.1:1,127.0.0.2:1", "--uses", "3", "--ttl", "30m");
 
         // then
         var token =
                 JoinToken.check(secret, printed.output(), Terminal.NOW).token().orElseThrow();
-        assertThat(token.masters()).containsExactly("10.0.0.1:5050", "10.0.0.2:5050");
+        assertThat(token.masters()).containsExactly("127.0.0.1:1", "127.0.0.2:1");
+        assertThat(printed.errors()).contains("No master has recorded");
         assertThat(token.uses()).isEqualTo(3);
         assertThat(token.expires()).isEqualTo(Terminal.NOW.plus(Duration.ofMinutes(30)));
     }
@@ -76,7 +77,7 @@ class ClusterVerbTest {
         var file = home.resolve(".moor/cluster.secret");
         ClusterSecret.create(file, AuthorityFormat.LEGACY);
         var before = terminal.run("cluster", "authority").output();
-        var token = terminal.run("cluster", "token", "--master", "10.0.0.1").output();
+        var token = terminal.run("cluster", "token", "--master", "127.0.0.1:1").output();
 
         // when
         var rotated = terminal.run("cluster", "rotate");
@@ -95,10 +96,10 @@ class ClusterVerbTest {
     @Test
     void shouldSayWhatIsMissing() {
         // when
-        var noSecret = terminal.run("cluster", "token", "--master", "10.0.0.1");
+        var noSecret = terminal.run("cluster", "token", "--master", "127.0.0.1:1");
         terminal.run("cluster", "init");
         var noMaster = terminal.run("cluster", "token");
-        var tooLong = terminal.run("cluster", "token", "--master", "10.0.0.1", "--ttl", "8d");
+        var tooLong = terminal.run("cluster", "token", "--master", "127.0.0.1:1", "--ttl", "8d");
 
         // then
         assertThat(noSecret.errors()).contains("moor cluster init");

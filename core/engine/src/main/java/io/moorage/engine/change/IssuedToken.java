@@ -31,6 +31,9 @@ public record IssuedToken(
 
     private static final String LOGIN_PREFIX = "login.";
     private static final String SESSION_PREFIX = "session.";
+    private static final String JOIN_PREFIX = "join.";
+    private static final String REVOKED_PREFIX = "revoked.";
+    private static final String USED_PREFIX = "used.";
 
     public IssuedToken {
         roles = List.copyOf(roles);
@@ -67,5 +70,40 @@ public record IssuedToken(
 
     public boolean fromSingleSignOn() {
         return principal.startsWith(SSO_PREFIX);
+    }
+
+    /** Returns the record that lists a join token. The token is valid without it, because it can be older than the masters. */
+    public static IssuedToken ofJoin(String joinId, String service, Instant now, Instant expiresAt) {
+        return new IssuedToken(JOIN_PREFIX + joinId, "join:" + service, List.of(), true, now, expiresAt);
+    }
+
+    public boolean joins() {
+        return id.startsWith(JOIN_PREFIX);
+    }
+
+    /** Returns the record that marks this token as revoked until it would have expired. */
+    public IssuedToken revocation() {
+        return new IssuedToken(REVOKED_PREFIX + id, "revoked:" + principal, List.of(), true, issuedAt, expiresAt);
+    }
+
+    /** Returns the record that reserves this join token for one host. */
+    public IssuedToken usedBy(String host) {
+        return new IssuedToken(USED_PREFIX + id, "host:" + host, List.of(), true, issuedAt, expiresAt);
+    }
+
+    public boolean marksUse() {
+        return id.startsWith(USED_PREFIX);
+    }
+
+    /** Returns the ID of the token that this record marks as revoked or used. Such a record must outlive a restore. */
+    public Optional<String> ends() {
+        return id.startsWith(REVOKED_PREFIX) || marksUse()
+                ? Optional.of(id.substring(id.indexOf('.') + 1))
+                : Optional.empty();
+    }
+
+    /** Whether this record is no token, and so is neither listed nor revocable. */
+    public boolean isMarker() {
+        return marksLogin() || ends().isPresent();
     }
 }

@@ -1,5 +1,7 @@
 package io.moorage.engine.turn;
 
+import io.moorage.engine.command.tokens.EndedTokens;
+import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.RestoreHold;
@@ -30,6 +32,19 @@ public final class BackupCommands {
         // A cluster on hold is still as old as the backup that it came from.
         changes.add(
                 state.decided().hold().map(RestoreHold::start).orElse(new DurableChange.RestoreStarted(now, tasks)));
+        return encode(changes, codec);
+    }
+
+    /** Returns the commands that repeat the revocations that are newer than a backup. */
+    public static Stream<byte[]> ending(List<IssuedToken> markers, ChangeCodec codec) {
+        return markers.isEmpty() ? Stream.empty() : encode(
+                markers.stream()
+                        .flatMap(marker -> EndedTokens.changes(marker).stream())
+                        .toList(),
+                codec);
+    }
+
+    private static Stream<byte[]> encode(List<DurableChange> changes, ChangeCodec codec) {
         return SnapshotChunks.split(changes).stream()
                 .flatMap(chunk -> CommandFraming.encodeInParts(chunk, codec).stream())
                 .map(part -> CommandFraming.join(List.of(part)));

@@ -1,6 +1,9 @@
 package io.moorage.master.agents;
 
 import java.util.function.BooleanSupplier;
+import io.moorage.engine.command.tokens.JoinHandler;
+import io.moorage.engine.command.tokens.EndedTokens;
+import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.CertificateName;
 import io.moorage.engine.state.ClusterState;
@@ -64,6 +67,9 @@ public final class Enrolment {
         }
         var key = key(publicKey);
         var token = checked.token().get();
+        if (EndedTokens.isRevoked(state.decided(), recordOf(token, now))) {
+            return Answer.no(JoinHandler.REVOKED);
+        }
         var readmission = token.agent().map(agent -> Readmission.of(agent, state));
         var problem = readmission.flatMap(Readmission::problem);
         if (problem.isPresent()) {
@@ -78,6 +84,11 @@ public final class Enrolment {
                 .orElseGet(() -> Answer.no(
                         "The join token has reached its usage limit of %d. Create a new one with 'moor cluster token'."
                                 .formatted(token.uses())));
+    }
+
+    /** Returns the registry's record of a token that has not expired. */
+    public static IssuedToken recordOf(JoinToken token, Instant now) {
+        return IssuedToken.ofJoin(token.baseId(), "agent", now, token.expires());
     }
 
     /** Where expiry does not retire the lost certificate, a new name must. */
@@ -133,7 +144,7 @@ public final class Enrolment {
         given.keySet().removeIf(other -> !other.expires().isAfter(now));
         var names = given.computeIfAbsent(token, any -> new HashSet<>());
         var used = new HashSet<>(names);
-        var prefix = token.id().split("@", 2)[0] + "-";
+        var prefix = token.baseId() + "-";
         decided.agents().values().stream()
                 .flatMap(agent -> agent.identity().stream())
                 .filter(name -> name.startsWith(prefix))

@@ -1,5 +1,8 @@
 package io.moorage.master.agents;
 
+import io.moorage.engine.effect.Ticket;
+import io.moorage.engine.command.Command;
+import io.moorage.trust.JoinToken;
 import io.moorage.endpoints.BoundedBody;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.peers.Peers;
@@ -42,14 +45,17 @@ record EnrolmentRoutes(
     }
 
     private void join(RoutingContext context) {
-        answer(
-                context,
-                (body, now) -> enrolment.join(
-                        text(body, "token"),
-                        text(body, "publicKey"),
-                        address(context),
-                        loop.published().state(),
-                        now));
+        answer(context, (body, now) -> {
+            var published = loop.published();
+            var text = text(body, "token");
+            var answer = enrolment.join(text, text(body, "publicKey"), address(context), published.state(), now);
+            if (answer.certificate().isPresent() && JoinToken.parse(text).uses() > 1) {
+                // A token that was created while no master ran is listed from now on.
+                var record = Enrolment.recordOf(JoinToken.parse(text), now);
+                published.epoch().ifPresent(epoch -> loop.offer(epoch, new Command.IssueToken(Ticket.NONE, record)));
+            }
+            return answer;
+        });
     }
 
     private static String address(RoutingContext context) {

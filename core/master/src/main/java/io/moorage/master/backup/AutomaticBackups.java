@@ -49,6 +49,7 @@ public final class AutomaticBackups implements StoreArea, AutoCloseable {
     private final BackupSources sources;
     private final BackupHealth health;
     private final PeriodicWork worker;
+    private final RevocationSync revocations;
     private volatile Optional<Map.Entry<Epoch, BackupCatalog>> current = Optional.empty();
     private volatile Optional<ClusterState> beingWritten = Optional.empty();
     private volatile boolean local;
@@ -62,6 +63,7 @@ public final class AutomaticBackups implements StoreArea, AutoCloseable {
         this.sources = sources;
         local = repository.store().scheme().equals("file");
         health = new BackupHealth(() -> schedule.get().interval(), System::nanoTime);
+        revocations = new RevocationSync(master.loop(), new StoredRevocations(repository), this::isEarly);
         worker = new PeriodicWork("back up the cluster", CHECK_INTERVAL, this::check);
     }
 
@@ -208,6 +210,7 @@ public final class AutomaticBackups implements StoreArea, AutoCloseable {
     /** Drops what this leader knows of the store's content, because the cluster has accepted another store. */
     public void reset() {
         current = Optional.empty();
+        revocations.reset();
         health.reset();
     }
 
@@ -278,6 +281,7 @@ public final class AutomaticBackups implements StoreArea, AutoCloseable {
 
     @Override
     public void close() {
+        revocations.close();
         worker.close();
     }
 }

@@ -1,5 +1,16 @@
 package io.moorage.master.setup;
 
+import java.util.HexFormat;
+import java.nio.charset.StandardCharsets;
+import io.moorage.trust.JoinToken;
+import io.moorage.protocol.api.TokenApi;
+import io.moorage.master.tokens.TokenRoutes;
+import io.moorage.master.agents.Enrolment;
+import io.moorage.engine.command.tokens.JoinHandler;
+import io.moorage.engine.command.tokens.EndedTokens;
+import io.moorage.engine.command.Command;
+import io.moorage.engine.change.IssuedToken;
+import io.moorage.codec.Sha256;
 import io.moorage.api.TokenScope;
 import io.moorage.codec.text.UserText;
 import io.moorage.master.backup.BackupConfig;
@@ -38,22 +49,24 @@ public record SetupRoutes(
     @Override
     public void mount(Routes routes) {
         if (secret.isEmpty()) {
-            routes.addUnavailable(SetupApi.SET_UP_MASTER, SetupApi.SET_UP_INGRESS);
+            routes.addUnavailable(SetupApi.SET_UP_MASTER, SetupApi.SET_UP_INGRESS, SetupApi.RECORD_JOIN_TOKEN);
         } else {
             routes.handle(SetupApi.SET_UP_MASTER, this::master);
             routes.handle(SetupApi.SET_UP_INGRESS, this::ingress);
+            routes.handle(SetupApi.RECORD_JOIN_TOKEN, this::record);
         }
     }
 
-    /** Responds with a rejection unless it returns true. */
-    private boolean admits(Call<?, ?> call, String text, SetupToken.Kind kind) {
+    /** Returns the token's record, or responds with a rejection. */
+    private Optional<IssuedToken> admit(Call<?, ?> call, String text, SetupToken.Kind kind) {
         var context = call.context();
         context.response().putHeader("cache-control", "no-store");
         var token = SetupToken.verify(secret.orElseThrow(), text).filter(signed -> signed.kind() == kind);
+        var now = clock.instant();
         if (token.isEmpty()) {
             Answers.refuse(
                     context, 403, "The token is not this cluster's setup token for the service '%s'.".formatted(kind));
-        } else if (!clock.instant().isBefore(token.get().expires())) {
+        } else if (!now.isBefore(token.get().expires())) {
             Answers.refuse(
                     context,
                     403,
@@ -62,17 +75,45 @@ public record SetupRoutes(
             Answers.later(context, "No leader is elected.");
         } else {
             Caller.signIn(context, "setup:" + kind);
-            return true;
+            return Optional.of(IssuedToken.ofJoin(token.get().id(), kind.name(), now, token.get().expires()));
         }
-        return false;
+        return Optional.empty();
+    }
+
+    private void record(Call<SetupApi.JoinTokenText, TokenApi.Token> call) {
+        var text = call.body().token();
+        SetupToken.parse(text)
+                .map(token -> admit(call, text, token.kind()))
+                .orElseGet(() -> admitAgent(call, text))
+                .ifPresent(token -> store(call, token, () -> call.respond(TokenRoutes.describe(token))));
+    }
+
+    private Optional<IssuedToken> admitAgent(Call<?, ?> call, String text) {
+        var now = clock.instant();
+        var checked = JoinToken.check(secret.orElseThrow(), text, now);
+        if (checked.token().isEmpty()) {
+            Answers.refuse(call.context(), 403, checked.problem());
+        } else {
+            Caller.signIn(call.context(), "setup:agent");
+        }
+        return checked.token().map(token -> Enrolment.recordOf(token, now));
+    }
+
+    /** The engine rejects a token that was revoked or that another host has used. */
+    private static void store(Call<?, ?> call, IssuedToken record, Runnable next) {
+        call.master().tickets().submitAuthorized(call.context(), ticket -> new Command.IssueToken(ticket, record), next);
     }
 
     private void master(Call<SetupApi.MasterJoin, SetupApi.MasterSetup> call) {
-        if (!admits(call, call.body().token(), SetupToken.Kind.master)) {
-            return;
-        }
-        var shared = backups.orElseThrow(() -> new IllegalArgumentException(
-                "The leader has no store. Run 'moor setup --store' on every master's host first."));
+        admit(call, call.body().token(), SetupToken.Kind.master).ifPresent(token -> {
+            var shared = backups.orElseThrow(() -> new IllegalArgumentException(
+                    "The leader has no store. Run 'moor setup --store' on every master's host first."));
+            var host = HexFormat.of().formatHex(Sha256.newDigest().digest(call.body().hostKey().getBytes(StandardCharsets.UTF_8)));
+            store(call, token.usedBy(host), () -> respondWithSecret(call, shared));
+        });
+    }
+
+    private void respondWithSecret(Call<?, SetupApi.MasterSetup> call, BackupConfig shared) {
         call.master()
                 .vertx()
                 .executeBlocking(
@@ -91,7 +132,12 @@ public record SetupRoutes(
     }
 
     private void ingress(Call<SetupApi.IngressJoin, SetupApi.IngressSetup> call) {
-        if (!admits(call, call.body().token(), SetupToken.Kind.ingress)) {
+        var token = admit(call, call.body().token(), SetupToken.Kind.ingress);
+        if (token.isEmpty()) {
+            return;
+        }
+        if (EndedTokens.isRevoked(call.published().state().decided(), token.get())) {
+            Answers.refuse(call.context(), 403, JoinHandler.REVOKED);
             return;
         }
         var address = call.body().address();

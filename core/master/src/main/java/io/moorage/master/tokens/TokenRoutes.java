@@ -29,7 +29,7 @@ public record TokenRoutes(TokenIssuer issuer) implements Feature {
     private static TokenApi.TokenList list(Call<?, ?> call) {
         var authority = call.master().authority();
         return new TokenApi.TokenList(call.published().state().decided().tokens().values().stream()
-                .filter(token -> !token.marksLogin() && token.sessionOf().isEmpty())
+                .filter(token -> !token.isMarker() && token.sessionOf().isEmpty())
                 .filter(token -> authority.allows(call.caller(), Action.MANAGE_TOKEN, Optional.of(token.principal())))
                 .sorted(Comparator.comparing(IssuedToken::expiresAt).thenComparing(IssuedToken::id))
                 .map(TokenRoutes::describe)

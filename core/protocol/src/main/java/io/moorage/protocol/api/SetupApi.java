@@ -27,6 +27,14 @@ public final class SetupApi {
             .accepts(IngressJoin.class)
             .commits(IngressSetup.class);
 
+    public static final Operation<JoinTokenText, TokenApi.Token> RECORD_JOIN_TOKEN = Operation.post(
+                    "/cluster/join-tokens",
+                    OWN_CREDENTIAL,
+                    "Record a join token of this cluster, so that it is listed and revoked like an access token")
+            .onStandby(StandbyMode.FORWARD)
+            .accepts(JoinTokenText.class)
+            .commits(TokenApi.Token.class);
+
     public static final String JOIN_TOKEN_HEADER = "x-moor-join-token";
 
     public static final Operation<Empty, Void> GET_PROGRAM = Operation.get(
@@ -40,7 +48,13 @@ public final class SetupApi {
                     .required())
             .returns(Content.media("application/x-tar"));
 
-    public record MasterJoin(String token) implements Confidential {}
+    public record JoinTokenText(String token) implements Confidential {}
+
+    public record MasterJoin(
+            String token,
+
+            @Field("A secret of the joining host. The token works again only with the same value.")
+            String hostKey) implements Confidential {}
 
     public record MasterSetup(
             @Field("The text of the secret's file.") String clusterSecret,

@@ -176,7 +176,7 @@ public final class RestoreVerb extends AskingVerb {
                 "frameworkId",
                 "name");
         say("");
-        say("Apps, jobs and tokens are as in the backup, including those deleted or revoked since.");
+        say("Apps and jobs are as in the backup, including those deleted since. Tokens stay revoked if the cluster has its old store.");
         say(
                 report.path("editsAllowed").asBoolean()
                         ? "Apps and jobs can be edited now."

@@ -48,6 +48,12 @@ record HostPlan(List<ServiceSetup> services, Optional<MasterSetup> master, Insta
         if (chosen.contains(HostService.master)) {
             master.orElseThrow().requireSharedStore();
         }
+        if (!options.invited.isEmpty() && !chosen.contains(HostService.master)) {
+            throw FailedException.usage(
+                    "Invalid arguments for 'moor setup'.",
+                    "Only a master can invite other hosts.",
+                    "Run 'moor setup --invite SERVICE' on a master's host.");
+        }
         var installation = Installation.ofThisProcess();
         boolean systemd = layout.isSystem() && SystemdUnit.systemdRuns();
         var services = new ArrayList<ServiceSetup>();
@@ -85,7 +91,7 @@ record HostPlan(List<ServiceSetup> services, Optional<MasterSetup> master, Insta
         boolean createsCluster = chosen.contains(HostService.master)
                 && !present.contains(HostService.master)
                 && !invitations.containsKey(HostService.master);
-        var remedy = "Run 'moor setup' on a master's host, and copy the line for each service.";
+        var remedy = "Run 'moor setup --invite SERVICE' on a master's host, and copy the line for each service.";
         if (!chosen.containsAll(invitations.keySet()) || (createsCluster && !invitations.isEmpty())) {
             throw FailedException.usage(
                     "Invalid value for --join.",

@@ -34,7 +34,7 @@ record Invitation(HostService service, String token, PinnedCluster cluster, Inst
             throw FailedException.usage(
                     "Invalid value for --join.",
                     "The token is malformed or incomplete.",
-                    "Copy a whole line that 'moor setup' prints on a master's host.");
+                    "Copy a whole line that 'moor setup --invite SERVICE' prints on a master's host.");
         }
     }
 
@@ -47,14 +47,11 @@ record Invitation(HostService service, String token, PinnedCluster cluster, Inst
                                 .text(secret)
                         : new SetupToken(
                                         SetupToken.Kind.valueOf(service.name()),
+                                        JoinToken.newId(),
                                         expires,
                                         cluster.fingerprint(),
                                         masters)
                                 .text(secret));
-    }
-
-    String command() {
-        return "moor setup %s --join %s".formatted(service, token);
     }
 
     @Override

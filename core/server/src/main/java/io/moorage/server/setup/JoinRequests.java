@@ -31,7 +31,7 @@ final class JoinRequests {
                     throw FailedException.refused(
                             "The cluster did not admit this host.",
                             response.reason(),
-                            "Run 'moor setup' on a master's host, and copy its new line.");
+                            "Run 'moor setup --invite SERVICE' on a master's host, and copy its new line.");
                 }
             } catch (FailedException failed) {
                 if (last

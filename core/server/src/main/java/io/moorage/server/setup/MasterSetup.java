@@ -1,6 +1,8 @@
 package io.moorage.server.setup;
 
 import io.moorage.master.settings.Setting;
+import java.util.HexFormat;
+import io.moorage.cli.client.JoinTokenListing;
 import io.moorage.api.mesh.MeshRange;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.FailedException;
@@ -40,6 +42,7 @@ final class MasterSetup extends ServiceSetup {
     final Path secretFile;
     final ClusterSecret secret;
     final ClusterStore store;
+    final boolean createsCluster;
     private final PinnedCluster self;
     private final boolean usesDefaultStore;
 
@@ -59,6 +62,7 @@ final class MasterSetup extends ServiceSetup {
         if (!hasData && !joins() && (!wasSetUp() || options.noFirewall)) {
             config.set("protect-services", options.noFirewall ? "" : "true");
         }
+        createsCluster = !hasData && !joins() && !wasSetUp();
         chooseAddress(hasRun);
         options.settingsOf(service).forEach((flag, value) -> {
             if (value.isEmpty() && Setting.find(flag).isPresent()) {
@@ -119,7 +123,7 @@ final class MasterSetup extends ServiceSetup {
         var shared = JoinRequests.send(
                 cluster,
                 ApiRequest.of(SetupApi.SET_UP_MASTER)
-                        .with(new SetupApi.MasterJoin(invitation.get().token())),
+                        .with(new SetupApi.MasterJoin(invitation.get().token(), hostKey(invitation.get()))),
                 surroundings);
         new TreeMap<>(shared.files()).forEach((flag, text) -> {
             if (flag.matches("[a-z-]+") && config.get(flag).isEmpty()) {
@@ -141,6 +145,13 @@ final class MasterSetup extends ServiceSetup {
                 "join", cluster.masters().stream().map(MasterAddress::authority).collect(Collectors.joining(",")));
         config.set("add-self", "true");
         return ClusterSecret.parse(secretFile, shared.clusterSecret().strip());
+    }
+
+    /** A master's token works for one host. This key lets that host repeat its request after a failure or a dry run. */
+    private String hostKey(Invitation invitation) throws IOException {
+        var file = surroundings.moorHome().resolve("join.key");
+        var key = Files.exists(file) ? ClusterSecret.read(file) : ClusterSecret.create(file);
+        return HexFormat.of().formatHex(key.derive(invitation.token()));
     }
 
     private void inherit(Map<String, String> settings) {
@@ -212,20 +223,25 @@ final class MasterSetup extends ServiceSetup {
 
     /** Returns the command that sets up another host. In a mesh, an ingress needs an agent on its host, and a master gets one as a relay. */
     String joinCommand(HostService other) {
-        var line = invite(other).command();
         if (!hasMesh()) {
-            return line;
+            return "moor setup %s --join %s".formatted(other, listedToken(other));
         }
         return switch (other) {
-            case master ->
-                "moor setup master agent --join %s --mesh"
-                        .formatted(invite(other).token());
-            case agent -> line + " --mesh";
+            case master -> "moor setup master agent --join %s --mesh".formatted(listedToken(other));
+            case agent -> "moor setup agent --join %s --mesh".formatted(listedToken(other));
             case ingress ->
                 "moor setup agent ingress --join %s --join %s --mesh"
-                        .formatted(
-                                invite(HostService.agent).token(), invite(other).token());
+                        .formatted(listedToken(HostService.agent), listedToken(other));
         };
+    }
+
+    private String listedToken(HostService other) {
+        var token = invite(other).token();
+        if (!(isReady() && JoinTokenListing.add(self, token, surroundings))
+                && !warnings.contains(JoinTokenListing.UNLISTED)) {
+            warnings.add(JoinTokenListing.UNLISTED);
+        }
+        return token;
     }
 
     Invitation invite(HostService other) {

@@ -29,6 +29,13 @@ final class SetupOptions {
     List<String> tokens = List.of();
 
     @Option(
+            names = "--invite",
+            paramLabel = "SERVICE",
+            split = ",",
+            description = "print a line with which other hosts join within an hour; a master's line works for one host")
+    List<HostService> invited = List.of();
+
+    @Option(
             names = "--store",
             paramLabel = "DIR|s3://BUCKET/PREFIX",
             description = "keep backups, logs and uploads here (default: a directory on this host)")

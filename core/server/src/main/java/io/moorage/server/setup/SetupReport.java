@@ -91,7 +91,7 @@ record SetupReport(HostPlan plan, HostLayout layout, Verb console) {
         };
     }
 
-    void printResult(boolean signedIn) {
+    void printResult(List<HostService> invited, boolean signedIn) {
         var json = Json.object().put("systemd", plan.systemd());
         if (!plan.systemd()) {
             console.say("\nNothing was started, because %s. Run each line as a service that restarts when it fails:"
@@ -110,6 +110,7 @@ record SetupReport(HostPlan plan, HostLayout layout, Verb console) {
             }
         }
         if (plan.services().getFirst() instanceof MasterSetup master) {
+            printInvitations(master, invited, json);
             printCluster(master, signedIn, json);
         }
         finish(json);
@@ -140,21 +141,27 @@ record SetupReport(HostPlan plan, HostLayout layout, Verb console) {
                 + HostCommands.shellLine(words);
     }
 
+    private void printInvitations(MasterSetup master, List<HostService> invited, ObjectNode json) {
+        if (invited.isEmpty()) {
+            return;
+        }
+        console.say("\nTo add a host within an hour, run one of these lines on it as root. Keep them private.");
+        var lines = json.putObject("join");
+        for (var service : invited) {
+            var line = master.joinCommand(service);
+            lines.withArray(service.name()).add(line);
+            console.say("  " + line);
+        }
+    }
+
     private void printCluster(MasterSetup master, boolean signedIn, ObjectNode json) {
         var url = master.cluster().masters().getFirst().url();
         json.put("url", url);
-        console.say("\nTo add a host within an hour, run one of these lines on it as root. Keep them private.");
-        var lines = json.putObject("join");
-        for (var service : HostService.values()) {
-            var line = master.joinCommand(service);
-            lines.put(service.name(), line);
-            console.say("  " + line);
-        }
-        if (!master.joins()) {
+        if (master.createsCluster) {
             var key = RecoveryKey.of(master.secret).text();
             json.put("recoveryKey", key);
             console.say(
-                    "\nKeep this recovery key outside the cluster. Without it, no backup can be restored.\n  " + key);
+                    "\nKeep this recovery key outside the cluster. Without it, no backup can be restored. Only 'moor cluster recovery-key' prints it again.\n  " + key);
         }
         if (master.wasSetUp() && !master.previousConfig.equals(master.config.text())) {
             console.say("\nIf the cluster has other masters, make the same change on each, one at a time.");
@@ -163,6 +170,7 @@ record SetupReport(HostPlan plan, HostLayout layout, Verb console) {
         if (!signedIn) {
             console.say("  moor token create admin --admin --ttl 90d --save    sign in, once the master runs");
         }
+        console.say("  moor setup --invite agent                   add hosts; or master, or ingress");
         console.say("  moor team add NAME                          give a team access");
         console.say("  moor doctor                                 see which protections are missing");
     }

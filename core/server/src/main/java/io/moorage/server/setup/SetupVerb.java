@@ -24,9 +24,10 @@ import picocli.CommandLine.Mixin;
                 "Make this host a master, an agent or an ingress, as systemd services with TLS, a firewall and backups.",
         footer = {
             "",
-            "moor setup --store s3://BUCKET/PREFIX    start a cluster with all three, and print the lines for other hosts",
+            "moor setup --store s3://BUCKET/PREFIX    start a cluster with all three",
+            "moor setup --invite master,master,agent  print the lines for other hosts",
             "moor setup agent --join TOKEN            join a cluster",
-            "moor setup                               print new lines, apply edits in /etc/moor, or upgrade to this archive",
+            "moor setup                               apply edits in /etc/moor, or upgrade to this archive",
             "",
             "Repeating the command keeps all settings and data, and restarts only the services that changed.",
             "To keep keys out of the process list, write the arguments into a file and pass @FILE."
@@ -49,7 +50,7 @@ public final class SetupVerb extends Verb {
                 report.printPlan();
             } else {
                 new PlanApplier(plan, options.layout(), this).apply();
-                report.printResult(plan.master()
+                report.printResult(options.invited, plan.master()
                         .filter(MasterSetup::isReady)
                         .map(this::signIn)
                         .orElse(false));

@@ -1,5 +1,6 @@
 package io.moorage.server.tokens;
 
+import io.moorage.protocol.api.SetupApi;
 import io.moorage.link.previous.PreviousRelease;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.Credential;
@@ -32,7 +33,7 @@ import picocli.CommandLine.Parameters;
             "create NAME --role ROLE | --read-only | --admin        create a token for NAME; it is printed only once",
             "create NAME --renewing SCOPE [--role ROLE]             create a credential that only obtains short-lived tokens",
             "keep --credential FILE --to FILE                       keep such a token in a file, and revoke it on exit",
-            "list                                                   list valid tokens, without their secrets",
+            "list                                                   list valid tokens and join tokens, without their secrets",
             "revoke ID|NAME                                         immediately revoke one token, or all tokens of NAME",
             "",
             "moor authenticates with MOOR_TOKEN, or the token that 'create --save' stored in " + "~/.moor/tokens.",
@@ -203,7 +204,7 @@ public final class TokenVerb extends OwnerVerb {
                     token.id(),
                     token.principal(),
                     token.roles().isEmpty() ? "all" : String.join(",", token.roles()),
-                    token.renewing().orElse(token.readOnly() ? "read-only" : token.roles().isEmpty() ? "admin" : "read-write"),
+                    access(token),
                     token.renewing().isPresent()
                             ? "never (renewing)"
                             : token.expiresAt().toString());
@@ -213,7 +214,7 @@ public final class TokenVerb extends OwnerVerb {
     }
 
     private ExitCode revoke() {
-        var wanted = named("revoke", "moor token revoke ann");
+        var wanted = idOrName(named("revoke", "moor token revoke ann"));
         var known = send(LIST).orFail("Cannot look up the token.", "Run 'moor doctor' to diagnose the problem.");
         var ids = LIST.read(known).tokens().stream()
                 .filter(token -> wanted.equals(token.id()) || wanted.equals(token.principal()))
@@ -234,6 +235,24 @@ public final class TokenVerb extends OwnerVerb {
         }
         answer(Json.object().put("revoked", ids.size()));
         return ExitCode.OK;
+    }
+
+    /** A join token that no master has recorded yet is given as its text. */
+    private String idOrName(String given) {
+        if (!given.matches("moor-(join|master|ingress)-1\\..+")) {
+            return given;
+        }
+        var request = ApiRequest.of(SetupApi.RECORD_JOIN_TOKEN).with(new SetupApi.JoinTokenText(given));
+        return request.read(send(request).orFail("Cannot revoke the join token.", "List valid tokens with 'moor token list'."))
+                .id();
+    }
+
+    private static String access(TokenApi.Token token) {
+        if (token.principal().startsWith("join:")) {
+            return "join";
+        }
+        var writes = token.roles().isEmpty() ? "admin" : "read-write";
+        return token.renewing().orElse(token.readOnly() ? "read-only" : writes);
     }
 
     private String named(String verb, String example) {

@@ -41,7 +41,7 @@ class SetupVerbTest {
     }
 
     private JsonNode otherCluster() throws IOException {
-        return ok(new TrialHost(directory.resolve("other")).setup("master", "-ojson"))
+        return ok(new TrialHost(directory.resolve("other")).setup("master", "--invite=master,agent", "-ojson"))
                 .json();
     }
 
@@ -71,8 +71,8 @@ class SetupVerbTest {
                 .contains(
                         "moor master --config '",
                         "host'\\''s",
-                        "moor setup agent --join moor-join-1.",
-                        ok(host.run("cluster", "recovery-key")).output().strip());
+                        ok(host.run("cluster", "recovery-key")).output().strip())
+                .doesNotContain("--join");
     }
 
     @Test
@@ -98,7 +98,8 @@ class SetupVerbTest {
         var again = ok(host.setup());
 
         assertThat(host.checksums()).isEqualTo(before);
-        assertThat(again.output()).doesNotContain("Wrote").contains("moor setup master --join");
+        assertThat(again.output()).doesNotContain("Wrote", "--join", "recovery key");
+        assertThat(ok(host.setup("-ojson")).json().has("recoveryKey")).isFalse();
         assertThat(host.config("master")).doesNotContainKey("protect-services");
     }
 
@@ -278,7 +279,7 @@ class SetupVerbTest {
     void shouldPutEveryHostIntoTheMeshAndMakeTheMastersAgentARelay() throws IOException {
         host.install("wg", "ip");
 
-        var result = ok(host.setup("master", "agent", "ingress", "--mesh"));
+        var result = ok(host.setup("master", "agent", "ingress", "--mesh", "--invite=master,agent,ingress"));
 
         assertThat(host.config("master")).containsEntry("mesh-range", "10.213.0.0/16");
         assertThat(host.config("agent")).containsEntry("mesh", "true").containsEntry("plugin.mesh.relay", "true");

@@ -95,7 +95,7 @@ final class TrialHost {
     }
 
     static String token(JsonNode result, String service) {
-        return result.at("/join/" + service).asText().replace("moor setup %s --join ".formatted(service), "");
+        return result.at("/join/" + service + "/0").asText().replace("moor setup %s --join ".formatted(service), "");
     }
 
     /** Starts an entry of the result's list of services. */

@@ -23,8 +23,19 @@ public final class IssueTokenHandler implements Handler<IssueToken> {
         if (token.sessionOf().isPresent()) {
             return SessionHandler.open(view, token, token.sessionOf().get());
         }
+        if (token.joins()) {
+            return JoinHandler.list(view, token);
+        }
+        if (token.marksUse()) {
+            return JoinHandler.use(view, token);
+        }
+        if (token.ends().isPresent()) {
+            return RevokeTokenHandler.end(view, token).build();
+        }
         long valid = view.decided().tokens().values().stream()
                 .filter(known -> !known.fromSingleSignOn()
+                        && !known.isMarker()
+                        && !known.joins()
                         && known.sessionOf().isEmpty()
                         && known.expiresAt().isAfter(now))
                 .count();

@@ -39,7 +39,8 @@ class TokenTest {
         scene.takeOver();
 
         // then
-        assertThat(scene.state().decided().tokens()).containsOnlyKeys("b");
+        assertThat(scene.state().decided().tokens()).containsOnlyKeys("b", "revoked.a");
+        assertThat(revoke("revoked.a")).isInstanceOf(Effect.Refuse.class);
         assertThat(revoke("a"))
                 .isInstanceOfSatisfying(
                         Effect.Refuse.class,
