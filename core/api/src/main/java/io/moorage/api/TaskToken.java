@@ -18,11 +18,11 @@ public record TaskToken(String token, String authority, String masters) {
     public static final Map<String, String> VARIABLES =
             Map.of("MOOR_TOKEN_FILE", "token", "MOOR_CA_FILE", "authority.pem", "MOOR_MASTER_FILE", "masters");
 
-    /** Returns the request for a token. */
-    public static SecretReference reference(TokenScope scope) {
+    /** Returns the request for a token, whose key is the submitter with whom the token is revoked. */
+    public static SecretReference reference(TokenScope scope, Optional<String> submitter) {
         return new SecretReference(
                 "moorage/task-token",
-                Optional.empty(),
+                submitter,
                 Optional.empty(),
                 Optional.of(new ConfigFile.Nothing()),
                 Optional.of(scope));
@@ -31,6 +31,13 @@ public record TaskToken(String token, String authority, String masters) {
     /** Returns the scope of the token that the task requests. */
     public static Optional<TokenScope> scopeOf(TaskInfo task) {
         return Optional.ofNullable(task.secretFiles().get(DIRECTORY)).flatMap(SecretReference::token);
+    }
+
+    /** Returns the submitter of a task that requests a token, if one was recorded. */
+    public static Optional<String> submitterOf(TaskInfo task) {
+        return Optional.ofNullable(task.secretFiles().get(DIRECTORY))
+                .filter(reference -> reference.token().isPresent())
+                .flatMap(SecretReference::key);
     }
 
     /** Returns the value that the master sends. */

@@ -553,6 +553,7 @@ public final class SimMaster {
     void revokeToken(String id) {
         world.trace("operator: revokes token %s", id);
         submit(new Command.RevokeToken(new Ticket(++starts), id));
+        submit(new Command.RevokePrincipal(new Ticket(++starts), "somebody"));
     }
 
     void setWeights(Map<Role, Double> weights) {

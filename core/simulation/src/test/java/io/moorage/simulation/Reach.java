@@ -34,6 +34,7 @@ final class Reach {
             "command SetPriorities",
             "change RolePrioritySet",
             "command IssueToken",
+            "command RevokePrincipal",
             "command RevokeToken",
             "change TokenIssued",
             "change TokenRevoked",

@@ -177,7 +177,9 @@ record EngineKind(Clusters clusters, Controller controller, Notifier notifier, L
         var users = users(change, role, spec);
         boolean protect = PortProtection.decide(
                 spec, users, clusters.find(change.id()), change.turn().caller().confined());
-        var cluster = new Cluster(change.id(), role, template, definition, users, Cluster.Phase.ACTIVE, protect);
+        var submitter = change.turn().caller().users().submitter().filter(any -> spec.components().values().stream()
+                .anyMatch(component -> component.task().options().token().isPresent()));
+        var cluster = new Cluster(change.id(), role, template, definition, users, Cluster.Phase.ACTIVE, protect, submitter);
         conflict(change.turn().caller(), cluster, spec).ifPresent(message -> {
             throw new RejectedException(409, message);
         });

@@ -1,5 +1,6 @@
 package io.moorage.api.tenancy;
 
+import io.moorage.api.format.Compatible;
 import io.moorage.api.Experimental;
 import java.util.Map;
 import java.util.Optional;
@@ -10,15 +11,33 @@ import java.util.Optional;
  * @param root false under {@code --no-root-submissions}
  * @param others whether {@code run_tasks} allows the users that are not in {@code named}
  * @param taskTokensDenied whether the ACLs would allow a task's token more than the caller
+ * @param submitter the name under which the tokens of the caller's tasks are revoked
  */
 @Experimental
-public record UserAcl(boolean root, Map<String, Boolean> named, boolean others, Boolean taskTokensDenied) {
+public record UserAcl(
+        boolean root,
+        Map<String, Boolean> named,
+        boolean others,
+        Boolean taskTokensDenied,
+
+        @Compatible("Without it, the tokens of the caller's tasks outlive the caller's revocation, as in 0.5.")
+        Optional<String> submitter) {
 
     public static final UserAcl ANY = new UserAcl(true, Map.of(), true, false);
 
     public UserAcl {
         named = Map.copyOf(named);
         taskTokensDenied = Boolean.TRUE.equals(taskTokensDenied);
+        submitter = submitter == null ? Optional.empty() : submitter;
+    }
+
+    public UserAcl(boolean root, Map<String, Boolean> named, boolean others, Boolean taskTokensDenied) {
+        this(root, named, others, taskTokensDenied, Optional.empty());
+    }
+
+    /** Returns a copy with another submitter. */
+    public UserAcl withSubmitter(Optional<String> other) {
+        return new UserAcl(root, named, others, taskTokensDenied, other);
     }
 
     Optional<String> violation(ProcessAccess process) {

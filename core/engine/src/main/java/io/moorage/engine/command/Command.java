@@ -254,6 +254,9 @@ public sealed interface Command {
     /** An operator lets nobody in by that token any more. */
     record RevokeToken(Ticket ticket, String id) implements Command {}
 
+    /** Revokes all tokens of a principal, and those of the tasks that it has submitted. */
+    record RevokePrincipal(Ticket ticket, String principal) implements Command {}
+
     /** Stores a secret; if {@code replaces} is present, only while that version is the stored one. */
     record SetSecret(Ticket ticket, StoredSecret secret, Optional<StoredSecret> replaces, boolean onlyIfAbsent)
             implements Command {

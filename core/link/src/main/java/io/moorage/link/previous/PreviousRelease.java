@@ -70,6 +70,11 @@ public final class PreviousRelease {
         return error.contains("Unknown field 'admin'");
     }
 
+    /** Returns whether this status is from a master of 0.5, which revokes only single tokens. */
+    public static boolean lacksRevocations(int status) {
+        return status == 404;
+    }
+
     private static SortedSet<String> union(Set<String> own, String names) {
         return Capabilities.sorted(
                 Stream.concat(own.stream(), Stream.of(names.split("\\s+", 0))).toList());

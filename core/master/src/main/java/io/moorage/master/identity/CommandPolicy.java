@@ -100,6 +100,7 @@ record CommandPolicy(Authority authority, ClusterState state) {
                                 caller,
                                 Action.MANAGE_TOKEN,
                                 Optional.of(c.token().principal()));
+            case Command.RevokePrincipal c -> authority.allows(caller, Action.MANAGE_TOKEN, Optional.of(c.principal()));
             case Command.RevokeToken c ->
                 Optional.ofNullable(state.decided().tokens().get(c.id()))
                         .map(token -> authority.allows(caller, Action.MANAGE_TOKEN, Optional.of(token.principal())))

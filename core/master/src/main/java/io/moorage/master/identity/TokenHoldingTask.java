@@ -1,5 +1,7 @@
 package io.moorage.master.identity;
 
+import io.moorage.engine.state.LiveTask;
+import io.moorage.engine.command.tokens.Submitters;
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Role;
@@ -12,7 +14,8 @@ import io.moorage.engine.state.ClusterState;
 import java.util.List;
 import java.util.Optional;
 
-/** The task that a token was signed for. Nothing is stored: the token is valid while the master knows the task as running. */
+/** The task that a token was signed for. Nothing is stored: the token is valid while the master knows the task as running,
+ * and its submitter was not revoked. */
 public record TokenHoldingTask(TokenScope scope, Role role, AgentId agentId, TaskKey key) {
     /** Starts the principal, which ends with the role. No other principal or token ID starts like this. */
     static final String PREFIX = "task:";
@@ -44,11 +47,23 @@ public record TokenHoldingTask(TokenScope scope, Role role, AgentId agentId, Tas
     }
 
     boolean runsIn(ClusterState state) {
-        return state.agent(agentId)
-                .map(agent -> agent.tasks().get(key))
+        return task(state)
+                .filter(task -> !Submitters.isRevoked(state.decided(), task))
                 .filter(task -> !task.latest().terminal() && task.role().equals(role))
                 .flatMap(task -> TaskToken.scopeOf(task.info()))
                 .equals(Optional.of(scope));
+    }
+
+    /** Returns the submitter of a caller's workloads. A task passes its own on, so that a revocation reaches what it has started. */
+    static Optional<String> submitter(Caller caller, ClusterState state) {
+        var holder = caller.token().flatMap(TokenHoldingTask::parse);
+        return holder.isPresent()
+                ? holder.get().task(state).flatMap(task -> TaskToken.submitterOf(task.info()))
+                : caller.principal().map(principal -> Submitters.current(state.decided(), principal));
+    }
+
+    private Optional<LiveTask> task(ClusterState state) {
+        return state.agent(agentId).map(agent -> agent.tasks().get(key));
     }
 
     Caller caller(LaunchPolicy policy) {

@@ -67,6 +67,7 @@ public enum Lane {
             case Command.ConfirmRestore c -> CALLS;
             case Command.AllowRestoreEdits c -> CALLS;
             case Command.IssueToken c -> CALLS;
+            case Command.RevokePrincipal c -> CALLS;
             case Command.RevokeToken c -> CALLS;
             case Command.SetSecret c -> CALLS;
             case Command.ChangeRules c -> CALLS;

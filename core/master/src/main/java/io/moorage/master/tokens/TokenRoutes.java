@@ -1,5 +1,8 @@
 package io.moorage.master.tokens;
 
+import io.moorage.engine.command.tokens.RevokeTokenHandler;
+import io.moorage.engine.command.tokens.Submitters;
+import io.moorage.api.TaskToken;
 import io.moorage.api.Role;
 import io.moorage.api.TokenScope;
 import io.moorage.engine.change.IssuedToken;
@@ -21,6 +24,7 @@ public record TokenRoutes(TokenIssuer issuer) implements Feature {
         routes.handle(TokenApi.LIST_TOKENS, call -> call.respond(list(call)));
         routes.handle(TokenApi.CREATE_TOKEN, this::create);
         routes.handle(TokenApi.CREATE_CREDENTIAL, this::createCredential);
+        routes.handle(TokenApi.REVOKE_PRINCIPAL, TokenRoutes::revokePrincipal);
         routes.command(
                 TokenApi.REVOKE_TOKEN, (call, ticket) -> new Command.RevokeToken(ticket, call.parameter("tokenId")));
     }
@@ -34,6 +38,26 @@ public record TokenRoutes(TokenIssuer issuer) implements Feature {
                 .sorted(Comparator.comparing(IssuedToken::expiresAt).thenComparing(IssuedToken::id))
                 .map(TokenRoutes::describe)
                 .toList());
+    }
+
+    private static void revokePrincipal(Call<TokenApi.RevocationRequest, TokenApi.Revocation> call) {
+        var principal = call.body().principal();
+        if (!principal.matches("\\P{Cntrl}{1,1024}")) {
+            throw new IllegalArgumentException("A principal must be 1 to 1024 printable characters long.");
+        }
+        var state = call.published().state();
+        var submitter = Optional.of(Submitters.current(state.decided(), principal));
+        var tokens = RevokeTokenHandler.revocable(state.decided(), principal).stream()
+                .map(IssuedToken::id)
+                .toList();
+        var tasks = state.agents().stream()
+                .flatMap(agent -> agent.tasks().values().stream())
+                .filter(task -> !task.latest().terminal() && TaskToken.submitterOf(task.info()).equals(submitter))
+                .map(task -> new TokenApi.RevokedTask(
+                        task.key().frameworkId().value(), task.key().taskId().value(), task.role().value()))
+                .sorted(Comparator.comparing(TokenApi.RevokedTask::taskId))
+                .toList();
+        call.submit(ticket -> new Command.RevokePrincipal(ticket, principal), new TokenApi.Revocation(tokens, tasks));
     }
 
     private void create(Call<TokenApi.TokenRequest, TokenApi.CreatedToken> call) {

@@ -31,7 +31,7 @@ class TaskTokenRightsTest {
         var ann = new Caller(Optional.of("ann"), List.of(new Role(tokenRole)), false, false, Optional.of("t"));
         var requester = new Requester(ann.principal(), ann.roles(), GRANTS, rules.users(ann, cache.exceed(rules, ann)));
         var task = TaskInfo.builder(new TaskId("t"), new AgentId("a"))
-                .secretFiles(new TreeMap<>(Map.of(TaskToken.DIRECTORY, TaskToken.reference(scope))))
+                .secretFiles(new TreeMap<>(Map.of(TaskToken.DIRECTORY, TaskToken.reference(scope, Optional.empty()))))
                 .build();
         return requester
                 .violation(new Role(role), requester.withDefaultUser(new Role(role), task))

@@ -27,6 +27,11 @@ public final class TokenApi {
                     "/tokens/{tokenId}", WRITE, "Revoke an access token")
             .commits();
 
+    public static final Operation<RevocationRequest, Revocation> REVOKE_PRINCIPAL = Operation.post(
+                    "/revocations", WRITE, "Revoke all tokens of a principal, and those of the tasks that it submitted")
+            .accepts(RevocationRequest.class)
+            .commits(Revocation.class);
+
     public static final Operation<CredentialRequest, CreatedToken> CREATE_CREDENTIAL = Operation.post(
                     "/credentials", WRITE, "Create a renewing credential, which is listed and revoked like a token")
             .accepts(CredentialRequest.class)
@@ -50,6 +55,16 @@ public final class TokenApi {
             String principal,
             @Field("Either ingress or monitoring.") String scope,
             Optional<List<String>> roles) {}
+
+    public record RevocationRequest(String principal) {}
+
+    public record Revocation(
+            @Field("The IDs of the revoked tokens.") List<String> tokens,
+
+            @Field("The tasks whose tokens have ended. They keep running.")
+            List<RevokedTask> tasks) {}
+
+    public record RevokedTask(String frameworkId, String taskId, String role) {}
 
     public record RenewedToken(String token, long ttlSeconds) {}
 

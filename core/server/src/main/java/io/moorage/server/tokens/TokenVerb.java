@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
             "create NAME --renewing SCOPE [--role ROLE]             create a credential that only obtains short-lived tokens",
             "keep --credential FILE --to FILE                       keep such a token in a file, and revoke it on exit",
             "list                                                   list valid tokens and join tokens, without their secrets",
-            "revoke ID|NAME                                         immediately revoke one token, or all tokens of NAME",
+            "revoke ID|NAME                                         immediately revoke one token, or those of NAME and its tasks",
             "",
             "moor authenticates with MOOR_TOKEN, or the token that 'create --save' stored in " + "~/.moor/tokens.",
             "These commands need no token if you can read the master's secret (DATA/secret, or --secret)."
@@ -220,20 +220,41 @@ public final class TokenVerb extends OwnerVerb {
                 .filter(token -> wanted.equals(token.id()) || wanted.equals(token.principal()))
                 .map(TokenApi.Token::id)
                 .toList();
-        if (ids.isEmpty()) {
-            throw FailedException.refused(
-                    "Token '%s' not found.".formatted(wanted),
-                    "No valid token has this ID or principal. It may have expired.",
-                    "List valid tokens with 'moor token list'.");
+        if (!ids.contains(wanted)) {
+            var request = ApiRequest.of(TokenApi.REVOKE_PRINCIPAL).with(new TokenApi.RevocationRequest(wanted));
+            var answer = send(request);
+            if (!PreviousRelease.lacksRevocations(answer.status())) {
+                answer.orFail("Cannot revoke '%s'.".formatted(wanted), "List the remaining tokens with 'moor token list'.");
+                return report(wanted, request.read(answer));
+            }
         }
         for (var id : ids) {
             send(ApiRequest.of(TokenApi.REVOKE_TOKEN, id))
                     .orFail(
                             "Cannot revoke token '%s'.".formatted(id),
                             "List the remaining tokens with 'moor token list'.");
-            say("Revoked token '%s'.".formatted(id));
         }
-        answer(Json.object().put("revoked", ids.size()));
+        return report(wanted, new TokenApi.Revocation(ids, List.of()));
+    }
+
+    private ExitCode report(String wanted, TokenApi.Revocation revoked) {
+        if (revoked.tokens().isEmpty() && revoked.tasks().isEmpty()) {
+            throw FailedException.refused(
+                    "Token '%s' not found.".formatted(wanted),
+                    "No valid token or running task has this ID or principal. Later tasks that such a principal has submitted get no valid token.",
+                    "List valid tokens with 'moor token list'.");
+        }
+        var json = Json.object().put("revoked", revoked.tokens().size());
+        var tasks = json.putArray("tasks");
+        revoked.tokens().forEach(id -> say("Revoked token '%s'.".formatted(id)));
+        for (var task : revoked.tasks()) {
+            tasks.add(task.taskId());
+            say("Revoked the token of task '%s' in role '%s'.".formatted(task.taskId(), task.role()));
+        }
+        if (!tasks.isEmpty()) {
+            say("The tasks keep running. To take a workload over, run it again and restart it.");
+        }
+        answer(json);
         return ExitCode.OK;
     }
 

@@ -29,7 +29,9 @@ public record Admission(TaskSpec spec, Optional<String> rejection) {
                 ? stored.map(old -> old.claim().role()).orElseGet(caller::defaultRole)
                 : named;
         var spec = given.withIdentity(role, TaskUsers.choose(caller, role, given, stored.flatMap(TaskSpec::user)));
-        return new Admission(spec, violation(caller, spec));
+        return new Admission(
+                spec.options().token().isPresent() ? spec.withSubmitter(caller.users().submitter()) : spec,
+                violation(caller, spec));
     }
 
     /** Returns the first rule that the specification's tasks violate as they are. */

@@ -5,7 +5,6 @@ import io.moorage.api.Experimental;
 import io.moorage.api.SecretReference;
 import io.moorage.api.TaskInfoBuilder;
 import io.moorage.api.TaskToken;
-import io.moorage.api.TokenScope;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -48,9 +47,9 @@ public record SecretSpec(
                 .toList();
     }
 
-    void addTo(TaskInfoBuilder task, Optional<TokenScope> token) {
+    void addTo(TaskInfoBuilder task, TaskOptions options) {
         var mounted = references(files);
-        token.ifPresent(scope -> mounted.put(TaskToken.DIRECTORY, TaskToken.reference(scope)));
+        options.token().ifPresent(scope -> mounted.put(TaskToken.DIRECTORY, TaskToken.reference(scope, options.submitter())));
         task.secrets(references(env))
                 .secretFiles(mounted)
                 .pullSecret(

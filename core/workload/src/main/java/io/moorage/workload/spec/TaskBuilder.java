@@ -98,7 +98,7 @@ public final class TaskBuilder {
                 .python(spec.options().python().map(PythonSpec::environment))
                 .models(spec.options().models().stream().map(ModelSpec::model).toList())
                 .configFiles(spec.files());
-        spec.secrets().addTo(task, spec.options().token());
+        spec.secrets().addTo(task, spec.options());
         if (!spec.mounts().isEmpty()) {
             var placement = placement(workload.orElse(name));
             task.volumes(spec.mounts().stream()

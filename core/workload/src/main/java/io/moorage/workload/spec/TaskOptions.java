@@ -23,6 +23,7 @@ import java.util.Optional;
  * @param mounts the named volumes.
  * @param python the Python environment.
  * @param models the models, sorted by path.
+ * @param submitter who last submitted a definition with a token; no definition can set it.
  */
 @Experimental
 public record TaskOptions(
@@ -33,7 +34,8 @@ public record TaskOptions(
         Optional<TokenScope> token,
         List<NamedMount> mounts,
         Optional<PythonSpec> python,
-        List<ModelSpec> models) {
+        List<ModelSpec> models,
+        Optional<String> submitter) {
     public static final TaskOptions NONE = new TaskOptions(
             List.of(),
             Optional.empty(),
@@ -61,6 +63,25 @@ public record TaskOptions(
         mounts = mounts == null ? List.of() : List.copyOf(mounts);
         python = Objects.requireNonNullElse(python, Optional.empty());
         models = models == null ? List.of() : List.copyOf(models);
+        submitter = Objects.requireNonNullElse(submitter, Optional.empty());
+    }
+
+    /** Creates options that have not been admitted yet. */
+    public TaskOptions(
+            List<String> outputs,
+            Optional<NotifySpec> notifications,
+            Optional<Duration> stopTimeout,
+            Optional<Origin> origin,
+            Optional<TokenScope> token,
+            List<NamedMount> mounts,
+            Optional<PythonSpec> python,
+            List<ModelSpec> models) {
+        this(outputs, notifications, stopTimeout, origin, token, mounts, python, models, Optional.empty());
+    }
+
+    /** Returns a copy with another submitter. */
+    public TaskOptions withSubmitter(Optional<String> other) {
+        return new TaskOptions(outputs, notifications, stopTimeout, origin, token, mounts, python, models, other);
     }
 
     /** Returns a copy without the options that do not affect tasks, so that a change of those restarts none. */
@@ -73,22 +94,22 @@ public record TaskOptions(
 
     /** Returns a copy with other notifications, such as those of the workload for one of its parts. */
     public TaskOptions withNotifications(Optional<NotifySpec> other) {
-        return new TaskOptions(outputs, other, stopTimeout, origin, token, mounts, python, models);
+        return new TaskOptions(outputs, other, stopTimeout, origin, token, mounts, python, models, submitter);
     }
 
     /** Returns a copy with other named volumes. */
     public TaskOptions withMounts(List<NamedMount> others) {
-        return new TaskOptions(outputs, notifications, stopTimeout, origin, token, others, python, models);
+        return new TaskOptions(outputs, notifications, stopTimeout, origin, token, others, python, models, submitter);
     }
 
     /** Returns a copy with another Python environment. */
     public TaskOptions withPython(Optional<PythonSpec> other) {
-        return new TaskOptions(outputs, notifications, stopTimeout, origin, token, mounts, other, models);
+        return new TaskOptions(outputs, notifications, stopTimeout, origin, token, mounts, other, models, submitter);
     }
 
     /** Returns a copy with other models. */
     public TaskOptions withModels(List<ModelSpec> others) {
-        return new TaskOptions(outputs, notifications, stopTimeout, origin, token, mounts, python, others);
+        return new TaskOptions(outputs, notifications, stopTimeout, origin, token, mounts, python, others, submitter);
     }
 
     static TaskOptions read(Values task) {

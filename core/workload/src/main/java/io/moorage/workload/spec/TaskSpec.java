@@ -269,6 +269,11 @@ public record TaskSpec(
                 options);
     }
 
+    /** Returns a copy whose tasks' tokens are revoked with this submitter. */
+    public TaskSpec withSubmitter(Optional<String> submitter) {
+        return submitter.equals(options.submitter()) ? this : withOptions(options.withSubmitter(submitter));
+    }
+
     /** Returns a copy whose tasks hold revocable or regular resources. */
     public TaskSpec withRevocable(boolean revocable) {
         return revocable == claim.revocable()

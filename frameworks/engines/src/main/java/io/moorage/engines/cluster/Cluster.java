@@ -1,5 +1,6 @@
 package io.moorage.engines.cluster;
 
+import java.util.Objects;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Role;
 import io.moorage.api.VolumeUse;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
  * @param template a copy of the template, so that upgrading the plugin restarts nothing
  * @param users the admitted user of each component that has one
  * @param protect whether its ports are kept from other users; false in records of release 0.2
+ * @param submitter with whom its tasks' tokens are revoked; empty if they have none
  */
 public record Cluster(
         String id,
@@ -33,7 +35,12 @@ public record Cluster(
         JsonNode definition,
         Map<String, String> users,
         Phase phase,
-        boolean protect) {
+        boolean protect,
+        Optional<String> submitter) {
+
+    public Cluster {
+        submitter = Objects.requireNonNullElse(submitter, Optional.empty());
+    }
 
     /** Whether the cluster should run. A REMOVED cluster stays stored while it has volumes or records. */
     public enum Phase {
@@ -43,7 +50,7 @@ public record Cluster(
     }
 
     public Cluster in(Phase next) {
-        return new Cluster(id, role, template, definition, users, next, protect);
+        return new Cluster(id, role, template, definition, users, next, protect, submitter);
     }
 
     /** Returns the cluster with a record of the older syntax converted, unless that would change a setting. */
@@ -51,7 +58,7 @@ public record Cluster(
         return Optional.of(new FormatConversion.Stored(template, definition))
                 .filter(any -> keepsOlderRecord())
                 .flatMap(older -> FormatConversion.migrate(FormatConversion.start(id, role), older))
-                .map(stored -> new Cluster(id, role, stored.template(), stored.definition(), users, phase, protect))
+                .map(stored -> new Cluster(id, role, stored.template(), stored.definition(), users, phase, protect, submitter))
                 .orElse(this);
     }
 
@@ -77,11 +84,12 @@ public record Cluster(
         } else {
             own.put("instances", count).remove("scale");
         }
-        return new Cluster(id, role, template, changed, users, phase, protect);
+        return new Cluster(id, role, template, changed, users, phase, protect, submitter);
     }
 
     public TaskSpec taskSpec(Component component) {
-        var task = component.task().withIdentity(role, Optional.ofNullable(users.get(component.name())));
+        var task = component.task().withIdentity(role, Optional.ofNullable(users.get(component.name())))
+                .withSubmitter(submitter);
         var writer = writer(component);
         return task.mounts().isEmpty()
                 ? task

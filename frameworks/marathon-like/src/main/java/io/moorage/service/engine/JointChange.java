@@ -268,7 +268,11 @@ final class JointChange {
         IpProtocolRules.check(given).ifPresent(this::refuse);
         TemplateRules.check(given).ifPresent(this::refuse);
         var admission = Admission.of(turn.caller(), given.spec(), stored.map(AppDefinition::spec));
-        var admitted = given.withSpec(admission.spec());
+        boolean podWithToken = given.isPod()
+                && given.tasks().stream()
+                        .anyMatch(task -> task.spec().options().token().isPresent());
+        var admitted = given.withSpec(
+                podWithToken ? admission.spec().withSubmitter(turn.caller().users().submitter()) : admission.spec());
         DefinitionRules.policy(turn.caller(), admitted).ifPresent(this::refuse);
         var role = admitted.roles().role();
         if (stored.filter(old -> old.roles().role().equals(role)).isEmpty()) {

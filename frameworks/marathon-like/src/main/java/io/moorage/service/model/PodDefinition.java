@@ -97,7 +97,8 @@ public record PodDefinition(ObjectNode json, List<Container> containers, Sizes e
                     .withSpec(task.spec()
                             .withIdentity(
                                     pod.roles().role(),
-                                    TaskUsers.inherit(task.spec(), pod.spec().user())));
+                                    TaskUsers.inherit(task.spec(), pod.spec().user()))
+                            .withSubmitter(pod.spec().options().submitter()));
         }
     }
 

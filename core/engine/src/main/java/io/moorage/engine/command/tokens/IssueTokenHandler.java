@@ -30,7 +30,7 @@ public final class IssueTokenHandler implements Handler<IssueToken> {
             return JoinHandler.use(view, token);
         }
         if (token.ends().isPresent()) {
-            return RevokeTokenHandler.end(view, token).build();
+            return RevokeTokenHandler.end(view, token, new Result.Draft()).build();
         }
         long valid = view.decided().tokens().values().stream()
                 .filter(known -> !known.fromSingleSignOn()
