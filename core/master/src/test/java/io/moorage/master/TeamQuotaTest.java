@@ -53,6 +53,15 @@ class TeamQuotaTest {
         }
         assertThat(send(blue, "DELETE", path, "").statusCode()).isEqualTo(403);
         assertThat(blue.ask("DELETE", "/quota/blue/prod", "").statusCode()).isEqualTo(403);
+        for (var config : List.of("", ",'guarantees':{'cpus':{'value':1}}", ",'limits':{'cpus':{'value':900}}")) {
+            assertThat(updateQuota("blue/prod", config)).as(config).isEqualTo(403);
+        }
+        assertThat(updateQuota("blue/new", ",'guarantees':{'cpus':{'value':1}}")).isEqualTo(403);
+        assertThat(updateQuota("blue/new", ",'limits':{'cpus':{'value':1}}")).isEqualTo(200);
+        var older = "{'role':'blue/old','force':true,'guarantee':[{'name':'cpus','type':'SCALAR','scalar':{'value':1}}]}";
+        assertThat(blue.ask("POST", "/quota", older.replace('\'', '"')).statusCode()).isEqualTo(403);
+        assertThat(operatorCall("{'type':'SET_QUOTA','set_quota':{'quota_request':%s}}".formatted(older))).isEqualTo(403);
+        assertThat(operatorCall("{'type':'REMOVE_QUOTA','remove_quota':{'role':'blue/prod'}}")).isEqualTo(403);
         assertThat(send(blue, "PUT", path, "{'limits':{'cpus':1}}").body()).contains("guarantees 500");
 
         for (var body : List.of(
@@ -108,5 +117,14 @@ class TeamQuotaTest {
 
     private static HttpResponse<String> send(Asker caller, String method, String path, String body) {
         return caller.ask(method, ROOT + path, body.replace('\'', '"'));
+    }
+
+    private int updateQuota(String role, String config) {
+        return operatorCall("{'type':'UPDATE_QUOTA','update_quota':{'force':true,'quota_configs':[{'role':'%s'%s}]}}"
+                .formatted(role, config));
+    }
+
+    private int operatorCall(String call) {
+        return blue.ask("POST", "/api/v1", call.replace('\'', '"')).statusCode();
     }
 }

@@ -1,5 +1,7 @@
 package io.moorage.master.alerts;
 
+import java.util.Optional;
+import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.engine.notice.Subject;
 import io.moorage.master.alerts.Findings.Finding;
 import io.moorage.protocol.api.AlertApi.ClusterAlert;
@@ -94,9 +96,11 @@ final class AlertTracker {
     List<AlertChange> takeChanges(List<ClusterAlert> open, Instant now) {
         var changes = new ArrayList<AlertChange>();
         var unannounced = new LinkedHashMap<>(current);
-        var perType = new HashMap<String, Integer>();
+        var teamsByGroup = new HashMap<String, List<Optional<String>>>();
         for (var alert : open) {
-            perType.merge(group(alert.subjectType(), alert.type()), 1, Integer::sum);
+            teamsByGroup
+                    .computeIfAbsent(group(alert.subjectType(), alert.type()), any -> new ArrayList<>())
+                    .add(Optional.ofNullable(current.get(alert.id())).flatMap(Finding::team));
             var history = history(alert.id());
             var problem = unannounced.remove(alert.id());
             if (lasted(history.absent, history.inherited ? INHERITED_END_DELAYS : history.endDelays)) {
@@ -113,7 +117,9 @@ final class AlertTracker {
             boolean due = isCritical(problem, history)
                     || lasted(history.present, RUN_TYPES.contains(problem.type()) ? 1 : WARNING_DELAYS);
             var group = group(problem.subject().type().label(), problem.type());
-            if (due && perType.merge(group, 1, Integer::sum) <= OPEN_MAX.getOrDefault(group, OTHER_OPEN_MAX)) {
+            var teams = teamsByGroup.computeIfAbsent(group, any -> new ArrayList<>());
+            if (due && hasRoom(OPEN_MAX.getOrDefault(group, OTHER_OPEN_MAX), teams, problem.team())) {
+                teams.add(problem.team());
                 changes.add(change(
                         AlertChange.Event.STARTED,
                         problem,
@@ -123,6 +129,13 @@ final class AlertTracker {
             }
         }
         return changes;
+    }
+
+    /** The limit includes the reserve for small teams. {@code open} has the team of each open alert. */
+    private static boolean hasRoom(int max, List<Optional<String>> open, Optional<String> team) {
+        return team.isEmpty()
+                ? open.size() < max
+                : new SharedLimit(max * 4L / 5, "alerts").admits(open.size(), 1, () -> Collections.frequency(open, team));
     }
 
     private static String group(String subjectType, String type) {

@@ -1,5 +1,6 @@
 package io.moorage.master.alerts;
 
+import java.util.Optional;
 import io.moorage.engine.notice.Subject;
 import io.moorage.protocol.api.AlertApi;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +19,12 @@ public record Findings(List<Finding> problems, Predicate<AlertApi.ClusterAlert> 
      *
      * @param key tells it from other problems of its subject, and does not change while it lasts
      */
-    public record Finding(String key, boolean critical, String type, Subject subject, String title, String message) {
+    public record Finding(String key, boolean critical, String type, Subject subject, String title, String message, Optional<String> team) {
+        /** A problem that belongs to no team. */
+        public Finding(String key, boolean critical, String type, Subject subject, String title, String message) {
+            this(key, critical, type, subject, title, message, Optional.empty());
+        }
+
         String id() {
             var name = String.join("\n", subject.type().label(), subject.scope(), subject.id(), key);
             return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString();

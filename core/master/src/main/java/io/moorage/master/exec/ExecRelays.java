@@ -1,11 +1,13 @@
 package io.moorage.master.exec;
 
+import io.moorage.master.identity.Caller;
+import io.moorage.master.server.SharedSlots;
+import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.master.transfers.Tickets;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.WebSocketBase;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -18,7 +20,7 @@ public final class ExecRelays {
     public static final int SESSIONS_MAX = 1_000;
 
     private final Tickets tickets;
-    private final Semaphore free = new Semaphore(SESSIONS_MAX);
+    private final SharedSlots slots = new SharedSlots(new SharedLimit(SESSIONS_MAX, "exec sessions"));
     private final Vertx vertx;
 
     public ExecRelays(Vertx vertx) {
@@ -32,20 +34,17 @@ public final class ExecRelays {
      * @param invite sends the agent its ticket, and returns false if the agent is not connected
      * @param authorized whether the client's credentials are still valid
      */
-    public Optional<String> open(Predicate<String> invite, BooleanSupplier authorized) {
-        if (!free.tryAcquire()) {
-            return Optional.empty();
-        }
-        return Optional.of(issue(
+    public Optional<String> open(Caller caller, Predicate<String> invite, BooleanSupplier authorized) {
+        return slots.acquire(caller).map(release -> issue(
                 client -> {
-                    var relay = new Relay(vertx, client, authorized, free::release);
+                    var relay = new Relay(vertx, client, authorized, release);
                     if (relay.checkAuthorized()
                             && !invite.test(
                                     issue(relay::connect, () -> relay.fail("Timed out waiting for the agent.")))) {
                         relay.fail("The agent is not connected.");
                     }
                 },
-                free::release));
+                release));
     }
 
     /** Upgrades the request to a WebSocket. Returns false, without responding, if its ticket is not valid. */

@@ -158,6 +158,7 @@ public final class ExecRoutes implements Feature {
         var agentId = target.agent().id();
         var checked = new AtomicLong(target.authorizedUnder().stored().version());
         relays.open(
+                        Caller.of(context),
                         ticket -> agents.sendIfConnected(agentId, invitation.apply(ticket)),
                         () -> master.loop().published().leads()
                                 && master.gate().stillValid(context)

@@ -1,5 +1,7 @@
 package io.moorage.master.files;
 
+import io.moorage.master.server.SharedSlots;
+import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.TaskId;
@@ -24,7 +26,6 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** Lists and reads the files of tasks. */
 public final class FileRoutes implements Feature {
@@ -38,7 +39,7 @@ public final class FileRoutes implements Feature {
 
     private final Vertx vertx;
     private final TaskFileSource files;
-    private final AtomicInteger followers = new AtomicInteger();
+    private final SharedSlots followers = new SharedSlots(new SharedLimit(FOLLOWERS_MAX, "followed files"));
     private final Semaphore streams = new Semaphore(STREAMS_MAX);
 
     public FileRoutes(Vertx vertx, TaskFileSource files) {
@@ -122,13 +123,13 @@ public final class FileRoutes implements Feature {
     }
 
     private void follow(RoutingContext context, TaskFileSource.Place place, long offset) {
-        if (followers.incrementAndGet() > FOLLOWERS_MAX) {
-            followers.decrementAndGet();
+        var release = followers.acquire(Caller.of(context));
+        if (release.isEmpty()) {
             Answers.later(context, "Too many files are being followed (limit %d).".formatted(FOLLOWERS_MAX));
             return;
         }
         boolean sse = String.valueOf(context.request().getHeader("accept")).contains("text/event-stream");
-        new FileFollower(vertx, files, place, context, sse, followers::decrementAndGet).start(offset);
+        new FileFollower(vertx, files, place, context, sse, release.get()).start(offset);
     }
 
     private static void answerContent(HttpServerResponse response, ToMaster.FileContent content) {

@@ -1,5 +1,11 @@
 package io.moorage.master.lists;
 
+import io.moorage.api.FrameworkId;
+import io.moorage.api.Role;
+import java.util.Optional;
+import java.util.Map;
+import java.util.HashMap;
+import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.engine.notice.Subject;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.master.alerts.Findings;
@@ -23,6 +29,8 @@ final class AlertSelection {
             Set<String> kinds,
             Instant now) {
         var unknown = new HashSet<List<String>>();
+        var roles = new HashMap<Subject, Role>();
+        workloads.rows().forEach(row -> roles.put(row.subject(), row.role()));
         var found = new ArrayList<Findings.Finding>();
         var recovered = workloads.rows().stream().flatMap(row -> new RunProblems(row, now).recovered().stream());
         for (var problem : Stream.concat(problems.stream(), recovered).toList()) {
@@ -39,7 +47,8 @@ final class AlertSelection {
                         problem.type(),
                         subject,
                         problem.title(),
-                        problem.message()));
+                        problem.message(),
+                        roleOf(subject, roles, state).map(SharedLimit::team)));
             }
         }
         var workload = Subject.Type.WORKLOAD.label();
@@ -56,5 +65,17 @@ final class AlertSelection {
                 found,
                 alert -> unknown.contains(List.of(alert.subjectType(), alert.subject()))
                         || (incomplete && alert.subjectType().equals(workload) && !listed.contains(alert.subject())));
+    }
+
+    private static Optional<Role> roleOf(Subject subject, Map<Subject, Role> ofWorkloads, ClusterState state) {
+        if (subject.type() == Subject.Type.VOLUME) {
+            return Optional.of(new Role(subject.id().substring(0, subject.id().lastIndexOf('/'))));
+        }
+        if (subject.type() == Subject.Type.FRAMEWORK) {
+            return state.decided()
+                    .framework(new FrameworkId(subject.id()))
+                    .flatMap(framework -> framework.info().roles().stream().min(Role.BY_TREE));
+        }
+        return Optional.ofNullable(ofWorkloads.get(subject));
     }
 }

@@ -23,10 +23,7 @@ public final class RequestThreads {
 
     /** Completes on the given context, or fails with status 503 at the limit. */
     public <T> Future<T> run(Context context, Caller caller, Callable<T> work) {
-        var owner = caller.roles().stream()
-                .map(role -> "role " + role.value().split("/", -1)[0])
-                .findFirst()
-                .orElse("user " + caller.principal().orElse(""));
+        var owner = SharedSlots.owner(caller);
         if (!acquire(owner)) {
             return Future.failedFuture(new HttpException(
                     503,

@@ -124,6 +124,20 @@ class AlertQueueTest {
         assertThat(events()).endsWith("started /web");
     }
 
+    @Test
+    void shouldSendATeamsOutageWhileAnotherTeamHasThousands() {
+        var flood = thousands(Subject.Type.WORKLOAD)
+                .map(one -> new Finding("outage", true, "unhealthy", one.subject(), "Down", "", Optional.of("big")))
+                .toList();
+        run(40, flood.toArray(Finding[]::new));
+
+        var outage = new Finding(
+                "outage", true, "unhealthy", new Subject(Subject.Type.WORKLOAD, "/web"), "Down", "", Optional.of("shop"));
+        run(40, Stream.concat(flood.stream(), Stream.of(outage)).toArray(Finding[]::new));
+        assertThat(received).hasSize(2);
+        assertThat(events()).endsWith("started /web");
+    }
+
     private static Stream<Finding> failedJobs() {
         return thousands(Subject.Type.WORKLOAD)
                 .map(one -> new Finding("failed", false, "failed", one.subject(), one.title(), one.message()));

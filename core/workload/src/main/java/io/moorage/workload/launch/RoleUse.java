@@ -1,5 +1,7 @@
 package io.moorage.workload.launch;
 
+import io.moorage.api.tenancy.Requester;
+import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.api.Experimental;
 import io.moorage.api.Role;
 import io.moorage.workload.offer.RoleClaim;
@@ -25,6 +27,18 @@ public final class RoleUse {
     /** Returns whether a workload in the given role can be added without exceeding {@link #ROLES_MAX}. */
     public boolean hasRoom(Role role) {
         return roles.size() < ROLES_MAX || roles.contains(role);
+    }
+
+    /** Returns whether a workload in this role fits, beside the roles that the framework uses already. */
+    public static boolean admits(Set<Role> used, Requester caller, Role role) {
+        return used.contains(role)
+                || new SharedLimit(ROLES_MAX, "roles")
+                        .admits(
+                                used.size(),
+                                1,
+                                () -> caller.confined()
+                                        ? used.stream().filter(caller::owns).count()
+                                        : used.size());
     }
 
     /** Returns the error message to use when {@link #hasRoom} is false. */

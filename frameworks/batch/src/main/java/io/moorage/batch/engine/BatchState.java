@@ -1,5 +1,6 @@
 package io.moorage.batch.engine;
 
+import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.api.ClusterId;
 import io.moorage.api.ClusterLineage;
 import io.moorage.api.FrameworkId;
@@ -522,7 +523,7 @@ public final class BatchState {
 
     private void countLive(Job job, int change) {
         liveByTenant.merge(
-                LiveTaskReserve.tenant(job.definition().role()),
+                SharedLimit.team(job.definition().role()),
                 change,
                 (count, more) -> count + more == 0 ? null : count + more);
     }

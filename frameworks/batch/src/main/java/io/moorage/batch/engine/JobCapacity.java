@@ -4,7 +4,7 @@ import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.JobLimits;
 import io.moorage.framework.model.Refusal.Kind;
 import io.moorage.framework.model.Result;
-import io.moorage.framework.model.SharedLimit;
+import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.RoleUse;
 import java.time.Duration;
@@ -62,7 +62,7 @@ public record JobCapacity(BatchState state) {
                     tasks,
                     TASKS.max());
         }
-        return SharedLimit.admitsRole(state.roles().roles(), turn.caller(), role)
+        return RoleUse.admits(state.roles().roles(), turn.caller(), role)
                 ? new Result.Ok<>(jobs)
                 : Result.refused(Kind.INVALID, "%s", RoleUse.noRoom(role));
     }

@@ -2,7 +2,7 @@ package io.moorage.batch.engine;
 
 import io.moorage.api.Role;
 import io.moorage.batch.model.JobLimits;
-import io.moorage.framework.model.SharedLimit;
+import io.moorage.api.tenancy.SharedLimit;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -28,7 +28,7 @@ final class LiveTaskReserve {
     }
 
     boolean admits(Role role) {
-        return LIMIT.admits(state.liveCount(), 1, () -> liveByTenant.getOrDefault(tenant(role), 0));
+        return LIMIT.admits(state.liveCount(), 1, () -> liveByTenant.getOrDefault(SharedLimit.team(role), 0));
     }
 
     /** Returns how many of the wanted tasks may start, and counts them. */
@@ -38,12 +38,8 @@ final class LiveTaskReserve {
         }
         int taken = 0;
         for (; taken < wanted && admits(role); taken++) {
-            liveByTenant.merge(tenant(role), 1, Integer::sum);
+            liveByTenant.merge(SharedLimit.team(role), 1, Integer::sum);
         }
         return taken;
-    }
-
-    static String tenant(Role role) {
-        return role.value().split("/", 2)[0];
     }
 }

@@ -8,7 +8,7 @@ import io.moorage.batch.model.JobLimits;
 import io.moorage.batch.model.StoredDefinition;
 import io.moorage.framework.model.Refusal.Kind;
 import io.moorage.framework.model.Result;
-import io.moorage.framework.model.SharedLimit;
+import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.framework.state.Quarantine;
 import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.spec.Admission;

@@ -9,7 +9,7 @@ import io.moorage.cron.model.Trigger.Dependent;
 import io.moorage.framework.model.Refusal;
 import io.moorage.framework.model.Refusal.Kind;
 import io.moorage.framework.model.Result;
-import io.moorage.framework.model.SharedLimit;
+import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.RoleUse;
 import java.time.Instant;
@@ -162,7 +162,7 @@ public final class Commands {
             return Optional.of(
                     "The limit of %d jobs has been reached. Delete finished jobs first.".formatted(JOBS_MAX));
         }
-        if (!SharedLimit.admitsRole(state.roles().roles(), turn.caller(), role)) {
+        if (!RoleUse.admits(state.roles().roles(), turn.caller(), role)) {
             return Optional.of(RoleUse.noRoom(role));
         }
         return JobGraph.problem(state, job.name(), job.parents(), pending);

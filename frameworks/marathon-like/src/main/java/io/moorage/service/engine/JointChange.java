@@ -4,7 +4,7 @@ import io.moorage.api.Role;
 import io.moorage.framework.model.Refusal;
 import io.moorage.framework.model.Refusal.Kind;
 import io.moorage.framework.model.Result;
-import io.moorage.framework.model.SharedLimit;
+import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.service.engine.Commands.Change;
 import io.moorage.service.engine.launch.TemplateRules;
 import io.moorage.service.engine.rules.DefinitionRules;
@@ -516,7 +516,7 @@ final class JointChange {
                     Kind.INVALID,
                     "The limit of %d apps has been reached. Delete an app first.".formatted(Commands.APPS_MAX)));
         }
-        if (!SharedLimit.admitsRole(roles, turn.caller(), role)) {
+        if (!RoleUse.admits(roles, turn.caller(), role)) {
             return Optional.of(Refusals.invalidObject("/role", RoleUse.noRoom(role)));
         }
         roles.add(role);

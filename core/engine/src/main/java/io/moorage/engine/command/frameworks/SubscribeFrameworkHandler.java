@@ -1,5 +1,6 @@
 package io.moorage.engine.command.frameworks;
 
+import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.engine.change.DurableChange.FrameworkSubscribed;
 import io.moorage.engine.change.LiveChange.FrameworkConnected;
@@ -77,15 +78,13 @@ public final class SubscribeFrameworkHandler implements Handler<SubscribeFramewo
         return LegalConstraints.problem(command.info());
     }
 
-    /** Beyond the limit, a quarter more is kept for principals that have less than a twentieth of it. */
     private static boolean isFull(View view, Optional<String> principal) {
         var owners = view.decided().frameworks().values().stream()
                 .filter(framework ->
                         framework.plugin().isEmpty() && framework.tornDownAt().isEmpty())
                 .map(framework -> framework.info().principal())
                 .toList();
-        return owners.size() >= FRAMEWORKS_MAX
-                && (owners.size() >= FRAMEWORKS_MAX + FRAMEWORKS_MAX / 4
-                        || Collections.frequency(owners, principal) >= FRAMEWORKS_MAX / 20);
+        return !new SharedLimit(FRAMEWORKS_MAX, "frameworks")
+                .admits(owners.size(), 1, () -> Collections.frequency(owners, principal));
     }
 }

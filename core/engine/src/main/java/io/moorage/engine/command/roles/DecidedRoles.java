@@ -1,5 +1,8 @@
 package io.moorage.engine.command.roles;
 
+import java.util.stream.Collectors;
+import java.util.function.LongSupplier;
+import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.api.Role;
 import io.moorage.engine.command.View;
 import java.util.Collection;
@@ -14,8 +17,13 @@ final class DecidedRoles {
     /** Why no more may join, if these would be too many. */
     static Optional<String> tooMany(View view, Collection<Role> asked) {
         var decided = view.decided().roles();
-        long more = asked.stream().filter(role -> !decided.containsKey(role)).count();
-        return decided.size() + more <= MAX
+        var added = asked.stream().filter(role -> !decided.containsKey(role)).toList();
+        int more = added.size();
+        var teams = added.stream().map(SharedLimit::team).collect(Collectors.toSet());
+        LongSupplier own = () -> decided.keySet().stream()
+                .filter(role -> teams.contains(SharedLimit.team(role)))
+                .count();
+        return more == 0 || new SharedLimit(MAX, "roles").admits(decided.size(), more, own)
                 ? Optional.empty()
                 : Optional.of(
                         "Cannot configure more roles (%d requested): %d already have a quota or weight, and the limit is %d. Remove some quotas or weights first."

@@ -1,5 +1,9 @@
 package io.moorage.engine.command.secrets;
 
+import io.moorage.engine.change.StoredSecret;
+import java.util.Collection;
+import java.util.Map;
+import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.change.RotatedKey;
 import io.moorage.engine.change.SecretId;
@@ -35,18 +39,35 @@ public final class SecretHandler {
                     RefusalCode.CALLER_STALE,
                     "Cannot set %s: the key has just been rotated. Set it again.".formatted(secret.id()));
         }
-        var after = stored.plus(secret.id(), secret).values();
-        long inRole = after.stream()
-                .filter(one -> one.id().role().equals(secret.id().role()))
-                .count();
-        long bytes = after.stream().mapToLong(one -> one.ciphertext().length()).sum();
-        if (inRole > PER_ROLE_MAX || after.size() > COUNT_MAX || bytes > BYTES_MAX) {
+        if (!fits(stored, secret)) {
             return new Result.Refusal(
                     RefusalCode.CALLER_INVALID,
                     "Cannot set %s: the limit is %d secrets per role, and %d secrets or %d MiB in total. Remove unused secrets."
                             .formatted(secret.id(), PER_ROLE_MAX, COUNT_MAX, BYTES_MAX >> 20));
         }
         return new Result.Draft().change(new DurableChange.SecretSet(secret)).build();
+    }
+
+    /** A value that does not grow always fits, so that a key can be rotated at the limit. */
+    private static boolean fits(Map<SecretId, StoredSecret> stored, StoredSecret secret) {
+        var role = secret.id().role();
+        var team = SharedLimit.team(role);
+        var ofTeam = stored.values().stream()
+                .filter(one -> SharedLimit.team(one.id().role()).equals(team))
+                .toList();
+        var old = stored.get(secret.id());
+        long addedBytes = secret.ciphertext().length() - (old == null ? 0 : old.ciphertext().length());
+        boolean countFits = old != null
+                || (ofTeam.stream().filter(one -> one.id().role().equals(role)).count() < PER_ROLE_MAX
+                        && new SharedLimit(COUNT_MAX, "secrets").admits(stored.size(), 1, ofTeam::size));
+        return countFits
+                && (addedBytes <= 0
+                        || new SharedLimit(BYTES_MAX, "bytes")
+                                .admits(bytes(stored.values()), addedBytes, () -> bytes(ofTeam)));
+    }
+
+    private static long bytes(Collection<StoredSecret> secrets) {
+        return secrets.stream().mapToLong(one -> one.ciphertext().length()).sum();
     }
 
     public static Result rotate(String keyId, Instant now) {

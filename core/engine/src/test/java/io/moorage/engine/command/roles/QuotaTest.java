@@ -400,11 +400,11 @@ class QuotaTest {
     }
 
     @Test
-    void shouldRefuseMoreRolesThanTheBound() {
+    void shouldRefuseMoreRolesThanTheBoundExceptForOtherTeams() {
         // given
         var most = new TreeMap<Role, Double>(Role.BY_TREE);
         for (int i = 0; i < DecidedRoles.MAX; i++) {
-            most.put(new Role("r" + i), 2.0);
+            most.put(new Role("eng/r" + i), 2.0);
         }
         scene.submit(new SetWeights(TICKET, most));
         assertThat(scene.state().decided().roles()).hasSize(DecidedRoles.MAX);
@@ -415,6 +415,8 @@ class QuotaTest {
         // then
         assertThat(refusal().sentence())
                 .contains("Cannot configure more roles (1 requested): 20000 already have a quota or weight");
+        set("shop", limit(1));
+        assertThat(scene.state().decided().roles()).containsKey(new Role("shop"));
     }
 
     /** Comparing every role with every other would block the master's loop for minutes. */

@@ -18,6 +18,23 @@ class SecretHandlerTest {
     private final Scene scene = new Scene();
 
     @Test
+    void shouldLeaveRoomForOtherTeamsWhenOneHasUsedAllBytes() {
+        var full = secretIn("big/a", (int) SecretHandler.BYTES_MAX / 64);
+        for (int i = 0; i < 64; i++) {
+            assertThat(set(i == 0 ? full : secretIn("big/" + i, full.ciphertext().length()), Optional.empty()))
+                    .isInstanceOf(Effect.Confirm.class);
+        }
+
+        assertThat(set(secretIn("big/b", 1), Optional.empty())).isInstanceOf(Effect.Refuse.class);
+        assertThat(set(secretIn("small", 1), Optional.empty())).isInstanceOf(Effect.Confirm.class);
+        assertThat(set(full, Optional.of(full))).as("a re-encryption").isInstanceOf(Effect.Confirm.class);
+    }
+
+    private static StoredSecret secretIn(String role, int bytes) {
+        return new StoredSecret(new SecretId(new Role(role), "s"), "key", Blob.of(new byte[bytes]), Instant.EPOCH);
+    }
+
+    @Test
     void shouldNotLetAReencryptionUndoAChange() {
         set(secret("a", 1), Optional.empty());
         set(secret("a", 2), Optional.empty());

@@ -178,7 +178,7 @@ public final class OperatorRoutes implements Feature {
                 new Asked("SUBSCRIBE", encoding),
                 (published, bytes) -> bytes.write(RecordIo.frame(
                         codec.encode(encoding, OperatorAnswers.subscribed(master, chronicle, published)))));
-        if (!streams.open(vertx, context.request(), encoding, visible.sight(context), state)) {
+        if (!streams.open(vertx, context.request(), encoding, Caller.of(context), visible.sight(context), state)) {
             MesosAnswers.later(context, "Too many operator streams (limit %d).".formatted(OperatorStreams.STREAMS_MAX));
         }
     }

@@ -1,5 +1,8 @@
 package io.moorage.master.mesos.operator;
 
+import io.moorage.master.identity.Caller;
+import io.moorage.master.server.SharedSlots;
+import io.moorage.api.tenancy.SharedLimit;
 import static io.moorage.wire.Message.newMessage;
 
 import io.moorage.engine.state.Sight;
@@ -39,16 +42,19 @@ public final class OperatorStreams {
     private final UnreadStates<Subscriber> unread = new UnreadStates<>(
             Long.getLong("moorage.streams.unreadMaxBytes", Runtime.getRuntime().maxMemory() / 8),
             Subscriber::disconnect);
+    private final SharedSlots slots = new SharedSlots(new SharedLimit(STREAMS_MAX, "operator streams"));
     private final Set<Subscriber> subscribers = new HashSet<>();
 
     /** One stream; what it says comes in order, so the turn that its state shows is known before the first event is made. */
     private final class Subscriber {
         private final RecordStream stream;
         private final Sight sight;
+        private final Runnable release;
         private volatile long shown;
 
-        private Subscriber(Vertx vertx, HttpServerRequest request, Encoding encoding, Sight sight) {
+        private Subscriber(Vertx vertx, HttpServerRequest request, Encoding encoding, Sight sight, Runnable release) {
             this.sight = sight;
+            this.release = release;
             stream = RecordStream.open(vertx, request, encoding, READER, () -> ended(this));
         }
 
@@ -95,11 +101,12 @@ public final class OperatorStreams {
      * @return whether there was room for it
      */
     synchronized boolean open(
-            Vertx vertx, HttpServerRequest request, Encoding encoding, Sight sight, SharedRendering state) {
-        if (subscribers.size() >= STREAMS_MAX) {
+            Vertx vertx, HttpServerRequest request, Encoding encoding, Caller caller, Sight sight, SharedRendering state) {
+        var release = slots.acquire(caller);
+        if (release.isEmpty()) {
             return false;
         }
-        var subscriber = new Subscriber(vertx, request, encoding, sight);
+        var subscriber = new Subscriber(vertx, request, encoding, sight, release.get());
         // A turn that is told before this is done is part of the state that is made after it began.
         subscriber.stream.say(any -> subscriber.state(state));
         subscriber.stream.say(subscriber::afterState);
@@ -120,7 +127,9 @@ public final class OperatorStreams {
     }
 
     private synchronized void ended(Subscriber subscriber) {
-        subscribers.remove(subscriber);
+        if (subscribers.remove(subscriber)) {
+            subscriber.release.run();
+        }
         unread.remove(subscriber);
     }
 

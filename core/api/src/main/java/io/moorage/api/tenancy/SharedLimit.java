@@ -1,9 +1,7 @@
-package io.moorage.framework.model;
+package io.moorage.api.tenancy;
 
+import io.moorage.api.Experimental;
 import io.moorage.api.Role;
-import io.moorage.api.tenancy.Requester;
-import io.moorage.workload.launch.RoleUse;
-import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -14,22 +12,16 @@ import java.util.stream.Stream;
  *
  * @param things what is counted, in the plural
  */
+@Experimental
 public record SharedLimit(long max, String things) {
     /** Returns whether a tenant may add so many. {@code own} counts what it holds, and is called only at the limit. */
     public boolean admits(long used, long added, LongSupplier own) {
         return used + added <= max || (used + added <= max + max / 4 && own.getAsLong() + added <= max / 20);
     }
 
-    /** Returns whether a workload in this role fits, beside the roles that the framework uses already. */
-    public static boolean admitsRole(Set<Role> used, Requester caller, Role role) {
-        return used.contains(role)
-                || new SharedLimit(RoleUse.ROLES_MAX, "roles")
-                        .admits(
-                                used.size(),
-                                1,
-                                () -> caller.confined()
-                                        ? used.stream().filter(caller::owns).count()
-                                        : used.size());
+    /** Returns the team of a role, which is its top-level ancestor. Child roles do not multiply a team's share. */
+    public static String team(Role role) {
+        return role.value().split("/", 2)[0];
     }
 
     /** Returns the roles that count as one tenant: those of a confined caller, or else the role of the new workload. */
