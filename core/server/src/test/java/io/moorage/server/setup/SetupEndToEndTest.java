@@ -23,6 +23,7 @@ import io.moorage.testing.MoorProcess;
 import io.moorage.trust.ClusterSecret;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -94,7 +95,7 @@ class SetupEndToEndTest {
         ok(first.run("token", "revoke", "gone"));
         ok(first.run("token", "revoke", join.token()));
         var recoveryKey = RecoveryKey.of(ClusterSecret.read(secret));
-        Await.until("the store has the last revocation", () -> {
+        Await.retryingOn(NoSuchFileException.class).until("the store has the last revocation", () -> {
             var text = new StringBuilder();
             for (var object : new StoreDirectory(store).list()) {
                 if (object.key().matches(".*/revoked/\\w+")) {
