@@ -58,6 +58,7 @@ class RouteDecisionsTest {
             entry("/secrets/{name}", "{'value':'x'}"),
             entry("/tokens", "{'principal':'x','ttlSeconds':60,'roles':['$BLUE']}"),
             entry("/credentials", "{'principal':'x','scope':'ingress'}"),
+            entry("/revocations", "{'principal':'x'}"),
             entry("/bundles", "{'parts':[{'sha256':'%s','size':1}]}".formatted("0".repeat(64))),
             entry("/store/grants", "{'area':'bundles','role':'$BLUE'}"),
             entry("/tasks/{frameworkId}/{taskId}/exec", "{'command':['true']}"),
