@@ -35,7 +35,7 @@ class HostRoutesTest {
         put(
                 "two",
                 "blue",
-                "'HAPROXY_0_PATH':'/a /b','HAPROXY_0_HTTP_BACKEND_PROXYPASS_PATH':'/a/','HAPROXY_0_REDIRECT_TO_HTTPS':'true'");
+                "'HAPROXY_0_PATH':'/a /b','HAPROXY_0_HTTP_BACKEND_PROXYPASS_PATH':'/a/'");
 
         assertThat(port("two").path("hosts")).isEmpty();
         assertThat(port("two").path("routes").findValuesAsText("path")).containsExactly("/a", "/b");

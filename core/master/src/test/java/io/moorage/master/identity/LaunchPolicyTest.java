@@ -1,5 +1,6 @@
 package io.moorage.master.identity;
 
+import io.moorage.api.tenancy.HostGrants;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -71,6 +72,23 @@ class LaunchPolicyTest {
                 List.of(new ContainerInfo.Parameter(key, value)),
                 false,
                 privileged));
+    }
+
+    @Test
+    void shouldReadTheGrantsOfTheHostAndRejectThoseThatCannotMatch() {
+        var policy = LaunchPolicyReader.read("""
+                {"default": {"local_urls": ["http://localhost:8081/files"], "link_local": ["169.254.7.7", "fe80::7"],
+                 "registry_logins": ["docker.io/acme"]}}""");
+
+        assertThat(policy.fallback().orElseThrow().hostGrants())
+                .isEqualTo(new HostGrants(
+                        List.of("http://localhost:8081/files"),
+                        List.of("169.254.7.7", "fe80::7"),
+                        List.of("docker.io/acme")));
+        Map.of("local_urls", "http://files.test", "link_local", "10.0.0.1", "registry_logins", "acme/app")
+                .forEach((rule, value) -> assertThatThrownBy(() ->
+                                LaunchPolicyReader.read("{\"default\": {\"%s\": [\"%s\"]}}".formatted(rule, value)))
+                        .hasMessageContaining("'%s' must be a list of".formatted(rule)));
     }
 
     @Test

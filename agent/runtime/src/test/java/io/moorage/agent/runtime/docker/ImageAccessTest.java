@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.docker;
 
+import com.github.dockerjava.api.model.AuthConfig;
 import io.moorage.api.tenancy.HostGrants;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -140,6 +141,23 @@ class ImageAccessTest {
         assertRuns(launch("blue", name, PASSWORD));
     }
 
+    @Test
+    void shouldOpenAnImageFromTheAgentsLoginOnlyToTasksThatMayUseThatLogin() throws Exception {
+        var access = runtime.imageAccess();
+        var ofAgent = new RegistryCredentials.Login(Optional.of(new AuthConfig()), "the agent's", false);
+        assertThat(access.pull(container("ops", name, ""), ofAgent, Optional::empty))
+                .isEmpty();
+        var other = container("blue", name, "");
+        assertThat(access.isClosedTo(other)).isFalse();
+
+        access.findGrantsWith(id -> Optional.of(HostGrants.NONE));
+        assertThat(access.isClosedTo(other)).isTrue();
+
+        var grants = new HostGrants(List.of(), List.of(), List.of(DockerConfigFile.registryOf(name)));
+        access.findGrantsWith(id -> Optional.of(grants));
+        assertThat(access.isClosedTo(other)).isFalse();
+    }
+
     private void assertRuns(ContainerId id) {
         assertThat(events.exited(id).exit()).isEqualTo(new ExitStatus.Exited(7));
     }
@@ -149,6 +167,12 @@ class ImageAccessTest {
     }
 
     private ContainerId launch(String role, String image, String password) {
+        var container = container(role, image, password);
+        runtime.launch(container);
+        return container.containerId();
+    }
+
+    private ContainerConfig container(String role, String image, String password) {
         var id = new ContainerId(UUID.randomUUID().toString());
         roles.put(id, new Role(role));
         if (!password.isEmpty()) {
@@ -161,8 +185,7 @@ class ImageAccessTest {
                 .container(Optional.of(new ContainerInfo(
                         image, ContainerInfo.Network.HOST, List.of(), List.of(), List.of(), false, false)))
                 .build();
-        runtime.launch(new ContainerConfig(
-                id, new FrameworkId("f"), task, directory.resolve(id.value()).toString(), new TreeMap<>(), "token"));
-        return id;
+        return new ContainerConfig(
+                id, new FrameworkId("f"), task, directory.resolve(id.value()).toString(), new TreeMap<>(), "token");
     }
 }
