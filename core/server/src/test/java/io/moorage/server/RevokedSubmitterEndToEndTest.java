@@ -9,8 +9,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.util.List;
-import java.util.NoSuchElementException;
-import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,6 +20,9 @@ import org.junit.jupiter.api.condition.OS;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "process tasks need Linux")
 class RevokedSubmitterEndToEndTest {
     private static final String READ = "GET /moorage/v1/masters";
+    private static final String TASK = "token: write, stopTimeout: 1s, command: sleep 600";
+    private static final String SERVICE = "kind: service, " + TASK;
+    private static final String JOB = "kind: job, " + TASK;
 
     @AutoClose
     private final LocalCluster up = new LocalCluster("marathon-like", "batch");
@@ -35,10 +36,11 @@ class RevokedSubmitterEndToEndTest {
         TokenHolder.create(up, "cleanup --admin --save");
         var ann = TokenHolder.create(up, "ann --admin");
         var bob = TokenHolder.create(up, "bob --admin");
-        var service = run(ann, "service", "first");
-        var job = run(ann, "job", "second");
-        var child = run(service, "job", "third");
-        var ofBob = run(bob, "service", "fourth");
+        var service = run(ann, "first", SERVICE);
+        var job = run(ann, "second", JOB);
+        var child = run(service, "third", JOB);
+        var pod = run(ann, "sixth", "kind: service, containers: {main: {%s}}".formatted(TASK));
+        var ofBob = run(bob, "fourth", SERVICE);
 
         // when one token ends, as at a logout, then tasks are not affected
         var id = bob.json("/moorage/v1/tokens").path("tokens").valueStream()
@@ -55,9 +57,9 @@ class RevokedSubmitterEndToEndTest {
         var revoked = bob.moor("token", "revoke", "ann");
 
         // then
-        assertThat(revoked.output()).contains("first", "second", "third").doesNotContain("fourth");
-        var later = run(TokenHolder.create(up, "ann --admin"), "job", "fifth");
-        for (var task : List.of(service, job, child)) {
+        assertThat(revoked.output()).contains("first", "second", "third", "sixth").doesNotContain("fourth");
+        var later = run(TokenHolder.create(up, "ann --admin"), "fifth", JOB);
+        for (var task : List.of(service, job, child, pod)) {
             assertThat(task.send(READ)).startsWith("401");
         }
         assertThat(ofBob.send(READ)).startsWith("200");
@@ -65,18 +67,21 @@ class RevokedSubmitterEndToEndTest {
     }
 
     /** Returns the holder of the new task's token. */
-    private TokenHolder run(TokenHolder submitter, String kind, String id) throws IOException {
+    private TokenHolder run(TokenHolder submitter, String id, String fields) throws IOException {
         var file = Files.writeString(
                 up.home().resolve(id + ".yaml"),
-                "{moorage: 1, kind: %s, id: %s, role: red, token: write, stopTimeout: 1s, command: sleep 600}"
-                        .formatted(kind, id));
+                "{moorage: 1, id: %s, role: red, %s}".formatted(id, fields));
         var result = submitter.moor("run", "--detach", file.toString());
         assertThat(result.exitCode()).as(result.errors()).isZero();
-        var token = Await.retryingOn(NoSuchElementException.class, UncheckedIOException.class)
-                .untilPresent(
-                        "a token in " + id,
-                        () -> Optional.of(up.sandbox(id).resolve(TaskToken.DIRECTORY + "/token"))
-                                .filter(Files::exists));
+        var token = Await.retryingOn(UncheckedIOException.class).untilPresent("a token in " + id, () -> {
+            try (var files = Files.walk(up.data().resolve("agent"))) {
+                return files.filter(path -> path.endsWith(TaskToken.DIRECTORY)
+                                && path.toString().contains(id))
+                        .map(directory -> directory.resolve("token"))
+                        .filter(Files::exists)
+                        .findFirst();
+            }
+        });
         return new TokenHolder(up, Files.readString(token));
     }
 }
