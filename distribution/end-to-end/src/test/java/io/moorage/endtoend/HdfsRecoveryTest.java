@@ -50,7 +50,7 @@ class HdfsRecoveryTest {
         cluster.operator().output("moor reactivate node2");
         team.output("moor run --timeout 220 hdfs.yaml --var DATANODES=1");
         hadoop("seq 300000 | bin/hadoop fs -Ddfs.blocksize=1m -put - /before");
-        var volume = find(team.output("moor volume list"), "hdfs--namenode-\\w+-0");
+        var volume = find(team.output("moor volume list"), "hdfs-namenode-\\w+");
         team.output("moor volume snapshot " + volume);
         hadoop("echo lost | bin/hadoop fs -put - /after");
 
