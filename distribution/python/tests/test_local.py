@@ -83,6 +83,12 @@ class LocalTest(unittest.TestCase):
             (self.root / "all.txt").write_text("numpy  # café", encoding)
             self.assertEqual(_requirements.text_of(self.root / "all.txt"), "numpy  # café")
 
+    def test_files_of_variables_are_sent_only_by_name(self):
+        self.shell("mkdir -p a b/.env c; touch .env .env.example .envrc a/.env.production b/.env/main c/.env")
+        (self.root / ".moorignore").write_text(".moorignore\n!c/.env")
+        with self.assertWarnsRegex(UserWarning, "passwords: '.env', 'a/.env.production'"):
+            self.assertEqual(self.files("."), [".env.example", ".envrc", "b/.env/main", "c/.env"])
+
     def test_moorignore_overrules_git(self):
         self.shell(PROJECT)
         (self.root / "p/.moorignore").write_text(".*ignore\nmodule\napp/kept.log\n!app/.env\n!build\n!data")

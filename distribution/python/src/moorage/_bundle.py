@@ -98,6 +98,7 @@ class _Listing:
         self._root = root
         self._named = named
         self._ignored: list[str] = []
+        self._env_files: list[str] = []
 
     def add(self, entry: Entry) -> None:
         self.entries[entry.path] = entry
@@ -129,24 +130,31 @@ class _Listing:
         for name in sorted(os.listdir(directory), key=_utf16):
             file = directory / name
             is_directory = stat.S_ISDIR(file.lstat().st_mode)
-            if not exclusions.excludes(name, is_directory):
+            if exclusions.excludes(name, is_directory):
+                if exclusions.excludes_incidentally(name, is_directory) and not _is_disposable(file):
+                    self._ignored.append(base + name)
+            elif exclusions.withholds(name, is_directory):
+                self._env_files.append(base + name)
+            else:
                 self._add(tree, file, base + name, exclusions)
-            elif exclusions.excludes_incidentally(name, is_directory) and not _is_disposable(file):
-                self._ignored.append(base + name)
 
     def finish(self) -> list[Entry]:
         """Names what only git's rules leave out. It often holds passwords, but a program may need it."""
         if sum(entry.kind == b"l" for entry in self.entries.values()) > LINKS_MAX:
             raise _refused(self._root, f"it has more than {LINKS_MAX} links")
-        if missing := sorted((one for one in self._ignored if one not in self.entries), key=lambda one: one.count("/")):
+        self._warn("what git ignores", self._ignored)
+        self._warn("files that may hold passwords", self._env_files)
+        return list(self.entries.values())
+
+    def _warn(self, what: str, paths: list[str]) -> None:
+        if missing := sorted((one for one in paths if one not in self.entries), key=lambda one: one.count("/")):
             named = ", ".join(f"'{path}'" for path in missing[:NAMED_MAX])
             more = f" and {len(missing) - NAMED_MAX} more" if len(missing) > NAMED_MAX else ""
             warnings.warn(
-                f"The upload lacks what git ignores: {named}{more}. "
+                f"The upload lacks {what}: {named}{more}. "
                 "In .moorignore, '!PATH' sends one, and 'PATH' leaves it out silently.",
                 stacklevel=1,
             )
-        return list(self.entries.values())
 
     def _add(self, tree: Path, file: Path, path: str, exclusions: Exclusions) -> None:
         info = file.lstat()

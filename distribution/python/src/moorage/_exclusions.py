@@ -9,6 +9,8 @@ from pathlib import Path
 
 from . import _git, _ignore, _ignore_file
 
+_TEMPLATES = (".example", ".sample", ".template", ".dist")
+
 
 class Exclusions:
     """The decisions for one directory. Git's ignore files are applied here only where git has no answer."""
@@ -45,6 +47,11 @@ class Exclusions:
     def excludes_incidentally(self, name: str, directory: bool) -> bool:
         """Returns whether only git's rules leave out an excluded entry."""
         return not _ignore.last_match(self._moor_rules, self._base + name, directory)
+
+    def withholds(self, name: str, directory: bool) -> bool:
+        """Returns whether an entry that no rule excludes is a file of variables that .moorignore does not ask for."""
+        is_env_file = re.fullmatch(r"\.env(\..+)?", name) and not name.endswith(_TEMPLATES) and not directory
+        return bool(is_env_file) and not _ignore.last_match(self._moor_rules, self._base + name, False)
 
     def _matches(self, path: str, directory: bool) -> bool:
         if rule := _ignore.last_match(self._moor_rules, path, directory):

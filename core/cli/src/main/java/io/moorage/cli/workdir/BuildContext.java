@@ -1,5 +1,6 @@
 package io.moorage.cli.workdir;
 
+import java.util.stream.Collectors;
 import io.moorage.api.bundle.BundleEntry;
 import io.moorage.api.bundle.ImageBuild;
 import io.moorage.cli.client.FailedException;
@@ -27,6 +28,7 @@ public record BuildContext(LocalBundle bundle, String dockerfile) {
     private static final String IGNORE_FILE = ".dockerignore";
     private static final int IGNORE_BYTES_MAX = 1 << 20;
     private static final Pattern COPIES_DEFINITION = Pattern.compile("(?m)^(?![ \\t]*+#).*(moorage|\\*)\\.(y|\\*)");
+    private static final Pattern NAMES_ENV_FILE = Pattern.compile("(?<![\\w.])\\.env[\\w.*-]*");
 
     /** Reads the directory. Sends none of it. */
     public static BuildContext of(Verb verb, MasterClient master, Path directory, Path dockerfile) {
@@ -73,11 +75,17 @@ public record BuildContext(LocalBundle bundle, String dockerfile) {
         return entries.reversed();
     }
 
-    /** An edit of the definition must not change the image, unless the Dockerfile asks for that file. */
+    /** An edit of the definition must not change the image, unless the Dockerfile names that file. It can also name {@link EnvFiles}. */
     private static DockerIgnore defaults(Path dockerfile) throws IOException {
         try (var in = Files.newInputStream(dockerfile)) {
             var text = new String(in.readNBytes(IGNORE_BYTES_MAX), StandardCharsets.ISO_8859_1);
-            return DockerIgnore.parse(COPIES_DEFINITION.matcher(text).find() ? "" : "moorage.yaml\nmoorage.yml");
+            var requested = text.lines()
+                    .filter(line -> !line.stripLeading().startsWith("#"))
+                    .flatMap(line -> NAMES_ENV_FILE.matcher(line).results())
+                    .map(name -> "\n!**/" + name.group())
+                    .collect(Collectors.joining());
+            return DockerIgnore.parse(
+                    (COPIES_DEFINITION.matcher(text).find() ? "" : "moorage.yaml\nmoorage.yml") + requested);
         }
     }
 

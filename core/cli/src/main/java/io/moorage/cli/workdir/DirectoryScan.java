@@ -94,7 +94,7 @@ final class DirectoryScan {
     }
 
     private List<LocalEntry> finish() {
-        ignored.warning(entries::containsKey).ifPresent(warnings);
+        ignored.warnings(entries::containsKey).forEach(warnings);
         return List.copyOf(entries.values());
     }
 
@@ -159,10 +159,14 @@ final class DirectoryScan {
         for (var child : children) {
             var name = String.valueOf(child.getFileName());
             var attributes = Files.readAttributes(child, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
-            if (!exclusions.excludes(name, attributes.isDirectory())) {
+            if (exclusions.excludes(name, attributes.isDirectory())) {
+                if (exclusions.excludesIncidentally(name, attributes.isDirectory())) {
+                    ignored.add(child, base + name);
+                }
+            } else if (EnvFiles.matches(name, attributes.isDirectory()) && !exclusions.requests(name)) {
+                ignored.addEnvFile(base + name, exclusions.fileName());
+            } else {
                 add(child, base + name, attributes, exclusions);
-            } else if (exclusions.excludesIncidentally(name, attributes.isDirectory())) {
-                ignored.add(child, base + name);
             }
         }
     }

@@ -82,6 +82,11 @@ record DockerIgnore(List<IgnoreRule> rules, String base) implements EntryFilter 
         return ignores(path) && !(directory && rules.stream().anyMatch(rule -> includesBelow(rule, path)));
     }
 
+    @Override
+    public boolean requests(String name) {
+        return rules.stream().anyMatch(rule -> rule.negated() && matches(rule, base + name));
+    }
+
     private static boolean includesBelow(IgnoreRule rule, String directory) {
         return rule.negated()
                 && IntStream.range(1, rule.segments().size() + 1)

@@ -12,6 +12,9 @@ interface EntryFilter {
         return false;
     }
 
+    /** Returns whether the user has asked for a file that no rule excludes, which one of the {@link EnvFiles} needs. */
+    boolean requests(String name);
+
     /** Returns the name of the file in which the user can leave out more. */
     String fileName();
 

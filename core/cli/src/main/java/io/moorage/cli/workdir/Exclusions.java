@@ -80,6 +80,11 @@ final class Exclusions implements EntryFilter {
         return IgnoreRule.lastMatch(moorRules, base + name, directory).isEmpty();
     }
 
+    @Override
+    public boolean requests(String name) {
+        return IgnoreRule.lastMatch(moorRules, base + name, false).isPresent();
+    }
+
     private boolean matches(String path, boolean directory) {
         return IgnoreRule.lastMatch(moorRules, path, directory)
                 .map(rule -> !rule.negated())

@@ -45,6 +45,21 @@ class BuildContextTest {
         dockerfile = write("Dockerfile", "FROM scratch");
     }
 
+    @Test
+    void shouldSendOnlyTheFilesOfVariablesThatTheBuildNames() throws IOException {
+        for (var file : List.of(".env", ".env.production", "lib/.env.test", "lib/.env.local")) {
+            write(file, "");
+        }
+        write("Dockerfile", "FROM scratch\n# .env\nRUN echo process.env\nCOPY .env.production .env.local /");
+        write(".dockerignore", "!lib/.env.test\n**/*.local");
+
+        assertThat(BuildContext.scan(context, dockerfile, warnings::add))
+                .map(entry -> entry.header().path())
+                .filteredOn(path -> path.contains(".env"))
+                .containsExactly(".env.production", "lib/.env.test");
+        assertThat(warnings).singleElement().asString().contains("passwords: '.env'.", ".dockerignore");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             b.txt                   | a.go lib/c.go lib/d.txt lib/in/b.txt lib/in/e.go

@@ -104,6 +104,22 @@ class DirectoryScanTest {
     }
 
     @Test
+    void shouldSendFilesOfVariablesOnlyByName() throws Exception {
+        for (var path : List.of(".env", ".env.example", ".envrc", "a/.env.production", "b/.env/main", "c/.env")) {
+            write(path, "");
+        }
+        write(".moorignore", ".moorignore\n!c/.env");
+
+        assertThat(files(root)).containsExactly(".env.example", ".envrc", "b/.env/main", "c/.env");
+        assertThat(warnings).singleElement().asString().contains("passwords: '.env', 'a/.env.production'.", "'!PATH'");
+
+        var named = new Selection(root, List.of("a", "a/.env.production"), Map.of());
+        assertThat(DirectoryScan.of(named, environment, Instant.EPOCH, warnings::add))
+                .anyMatch(entry -> entry.header().path().equals("a/.env.production"));
+        assertThat(warnings).hasSize(1);
+    }
+
+    @Test
     void shouldObeyTheGlobalExcludesWithoutAWorkingRepository() throws Exception {
         environment.put("HOME", root.toString());
         write(".config/git/ignore", ".env");
