@@ -122,6 +122,12 @@ public final class RunVerb extends AskingVerb {
                     "Retry without --force.");
         }
         var sequence = sequence(definitions);
+        if (!dryRun) {
+            outage().bridge(() -> {
+                compose.storeSecrets();
+                return true;
+            });
+        }
         var results = dryRun
                 ? sequence.submissions().stream().map(Submission::preview).toList()
                 : sequence.apply();

@@ -1,5 +1,7 @@
 package io.moorage.cli.workload.compose;
 
+import io.moorage.protocol.api.SecretApi;
+import io.moorage.cli.client.ApiRequest;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.command.AskingVerb;
@@ -25,6 +27,7 @@ public final class ComposeRun implements DefinitionFile.Translator {
     private final boolean takeOver;
     private final Optional<Instant> now;
     private final Set<String> warned = new HashSet<>();
+    private List<ProjectSecrets.Secret> secrets = List.of();
 
     /** The {@code variables} override the environment. With {@code takeOver}, the file may replace services from another source. */
     public ComposeRun(AskingVerb verb, String file, Map<String, String> variables, boolean takeOver) {
@@ -65,8 +68,28 @@ public final class ComposeRun implements DefinitionFile.Translator {
         var translated = new Project(documents.getFirst(), source, inputs);
         if (now.isPresent()) {
             claim(translated);
+            secrets = translated.secrets();
+        } else {
+            translated.secrets().forEach(secret -> warn(
+                    "The definitions need the secret '%1$s'. Set it with 'moor secret set %1$s%2$s'."
+                            .formatted(secret.name(), secret.role().map(" --role "::concat).orElse(""))));
         }
         return Optional.of(translated.json());
+    }
+
+    /** Stores the secrets of the translated file, if any. A service restarts only if a value has changed. */
+    public void storeSecrets() {
+        for (var secret : secrets) {
+            var request = ApiRequest.of(SecretApi.SET_SECRET, secret.name());
+            verb.master()
+                    .send(secret.role()
+                            .map(role -> request.query("role", role))
+                            .orElse(request)
+                            .with(new SecretApi.SecretValue(Optional.empty(), Optional.of(secret.base64()))))
+                    .orFail(
+                            "Cannot set secret '%s'.".formatted(secret.name()),
+                            "Fix the error above, or declare the secret 'external: true'.");
+        }
     }
 
     /** A pipe, as in {@code <(docker compose config)}, has another path in each process, so it counts as a file of the working directory. */

@@ -1,5 +1,9 @@
 package io.moorage.cli.workload.compose;
 
+import io.moorage.api.secret.SecretStore;
+import java.nio.charset.StandardCharsets;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,17 +29,6 @@ record FileMount(Setting from, Setting declared, String key, String target, bool
                 .toList();
     }
 
-    /** Returns the name of the stored secret, if the declaration is external. Warns of a secret that is not. */
-    private Optional<String> storedSecret() {
-        var name = Mount.givenName(declared).orElse(key);
-        if (!Mount.isExternal(declared) && secret) {
-            declared.warn(
-                    "is stored unencrypted, and everyone in the role can read it; to encrypt it, run 'moor secret set %s' and declare it 'external: true'"
-                            .formatted(name));
-        }
-        return Optional.of(name).filter(any -> Mount.isExternal(declared));
-    }
-
     private Optional<Path> file() {
         var file = declared.get("file");
         return file.optional().map(file::localPath);
@@ -52,7 +45,7 @@ record FileMount(Setting from, Setting declared, String key, String target, bool
     }
 
     /** Adds the file to a definition. It replaces an earlier one at its path. */
-    void addTo(Service service, LocalFiles project) {
+    void addTo(Service service, LocalFiles project, ProjectSecrets secrets) {
         var json = service.json();
         var path = Mount.clean(target);
         Stream.of("files", "volumes").forEach(field -> {
@@ -60,9 +53,12 @@ record FileMount(Setting from, Setting declared, String key, String target, bool
                 earlier.remove(path);
             }
         });
-        var stored = storedSecret();
-        if (stored.isPresent()) {
-            json.withObjectProperty("files").putObject(path).put("secret", stored.get());
+        if (Mount.isExternal(declared)) {
+            json.withObjectProperty("files")
+                    .putObject(path)
+                    .put("secret", Mount.givenName(declared).orElse(key));
+        } else if (secret) {
+            addSecret(service, path, secrets);
         } else if (file().isEmpty()) {
             json.withObjectProperty("files").putObject(path).put("text", text()).put("template", false);
         } else if (Files.exists(file().orElseThrow())) {
@@ -73,6 +69,36 @@ record FileMount(Setting from, Setting declared, String key, String target, bool
             LocalFiles.inspectUpload(declared, file().orElseThrow(), List.of()).forEach(service.mountedTexts()::add);
         } else {
             throw LocalFiles.unreadable(declared.get("file"), file().orElseThrow());
+        }
+    }
+
+    private void addSecret(Service service, String path, ProjectSecrets secrets) {
+        var value = secretValue();
+        var file = service.json().withObjectProperty("files").putObject(path);
+        if (value.length == 0) {
+            file.put("text", "").put("template", false); // A stored secret cannot be empty.
+            return;
+        }
+        var name = secrets.add(key, value);
+        file.put("secret", name);
+        if (!service.job()) {
+            service.json().withObjectProperty("secrets").put(name, "restart");
+        }
+    }
+
+    private byte[] secretValue() {
+        var file = file();
+        try (var in = file.isPresent()
+                ? Files.newInputStream(file.get())
+                : new ByteArrayInputStream(text().getBytes(StandardCharsets.UTF_8))) {
+            var value = in.readNBytes(SecretStore.VALUE_BYTES_MAX + 1);
+            if (value.length > SecretStore.VALUE_BYTES_MAX) {
+                throw declared.invalid("is larger than a secret can be (%d KiB); split it, or move it to 'configs'"
+                        .formatted(SecretStore.VALUE_BYTES_MAX >> 10));
+            }
+            return value;
+        } catch (IOException e) {
+            throw LocalFiles.unreadable(declared.get("file"), file.orElseThrow());
         }
     }
 }

@@ -81,6 +81,7 @@ final class Project {
     private final Setting root;
     private final String name;
     private final StoredProject stored;
+    private final ProjectSecrets secrets;
     private final List<Service> definitions;
     private Optional<Agents> agents = Optional.empty();
 
@@ -105,6 +106,7 @@ final class Project {
         root = new Setting(origin, new ComposeFiles(origin).read(document, overrides), "", 1);
         name = readName(root, named);
         stored = inputs.cluster().project(group());
+        secrets = new ProjectSecrets(Service.label(name));
         selectServices();
         for (var service : services.values()) {
             Builds.translate(root, service, services.values());
@@ -154,6 +156,10 @@ final class Project {
         return definitions;
     }
 
+    List<ProjectSecrets.Secret> secrets() {
+        return secrets.usedBy(definitions);
+    }
+
     JsonNode json() {
         return Json.object()
                 .arrayNode()
@@ -164,7 +170,7 @@ final class Project {
         var dependencies = new Dependencies(services);
         var all = List.copyOf(services.values());
         new Volumes(root, name.toLowerCase(Locale.ROOT).replaceAll("^[_-]+|[^\\w-]", ""), services, hosts).translate();
-        all.forEach(service -> FileMount.all(root, service).forEach(file -> file.addTo(service, inputs.local())));
+        all.forEach(service -> FileMount.all(root, service).forEach(file -> file.addTo(service, inputs.local(), secrets)));
         hosts.stopWritersFirst();
         hosts.pin(stored, this::agents);
         hosts.warnOfMoves();

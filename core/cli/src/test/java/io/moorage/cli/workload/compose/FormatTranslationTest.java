@@ -1,5 +1,6 @@
 package io.moorage.cli.workload.compose;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -26,7 +27,7 @@ class FormatTranslationTest {
               theirs: {external: true}
               bound: {driver_opts: {type: none, o: bind, device: /srv/b}}
               remote: {driver_opts: {type: nfs, o: addr=nas, device: ':/x'}}
-            secrets: {key: {file: app/main.py}, stored: {external: true, name: tls/key}}
+            secrets: {key: {content: sesame}, stored: {external: true, name: tls/key}}
             networks: {back: {internal: true}, front: }
             configs: {motd: {content: '{{hello}}'}}
             """;
@@ -36,6 +37,32 @@ class FormatTranslationTest {
     @BeforeEach
     void createFiles(@TempDir Path directory) throws IOException {
         translation = new Translation(directory).write("app/main.py", "").write("kept/db/.gitkeep", "");
+    }
+
+    @Test
+    void shouldKeepTheValuesOfSecretsOutOfTheDefinitions() throws IOException {
+        translation.write("pw", "hunter2").write("empty", "").environment.put("TOKEN", "t0ken");
+
+        var services = translation.services("""
+                name: p
+                services:
+                  web: {image: w, secrets: [pw, empty], x-moorage: {role: red}}
+                  side: {image: w, secrets: [token, pw], network_mode: "service:web"}
+                  init: {image: w, secrets: [pw]}
+                  last: {image: w, depends_on: {init: {condition: service_completed_successfully}}}
+                secrets: {pw: {file: pw}, empty: {file: empty}, token: {environment: TOKEN}, unused: {file: absent}}
+                """);
+
+        assertThat(services.stream().map(Service::json).toList().toString())
+                .doesNotContain("hunter2", "t0ken", "upload");
+        assertThat(translation.translated.getLast().secrets())
+                .containsExactlyInAnyOrder(
+                        new ProjectSecrets.Secret(Optional.of("red"), "compose/p/pw", "aHVudGVyMg=="),
+                        new ProjectSecrets.Secret(Optional.of("red"), "compose/p/token", "dDBrZW4="),
+                        new ProjectSecrets.Secret(Optional.empty(), "compose/p/pw", "aHVudGVyMg=="));
+        translation.write("pw", "x".repeat(65_537));
+        assertThatThrownBy(() -> translation.web("secrets: [pw]", "secrets: {pw: {file: pw}}"))
+                .hasMessageContaining("64 KiB");
     }
 
     @ParameterizedTest
@@ -89,7 +116,8 @@ class FormatTranslationTest {
             volumes: ['/srv/a:/a:ro', '/var/run/docker.sock:/s'] | /constraints | -
             tmpfs: '/run:size=1m'                  | /volumes            | {/run:{temporary:memory,options:size=1m}}
             volumes: [{type: tmpfs, target: /t, tmpfs: {mode: 1023}}] | /volumes/~1t/options | mode=1777
-            secrets: [key]                         | /volumes            | {/run/secrets/key:{upload:./app/main.py,readOnly:true}}
+            secrets: [key]                         | /files              | {/run/secrets/key:{secret:compose/p/key}}
+            secrets: [key]                         | /secrets            | {compose/p/key:restart}
             secrets: [stored], configs: [motd]     | /files              | {/motd:{text:{{hello}},template:false},/run/secrets/stored:{secret:tls/key}}
             build: app                             | /build              | {context:./app}
             build: app                             | /image/name         | -
