@@ -1,5 +1,8 @@
 package io.moorage.master.events;
 
+import io.moorage.engine.change.DurableChange;
+import io.moorage.engine.change.Change;
+import io.moorage.master.identity.Caller;
 import io.moorage.master.grid.MasterGrid;
 import io.moorage.master.server.Feature;
 import io.moorage.master.server.MasterContext;
@@ -16,7 +19,14 @@ public record EventRoutes(MasterContext master, EventRing events, MasterGrid gri
             var resume = Sequence.parse(context.request().getHeader("last-event-id"));
             var seen = new SeenChanges(
                     () -> master.loop().readable().state(), master.visible().sight(context));
-            EventStream.open(master.vertx(), events, archive, context.request(), seen, resume);
+            boolean readOnly = Caller.of(context).readOnly();
+            var shown = seen.and(change -> !(readOnly && holdsDefinitions(change)));
+            EventStream.open(master.vertx(), events, archive, context.request(), shown, readOnly, resume);
         });
+    }
+
+    /** A plugin's state is opaque, so the values of variables in it cannot be hidden. */
+    private static boolean holdsDefinitions(Change change) {
+        return change instanceof DurableChange.PluginEntriesChanged || change instanceof DurableChange.PluginEntryPut;
     }
 }

@@ -1,5 +1,7 @@
 package io.moorage.master.events;
 
+import io.vertx.core.buffer.Buffer;
+import io.moorage.master.server.HiddenValues;
 import io.moorage.engine.change.Change;
 import io.moorage.master.server.Connections;
 import io.moorage.master.server.Sequence;
@@ -30,6 +32,7 @@ final class EventStream {
     private final HttpServerRequest request;
     private final HttpServerResponse response;
     private final Predicate<Change> seen;
+    private final boolean hidesValues;
     private final Context context;
     private final long disconnects;
     private final AtomicBoolean woken = new AtomicBoolean();
@@ -50,6 +53,7 @@ final class EventStream {
             EventArchive archive,
             HttpServerRequest request,
             Predicate<Change> seen,
+            boolean hidesValues,
             Sequence position) {
         this.vertx = vertx;
         this.ring = ring;
@@ -58,6 +62,7 @@ final class EventStream {
         this.request = request;
         this.response = request.response();
         this.seen = seen;
+        this.hidesValues = hidesValues;
         this.position = position;
         this.context = vertx.getOrCreateContext();
     }
@@ -73,6 +78,7 @@ final class EventStream {
             EventArchive archive,
             HttpServerRequest request,
             Predicate<Change> seen,
+            boolean hidesValues,
             Optional<Sequence> resume) {
         request.response()
                 .setChunked(true)
@@ -80,7 +86,7 @@ final class EventStream {
                 .putHeader("cache-control", "no-store");
         var newest = ring.newest();
         var from = resume.filter(position -> position.term() == newest.term() && position.turn() <= newest.turn());
-        new EventStream(vertx, ring, archive, request, seen, from.orElse(newest)).start(from.isEmpty());
+        new EventStream(vertx, ring, archive, request, seen, hidesValues, from.orElse(newest)).start(from.isEmpty());
     }
 
     private void start(boolean reset) {
@@ -149,7 +155,7 @@ final class EventStream {
         }
         var own = entry.only(seen);
         if (!own.isEmpty()) {
-            response.write(own.buffer());
+            response.write(hidesValues ? Buffer.buffer(HiddenValues.in(own.buffer().getBytes())) : own.buffer());
         }
     }
 

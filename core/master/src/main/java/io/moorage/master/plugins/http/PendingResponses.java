@@ -1,5 +1,7 @@
 package io.moorage.master.plugins.http;
 
+import io.moorage.master.server.HiddenValues;
+import io.moorage.master.identity.Caller;
 import io.moorage.api.Blob;
 import io.moorage.api.PluginId;
 import io.moorage.api.scheduler.IoCall;
@@ -163,7 +165,11 @@ public final class PendingResponses implements RequestWatcher {
                 || !pending.remove(call.requestId(), entry)) {
             return Optional.empty();
         }
-        var stream = new PluginStream(entry.request, entry.context, streamBytes, closed);
+        boolean hidesValues = Caller.of(entry.routing).readOnly()
+                && call.headers().entrySet().stream()
+                        .anyMatch(header -> header.getKey().equalsIgnoreCase("content-type")
+                                && header.getValue().matches("text/event-stream.*|.*json.*"));
+        var stream = new PluginStream(entry.request, entry.context, streamBytes, hidesValues, closed);
         var head = new Response(200, call.headers(), Blob.EMPTY);
         entry.context.runOnContext(nothing -> {
             vertx.cancelTimer(entry.timer);
@@ -243,7 +249,8 @@ public final class PendingResponses implements RequestWatcher {
         if (bodiless) {
             out.end();
         } else {
-            out.end(Buffer.buffer(response.body().toBytes()));
+            var body = response.body().toBytes();
+            out.end(Buffer.buffer(Caller.of(entry.routing).readOnly() ? HiddenValues.in(body) : body));
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.moorage.master.plugins.http;
 
+import io.moorage.wire.HiddenVariables;
 import io.moorage.api.Blob;
 import io.moorage.api.PluginId;
 import io.moorage.api.scheduler.Request;
@@ -107,6 +108,13 @@ record PluginRequests(MasterContext master, PluginHost plugins, PendingResponses
             Buffer body,
             PluginHost.Answerer answerer) {
         var request = context.request();
+        if (body.toString().contains(HiddenVariables.PLACEHOLDER)) {
+            Answers.refuse(
+                    context,
+                    400,
+                    "Cannot accept the definition: it was read with a read-only token, and lacks the values of variables. Read it again with a token that may write.");
+            return;
+        }
         if (request.method().equals(HttpMethod.DELETE)) {
             context.addBodyEndHandler(done -> recordDeletion(context, path, answerer.name()));
         }

@@ -1,5 +1,6 @@
 package io.moorage.master.plugins.http;
 
+import io.moorage.master.server.HiddenValues;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoEvent.CloseCause;
 import io.moorage.master.plugins.runtime.ResponseStream;
@@ -36,13 +37,19 @@ final class PluginStream implements ResponseStream {
     /** The writes that the event loop has yet to take. Unlike the other state, it is guarded by its own monitor. */
     private final List<byte[]> incoming = new ArrayList<>();
 
+    private final boolean hidesValues;
+
+    /** The start of a line, which waits for its end if values are hidden. */
+    private final ByteArrayOutputStream heldBack = new ByteArrayOutputStream();
+
     private long bufferedBytes;
     private long heartbeat = -1;
     private boolean atLineStart = true;
     private boolean started;
     private boolean closed;
 
-    PluginStream(HttpServerRequest request, Context context, AtomicLong totalBytes, Consumer<CloseCause> onClosed) {
+    PluginStream(HttpServerRequest request, Context context, AtomicLong totalBytes, boolean hidesValues, Consumer<CloseCause> onClosed) {
+        this.hidesValues = hidesValues;
         this.request = request;
         this.context = context;
         this.totalBytes = totalBytes;
@@ -86,7 +93,7 @@ final class PluginStream implements ResponseStream {
         }
         var joined = new ByteArrayOutputStream();
         for (var data : writes) {
-            joined.writeBytes(data);
+            joined.writeBytes(hidesValues ? withoutValues(data) : data);
             if (joined.size() >= CHUNK_BYTES) {
                 append(joined.toByteArray());
                 joined.reset();
@@ -95,9 +102,31 @@ final class PluginStream implements ResponseStream {
         append(joined.toByteArray());
     }
 
+    private byte[] withoutValues(byte[] data) {
+        int end = data.length;
+        while (end > 0 && data[end - 1] != '\n') {
+            end--;
+        }
+        heldBack.write(data, 0, end);
+        var lines = end == 0 ? new byte[0] : release();
+        heldBack.write(data, end, data.length - end);
+        if (heldBack.size() > IoCall.OpenStream.BUFFER_BYTES_MAX) {
+            heldBack.reset();
+            disconnect(CloseCause.TOO_SLOW);
+        }
+        return lines;
+    }
+
+    private byte[] release() {
+        var lines = HiddenValues.in(heldBack.toByteArray());
+        heldBack.reset();
+        return lines;
+    }
+
     @Override
     public void end() {
         context.runOnContext(nothing -> whenStarted(() -> {
+            append(release());
             context.owner().cancelTimer(heartbeat);
             request.response().end().onComplete(done -> close(CloseCause.DISCONNECTED));
         }));
