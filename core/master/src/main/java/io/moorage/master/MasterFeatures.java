@@ -5,6 +5,9 @@ import io.moorage.master.settings.SettingsFeature;
 import io.moorage.master.settings.Settings;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import io.moorage.master.backup.BackupKeys;
+import io.moorage.master.plugins.PluginHost;
+import io.moorage.link.previous.PreviousMasters;
 import io.moorage.api.Epoch;
 import io.moorage.api.machine.NodeProvider;
 import io.moorage.endpoints.ProcessLog;
@@ -241,7 +244,7 @@ final class MasterFeatures {
                 vertx,
                 loop,
                 keys,
-                new KeyExchange(vertx, peers, keys, image::decided),
+                new KeyExchange(vertx, peers, keys, resources.storeKeys(), image::decided),
                 resources.secretStores(),
                 new TaskTokens(
                         resources.tokens(),
@@ -288,13 +291,15 @@ final class MasterFeatures {
         stores = new ClusterStores(
                 context,
                 resources.stores(),
+                resources.storeKeys(),
+                () -> !PreviousMasters.canLead(membership.otherCapabilities(), PluginHost.enginesIn(image.decided())),
                 () -> retention.backsUpToArchive() || !history.archivedBytes().isEmpty());
         archive = retention
                 .archive()
                 .map(target -> new Archive(
                         context,
                         target,
-                        stores.main(),
+                        stores.archive(),
                         history,
                         agents.links().files()));
         archive.ifPresent(target -> agents.links().archiveLogsWith(target::rotate));
@@ -359,7 +364,7 @@ final class MasterFeatures {
 
         var sources = new BackupSources(
                 config.dataDir(),
-                resources.trust().map(MasterTrust::secret),
+                backupKeys(),
                 history,
                 bundles,
                 config.retention().backsUpToBundleStore(),
@@ -368,6 +373,10 @@ final class MasterFeatures {
                 context, target, () -> settings.get().backups(), new BackupRepository(stores.backups(), resources.recoveryKey()), sources);
         bundles.keepForBackups(started::neededBundles);
         return started;
+    }
+
+    private BackupKeys backupKeys() {
+        return new BackupKeys(config.dataDir(), resources.trust().map(MasterTrust::secret), resources.recoveryKey());
     }
 
     private void resetStoreAreas() {
@@ -501,7 +510,7 @@ final class MasterFeatures {
                 new AccessRoute(loop, authority, context.gate()),
                 new RightsRoute(plugins.host()),
                 new MembershipRoutes(membership, loop, secrets.exchange(), stores::lossesWith),
-                new BackupRoutes(context, resources.data().plugins(), workloads, volumes),
+                new BackupRoutes(context, resources.data().plugins(), backupKeys(), workloads, volumes),
                 storeBackups,
                 new UsageReportRoutes(context, links.usage(), chronicle.evictions(), usage.store(), usageReports),
                 new ExplainRoutes(context),

@@ -1,5 +1,6 @@
 package io.moorage.master;
 
+import io.moorage.master.backup.BackupIndex;
 import io.moorage.engine.registry.Registry;
 import io.moorage.master.identity.Tokens;
 import io.moorage.master.plugins.allocator.AllocatorZip;
@@ -30,6 +31,7 @@ record MasterResources(
         Optional<MasterTrust> trust,
         Tokens tokens,
         Keyring keys,
+        Keyring storeKeys,
         FlagFiles ruleFlags,
         Optional<AllocatorZip> allocator,
         ExternalStores secretStores,
@@ -59,6 +61,7 @@ record MasterResources(
             stores.load(data.secretStores(), config.plugins().settings());
             var objectStores = config.openStores(data);
             var recoveryKey = RecoveryKey.of(data.secret(config.identity().secret()));
+            var storeKeys = Keyring.ofStore(recoveryKey, config.dataDir().resolve(BackupIndex.STORE_KEYS));
             int registryPort = config.group().isPresent()
                     ? config.group().get().own().member().port() // the others know it
                     : data.holdPort(config.registryPort(), "registry").number();
@@ -74,6 +77,7 @@ record MasterResources(
                     trust,
                     tokens,
                     keys,
+                    storeKeys,
                     ruleFlags,
                     allocator,
                     stores,

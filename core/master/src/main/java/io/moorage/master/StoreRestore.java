@@ -2,6 +2,8 @@ package io.moorage.master;
 
 import io.moorage.master.backup.StoredRevocations;
 import io.moorage.engine.change.IssuedToken;
+import io.moorage.master.stores.EncryptedStore;
+import io.moorage.trust.Keyring;
 import io.moorage.api.ClusterId;
 import io.moorage.codec.DiskFiles;
 import io.moorage.master.backup.BackupChoice;
@@ -93,7 +95,7 @@ public final class StoreRestore {
             if (damagedRecords > 0) {
                 warnings.add("Unreadable records were left out of the task history: %d.".formatted(damagedRecords));
             }
-            checkBundles(index);
+            checkBundles(index, Keyring.ofStore(repository.key(), data.resolve(BackupIndex.STORE_KEYS)));
             Files.writeString(createFile(data, CONFIG), config.apply(index));
             DiskFiles.syncTree(data);
             if (secret.isPresent()) {
@@ -187,8 +189,8 @@ public final class StoreRestore {
         }
     }
 
-    private void checkBundles(BackupIndex index) throws IOException {
-        var objects = new BundleObjects(repository.store());
+    private void checkBundles(BackupIndex index, Keyring keys) throws IOException {
+        var objects = new BundleObjects(new EncryptedStore(repository.store(), keys, () -> true));
         var intact = new HashSet<String>();
         for (var manifest : index.summary().bundles()) {
             try {
@@ -220,7 +222,7 @@ public final class StoreRestore {
         }
     }
 
-    private static Path createFile(Path directory, String path) throws IOException {
+    static Path createFile(Path directory, String path) throws IOException {
         var file = directory.resolve(path).normalize();
         if (!file.startsWith(directory.normalize())) {
             throw new IOException("The backup has the invalid path '%s'.".formatted(path));

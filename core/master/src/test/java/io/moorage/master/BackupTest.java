@@ -1,5 +1,8 @@
 package io.moorage.master;
 
+import java.nio.charset.StandardCharsets;
+import io.moorage.trust.ClusterSecret;
+import io.moorage.trust.RecoveryKey;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -51,7 +54,8 @@ class BackupTest {
     }
 
     private void restore(byte[] bytes, Path target) throws Exception {
-        DataRestore.restore(Files.write(dir.resolve("backup"), bytes), target, Instant.now());
+        var key = RecoveryKey.of(ClusterSecret.read(source.resolve("secret")));
+        FileRestore.restore(Files.write(dir.resolve("backup"), bytes), key, target, Instant.now());
     }
 
     @Test
@@ -60,7 +64,7 @@ class BackupTest {
     }
 
     @Test
-    void shouldRestoreWithoutKeysAndRejectEditsUntilAllowed() throws Exception {
+    void shouldRestoreWithTheKeysAndRejectEditsUntilAllowed() throws Exception {
         // given
         var target = dir.resolve("data");
 
@@ -68,11 +72,11 @@ class BackupTest {
         restore(backup, target);
 
         // then
-        assertThat(target.toFile().list()).containsExactlyInAnyOrder("plugins", "registry");
+        assertThat(target.toFile().list()).containsExactlyInAnyOrder("plugins", "registry", "secret", "store-keys");
         try (var master = Asker.start(target, Acls.NONE, "ops")) {
             var ops = Asker.basic(master, "ops");
             assertThat(ops.ask("GET", "/moorage/v1/tokens", "").body()).contains("ann");
-            assertThat(ops.ask("GET", "/moorage/v1/secrets", "").body()).contains("\"db\"", "\"keyAvailable\":false");
+            assertThat(ops.ask("GET", "/moorage/v1/secrets", "").body()).contains("\"db\"", "\"keyAvailable\":true");
             assertThat(ops.ask("GET", "/board/things", "").statusCode()).isEqualTo(200);
             assertThat(ops.ask("POST", "/board/things", "{}").statusCode()).isEqualTo(423);
             assertThat(ops.ask("POST", "/moorage/v1/restore/confirm", "").statusCode())
@@ -118,16 +122,16 @@ class BackupTest {
     }
 
     @Test
-    void shouldRestoreSecretsWithTheGeneratedKey() throws Exception {
-        var target = dir.resolve("data");
-        restore(backup, target);
-        Files.copy(source.resolve("secret"), target.resolve("secret"));
+    void shouldRevealNothingWithoutTheRecoveryKey() throws Exception {
+        var file = Files.write(dir.resolve("backup"), backup);
+        var other = RecoveryKey.of(ClusterSecret.random());
 
-        try (var master = Asker.start(target, Acls.NONE, "ops")) {
-            assertThat(Asker.basic(master, "ops")
-                            .ask("GET", "/moorage/v1/secrets", "")
-                            .body())
-                    .contains("\"db\"", "\"keyAvailable\":true");
-        }
+        assertThatThrownBy(() -> FileRestore.restore(file, other, dir.resolve("data"), Instant.now()))
+                .hasMessageContaining("not the one that encrypted");
+        assertThat(file)
+                .content(StandardCharsets.ISO_8859_1)
+                .contains("state/0", "keys/secret")
+                .doesNotContain(
+                        "registry/", Files.readString(source.resolve("secret")).strip());
     }
 }

@@ -60,6 +60,7 @@ class EveryRouteTest {
             "/moorage/v1/peer/history",
             "/moorage/v1/peer/history/unwritten",
             "/moorage/v1/peer/keys",
+            "/moorage/v1/peer/store-keys",
             "/moorage/v1/peer/position",
             "/moorage/v1/peer/usage",
             // These respond with 404 unless the cluster has a secret.

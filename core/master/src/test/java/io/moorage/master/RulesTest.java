@@ -1,5 +1,6 @@
 package io.moorage.master;
 
+import io.moorage.trust.RecoveryKey;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -167,7 +168,8 @@ class RulesTest {
         }
         assertThat(backup).content(StandardCharsets.ISO_8859_1).doesNotContain("hunter2");
 
-        DataRestore.restore(backup, data.resolve("new"), Instant.now());
+        var key = RecoveryKey.of(ClusterSecret.read(data.resolve("old/secret")));
+        FileRestore.restore(backup, key, data.resolve("new"), Instant.now());
 
         try (var master = Asker.start(data.resolve("new"), Acls.NONE, "ops", "ann")) {
             var ops = Asker.basic(master, "ops");

@@ -1,5 +1,10 @@
 package io.moorage.server;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import io.moorage.master.backup.EncryptedBackup;
+import io.moorage.trust.ClusterSecret;
+import io.moorage.trust.RecoveryKey;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -380,7 +385,7 @@ class SecretsEndToEndTest {
 
     private void assertNoLeak() throws Exception {
         var needles = List.of(VALUE, Base64.getEncoder().encodeToString(VALUE.getBytes(ISO_8859_1)));
-        assertThat(moor("backup", home.resolve("backup").toString())).contains("omits the key");
+        assertThat(moor("backup", home.resolve("backup").toString())).contains("needs the recovery key");
         await(
                 "the grid and the event stream are current",
                 () -> grid.content().contains("TASK_RUNNING") && seen.indexOf("SecretSet") >= 0);
@@ -447,7 +452,10 @@ class SecretsEndToEndTest {
 
     private String backup() throws IOException {
         var content = new StringBuilder();
-        try (var zip = new ZipInputStream(Files.newInputStream(home.resolve("backup")))) {
+        var state = new ByteArrayOutputStream();
+        var key = RecoveryKey.of(ClusterSecret.read(home.resolve("m/secret")));
+        assertThat(EncryptedBackup.decrypt(home.resolve("backup"), key, state)).containsKey("secret");
+        try (var zip = new ZipInputStream(new ByteArrayInputStream(state.toByteArray()))) {
             while (zip.getNextEntry() != null) {
                 content.append(new String(zip.readAllBytes(), ISO_8859_1));
             }

@@ -1,5 +1,6 @@
 package io.moorage.trust;
 
+import java.util.Objects;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -16,7 +17,7 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** The AES-256-GCM keys of stored secrets: one derived from this master's secret, and others in files. Thread-safe. */
+/** The AES-256-GCM keys of stored secrets, or of the store: one derived from this master's secret, and others in files. Thread-safe. */
 public final class Keyring {
     static final int KEYS_MAX = 256;
 
@@ -32,9 +33,22 @@ public final class Keyring {
 
     /** Derives the current key and that of a former secret, and reads the imported keys from the directory. */
     public Keyring(ClusterSecret current, Optional<ClusterSecret> former, Path directory) throws IOException {
-        this.directory = directory;
-        currentId = add(current.derive(PURPOSE));
+        this(id(current.derive(PURPOSE)), directory);
+        add(current.derive(PURPOSE));
         former.ifPresent(secret -> add(secret.derive(PURPOSE)));
+    }
+
+    /** Returns the keys of the store. The derived key is also saved, so that its objects stay readable under another secret. */
+    public static Keyring ofStore(RecoveryKey recoveryKey, Path directory) throws IOException {
+        var key = recoveryKey.derive("store", new byte[0]);
+        var keyring = new Keyring(id(key), directory);
+        keyring.importKey(HEX.formatHex(key));
+        return keyring;
+    }
+
+    private Keyring(String currentId, Path directory) throws IOException {
+        this.directory = directory;
+        this.currentId = currentId;
         if (Files.isDirectory(directory)) {
             try (var files = Files.newDirectoryStream(directory, "*.key")) {
                 for (var file : files) {
@@ -85,6 +99,11 @@ public final class Keyring {
         OwnedFile.replace(directory.resolve(id(key) + ".key"), exported);
         OwnedFile.syncDirectoryOf(directory);
         add(key);
+    }
+
+    /** Returns a key for one use, from a known key and a random salt. */
+    public byte[] derive(String keyId, byte[] salt) {
+        return Hkdf.derive(Objects.requireNonNull(keys.get(keyId), keyId), salt, new byte[0]);
     }
 
     /** Returns a random nonce followed by the ciphertext, which decrypts only with the same context. */

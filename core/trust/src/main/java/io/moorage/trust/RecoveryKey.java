@@ -1,5 +1,7 @@
 package io.moorage.trust;
 
+import java.nio.file.Path;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Locale;
@@ -42,6 +44,11 @@ public final class RecoveryKey {
     /** Returns the key as one line with a checksum. Together with a backup, it grants full access to the cluster. */
     public String text() {
         return PREFIX + (HEX.formatHex(key) + checksum()).replaceAll("(.{8})(?=.)", "$1-");
+    }
+
+    /** Writes {@link #text} to a file that only its owner can read. */
+    public void writeTo(Path file) throws IOException {
+        OwnedFile.replace(file, text() + "\n");
     }
 
     /** Returns a name for the key that does not reveal it. */

@@ -60,7 +60,7 @@ class BackupRestoreTest {
         startAgent("east");
         setSecret();
         var oldTask = runApp("old");
-        assertThat(moor("backup ~/backup")).contains("1 installed plugin", "omits the keys");
+        assertThat(moor("backup ~/backup")).contains("1 installed plugin", "needs the recovery key");
         assertThat(Files.getPosixFilePermissions(home.resolve("backup")))
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
         restart(lost);
@@ -71,7 +71,7 @@ class BackupRestoreTest {
 
         // when
         lost.killHard();
-        moor("restore ~/backup --data ~/restored");
+        moor("restore ~/backup --data ~/restored --recovery-key ~/recovery.key");
         var restored = startMaster("restored", address, "");
         awaitOutput("restore --status", "2 agents connected");
         restart(restored);
@@ -137,7 +137,7 @@ class BackupRestoreTest {
 
         // when
         lost.killHard();
-        moor("restore ~/backup --data ~/restored");
+        moor("restore ~/backup --data ~/restored --recovery-key ~/recovery.key");
         startMaster("restored", address, "");
         awaitOutput("restore --status", "2 agents connected", "REPEAT: 1", "batch  array", "not deleted: 3");
         var proxy = new MoorProcess(
@@ -295,6 +295,7 @@ class BackupRestoreTest {
 
     private MoorProcess startCluster() throws IOException {
         moor("cluster init --cluster-secret ~/secret");
+        Files.writeString(home.resolve("recovery.key"), moor("cluster recovery-key --cluster-secret ~/secret"));
         try (var zips = Files.newDirectoryStream(Path.of("../../plugins/example-scheduler/target"), "*.zip")) {
             Files.copy(
                     zips.iterator().next(),

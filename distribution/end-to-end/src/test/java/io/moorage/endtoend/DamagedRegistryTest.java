@@ -1,5 +1,7 @@
 package io.moorage.endtoend;
 
+import io.moorage.trust.ClusterSecret;
+import io.moorage.trust.RecoveryKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.testing.Await;
@@ -73,8 +75,9 @@ class DamagedRegistryTest {
             assertThat(cluster.master().exitCode()).isNotZero();
             assertThat(cluster.master().output()).contains("is corrupt", "moor restore BACKUP --data DIR");
             Files.move(data, cluster.data().resolve("damaged"));
-            cluster.run("restore", backup.toString(), "--data", data.toString());
-            shell(data, "cp -p ../damaged/secret .");
+            var key = copies.resolve("recovery.key");
+            RecoveryKey.of(ClusterSecret.read(cluster.data().resolve("damaged/secret"))).writeTo(key);
+            cluster.run("restore", backup.toString(), "--data", data.toString(), "--recovery-key", key.toString());
             cluster.master().startAgain();
             cluster.await("the agent is adopted", () -> report(cluster).contains("which the backup lacks"));
 

@@ -203,7 +203,11 @@ class TransferTest {
         moor.output("batch run --workdir %s -- true".formatted(project));
         var role = BundleManifest.digest("red".getBytes(StandardCharsets.UTF_8));
         var id = find("sha256:\\w+", moor.output("bundles"));
-        var manifest = home.resolve("archive/bundles/manifests/" + role + "/" + BundleManifest.digestOf(id));
+        Path manifest;
+        try (var found = Files.newDirectoryStream(
+                home.resolve("archive/bundles/manifests/" + role), BundleManifest.digestOf(id) + ".*.enc")) {
+            manifest = found.iterator().next();
+        }
         var saved = Files.move(manifest, home.resolve("manifest"));
         // Opening a pipe blocks, like a dead mount.
         assertThat(new ProcessBuilder("mkfifo", manifest.toString()).start().waitFor())

@@ -1,7 +1,6 @@
 package io.moorage.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.contentOf;
 
 import io.moorage.testing.JsonClient;
 import io.moorage.testing.LiveFiles;
@@ -9,7 +8,6 @@ import io.moorage.testing.LocalCluster;
 import io.moorage.testing.MoorProcess;
 import io.moorage.testing.SharedCluster;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -63,15 +61,13 @@ class WorkdirTest {
         assertThat(uploads()).isEqualTo(before + 1);
 
         // Without the stored parts, only the agent's cache has the directory.
+        var earlier = storedParts();
         write(".moorignore", "job.yaml\nout");
         run("kind: batch\nid: first\ncommand: sh main.sh\nworkdir: .");
-        try (var stored = LiveFiles.walk(cluster.data().resolve("master/store/bundles/parts"))) {
-            assertThat(stored.filter(path -> Files.isRegularFile(path)
-                            && contentOf(path.toFile(), StandardCharsets.ISO_8859_1)
-                                    .contains(".moorignore")))
-                    .singleElement()
-                    .satisfies(Files::delete);
-        }
+        assertThat(storedParts())
+                .filteredOn(part -> !earlier.contains(part))
+                .singleElement()
+                .satisfies(Files::delete);
         assertThat(run("kind: batch\nid: many\narray: 20\ncpus: 0.1\ncommand: sh main.sh\nworkdir: ."))
                 .contains("succeeded (tasks 20/20)");
 
@@ -247,5 +243,11 @@ class WorkdirTest {
         return Files.readAllLines(log).stream()
                 .filter(line -> line.contains("/store/grants") && line.contains("\"status\":200"))
                 .count();
+    }
+
+    private List<Path> storedParts() throws IOException {
+        try (var stored = LiveFiles.walk(cluster.data().resolve("master/store/bundles/parts"))) {
+            return stored.filter(Files::isRegularFile).toList();
+        }
     }
 }

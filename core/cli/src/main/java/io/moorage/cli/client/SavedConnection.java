@@ -1,5 +1,7 @@
 package io.moorage.cli.client;
 
+import java.util.stream.Stream;
+import java.util.List;
 import io.moorage.codec.DiskFiles;
 import io.moorage.codec.text.InvalidTextException;
 import java.io.IOException;
@@ -48,6 +50,16 @@ public record SavedConnection(String masters, Optional<Path> secret) {
     public static Path defaultSecret(Surroundings surroundings) {
         var own = surroundings.moorHome().resolve("cluster.secret");
         return Files.exists(own) ? own : secretOfThisHost(surroundings).orElse(own);
+    }
+
+    /** Returns the secrets of this host that the user can read: the cluster secret, and that of a local master without one. */
+    public static List<Path> readableSecrets(Surroundings surroundings) {
+        return Stream.concat(
+                        Stream.of(defaultSecret(surroundings)),
+                        CurrentMaster.read(surroundings).map(CurrentMaster::data).stream()
+                                .flatMap(data -> Stream.of(data.resolve("master/secret"), data.resolve("secret"))))
+                .filter(Files::isReadable)
+                .toList();
     }
 
     public void write(Surroundings surroundings) {

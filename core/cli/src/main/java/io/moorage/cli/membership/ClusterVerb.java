@@ -219,6 +219,13 @@ public final class ClusterVerb extends Verb {
     }
 
     private ExitCode recoveryKey() {
+        if (file.isEmpty()) {
+            var found = SavedConnection.readableSecrets(surroundings());
+            file = found.stream().findFirst();
+            found.stream().skip(1).forEach(other -> warn(
+                    "This is the key of '%s'. For a local master that runs without that secret, add '--cluster-secret %s'."
+                            .formatted(found.getFirst(), other)));
+        }
         var text = RecoveryKey.of(secret()).text();
         answer(Json.object().put("recoveryKey", text));
         say(text);

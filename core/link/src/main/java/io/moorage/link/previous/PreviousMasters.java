@@ -11,7 +11,7 @@ import java.util.TreeMap;
 
 /**
  * Whether a master of 0.5 can still become the leader. It would start an engine's instance empty if its volume is a named one, so
- * the engines plugin uses persistent volumes until then.
+ * the engines plugin uses persistent volumes until then. It could not read encrypted objects either, so the store writes none.
  *
  * <p>A master that is down may run either release. A label of the plugin's framework therefore records that all masters have been seen
  * upgraded. A leader of 0.5 removes the label, because it subscribes the plugin without it.

@@ -19,6 +19,10 @@ public final class PreviousRelease {
     /** The SPI version that a plugin host requires of its master. */
     public static final String SPI_VERSION = VERSION + ".0";
 
+    /** What {@code moor backup FILE} prints if the leader runs 0.5. */
+    public static final String UNENCRYPTED_BACKUP =
+            "The leader runs 0.5, so the file is unencrypted and omits the keys. Keep the cluster secret, and 'secret' and 'secret-keys' of its data directory.";
+
     /** The capabilities that every master and every agent of 0.5 has. It sends nothing that needs one to a peer without it. */
     private static final String SERVER_CAPABILITIES = """
             archive bundles capabilities config-files devices exec executors file-updates health-checks

@@ -137,7 +137,7 @@ public final class AutomaticBackups implements StoreArea, AutoCloseable {
 
     private void write(BackupCatalog catalog) throws IOException {
         if (!config.byDefault()
-                && sources.clusterSecret().isEmpty()
+                && sources.keys().clusterSecret().isEmpty()
                 && !master.peers().others().isEmpty()) {
             throw new IOException("Several masters need one recovery key. Give them --cluster-secret.");
         }

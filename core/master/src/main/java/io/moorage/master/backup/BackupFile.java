@@ -25,11 +25,11 @@ import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 
 /**
- * The backup format: a zip archive followed by its SHA-256. The entries are {@code manifest.json}, the registry commands
+ * The state in a backup, before its encryption: a zip archive followed by its SHA-256. The entries are {@code manifest.json}, the registry commands
  * {@code registry/N} in order, and {@code plugins/NAME.zip}. Keys are never included.
  */
 public final class BackupFile {
-    private static final String MANIFEST = "manifest.json";
+    static final String MANIFEST = "manifest.json";
     private static final int CHECKSUM_BYTES = 32;
     private static final int BUFFER_BYTES = 64 * 1024;
 
@@ -129,11 +129,11 @@ public final class BackupFile {
         }
     }
 
-    private static ZipInputStream open(Path file) throws IOException {
+    static ZipInputStream open(Path file) throws IOException {
         return new ZipInputStream(new BufferedInputStream(Files.newInputStream(file)));
     }
 
-    private static byte[] read(ZipInputStream zip) throws IOException {
+    static byte[] read(ZipInputStream zip) throws IOException {
         var bytes = zip.readNBytes(Registry.COMMAND_BYTES_MAX);
         if (zip.read() >= 0) {
             throw damaged("an entry is too large");

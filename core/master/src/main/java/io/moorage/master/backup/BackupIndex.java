@@ -21,6 +21,9 @@ public record BackupIndex(
 
     public static final String CLUSTER_SECRET = "cluster.secret";
 
+    /** The directory of the store's keys, also in a master's data. */
+    public static final String STORE_KEYS = "store-keys";
+
     /** The prefix of batches of task records. Paths not named here are relative to the data directory. */
     public static final String HISTORY = "history/";
 

@@ -29,13 +29,15 @@ public final class BackupRoutes implements Feature {
 
     private final MasterContext master;
     private final Path plugins;
+    private final BackupKeys keys;
     private final WorkloadIndex workloads;
     private final VolumeIndex volumes;
     private final AtomicBoolean writing = new AtomicBoolean();
 
-    public BackupRoutes(MasterContext master, Path plugins, WorkloadIndex workloads, VolumeIndex volumes) {
+    public BackupRoutes(MasterContext master, Path plugins, BackupKeys keys, WorkloadIndex workloads, VolumeIndex volumes) {
         this.master = master;
         this.plugins = plugins;
+        this.keys = keys;
         this.workloads = workloads;
         this.volumes = volumes;
     }
@@ -111,15 +113,23 @@ public final class BackupRoutes implements Feature {
 
     /** The file is unlinked once it is open, so a broken download leaves nothing behind. */
     private AsyncFile write(Vertx vertx, ClusterState state, Instant now) throws IOException {
-        var file = plugins.resolveSibling("backup.tmp");
-        Files.deleteIfExists(file);
-        Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        var plain = createPrivate("backup-state.tmp");
+        var file = createPrivate("backup.tmp");
         try {
-            BackupFile.write(state, plugins, now, file);
+            BackupFile.write(state, plugins, now, plain);
+            EncryptedBackup.write(plain, keys.read(), keys.recoveryKey(), file);
             return vertx.fileSystem().openBlocking(file.toString(), new OpenOptions());
         } finally {
+            Files.delete(plain);
             Files.delete(file);
         }
+    }
+
+    private Path createPrivate(String name) throws IOException {
+        var file = plugins.resolveSibling(name);
+        Files.deleteIfExists(file);
+        return Files.createFile(
+                file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     }
 
     private static void send(RoutingContext context, AsyncFile file) {

@@ -5,10 +5,8 @@ import io.moorage.master.bundles.BundleObjects;
 import io.moorage.master.bundles.BundleReferences;
 import io.moorage.master.bundles.Bundles;
 import io.moorage.master.taskhistory.TaskHistory;
-import io.moorage.trust.ClusterSecret;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -16,7 +14,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
@@ -28,25 +25,23 @@ import java.util.function.LongSupplier;
  */
 public record BackupSources(
         Path data,
-        Optional<ClusterSecret> clusterSecret,
+        BackupKeys keys,
         TaskHistory history,
         Bundles bundles,
         boolean bundlesInStore,
         LongSupplier commit) {
     private static final List<String> ZIP_DIRECTORIES = List.of("stores", "node-providers", "secret-stores");
 
-    /** Files that a repeated attempt can reuse come first. The keys are read after the state was taken, so none of its keys is missing. */
+    /** Files that a repeated attempt can reuse come first. */
     void addTo(BackupWriter writer, BackupConfig config, ClusterState state, Instant now) throws IOException {
         history.export((number, batch) -> writer.add(BackupIndex.HISTORY + number, batch))
                 .ifPresent(writer::warn);
         addFiles(writer, "usage", "*.zip");
         addBundles(writer, state);
         addState(writer, state, now);
-        if (clusterSecret.isPresent()) {
-            writer.add(BackupIndex.CLUSTER_SECRET, clusterSecret.get().encoded().getBytes(StandardCharsets.US_ASCII));
+        for (var key : keys.read().entrySet()) {
+            writer.add(key.getKey(), key.getValue());
         }
-        addFiles(writer, "", "secret");
-        addFiles(writer, "secret-keys", "*.key");
         for (var directory : ZIP_DIRECTORIES) {
             addFiles(writer, directory, "*.zip");
         }

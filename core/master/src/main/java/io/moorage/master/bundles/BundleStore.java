@@ -1,5 +1,6 @@
 package io.moorage.master.bundles;
 
+import io.moorage.master.stores.EncryptedStore;
 import io.moorage.api.store.ObjectKeys;
 import io.moorage.api.store.ObjectStore;
 import io.moorage.master.stores.GuardedStore;
@@ -63,7 +64,7 @@ public final class BundleStore {
             if (byDefault.isPresent() && hasOwnDirectory(StoreRecord.MARKERS)) {
                 moved = true;
             }
-            moveOwnBundles(store);
+            moveOwnBundles();
             return store;
         } finally {
             lock.unlock();
@@ -74,12 +75,14 @@ public final class BundleStore {
         return byDefault.filter(guard -> guard.record().isEmpty()).isPresent();
     }
 
-    private void moveOwnBundles(ObjectStore target) throws IOException {
-        if (!moved && !isOwnDirectory(target)) {
+    private void moveOwnBundles() throws IOException {
+        var raw = EncryptedStore.below(store);
+        if (!moved && !isOwnDirectory(raw)) {
             for (var directory : MOVE_ORDER) {
                 for (var file : files(ownDirectory.resolve(directory))) {
+                    var key = ownDirectory.relativize(file).toString();
                     try (var in = Files.newInputStream(file)) {
-                        target.put(ownDirectory.relativize(file).toString(), in, Files.size(file));
+                        (EncryptedStore.isEncrypted(key) ? raw : store).put(key, in, Files.size(file));
                     }
                     Files.delete(file);
                 }

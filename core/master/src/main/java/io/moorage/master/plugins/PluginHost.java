@@ -217,10 +217,7 @@ public final class PluginHost implements AutoCloseable {
     /** A leadership began, with this decided. */
     public void began(Epoch begun, Decided decided, String recordedDefaults) {
         previousDefaults = recordedDefaults;
-        enginesAtElection = decided.plugin(PreviousMasters.PLUGIN)
-                .frameworkId()
-                .flatMap(decided::framework)
-                .map(framework -> framework.info());
+        enginesAtElection = enginesIn(decided);
         electedAt = clock.instant();
         led.began(begun, decided);
         expected.clear();
@@ -550,6 +547,14 @@ public final class PluginHost implements AutoCloseable {
     /** Sets the source of each other master's capabilities. Call it before {@link #load}. */
     public void readOtherMastersFrom(Supplier<List<Set<String>>> capabilities) {
         otherMasters = capabilities;
+    }
+
+    /** Returns the framework that records whether {@link PreviousMasters} can lead. */
+    public static Optional<FrameworkInfo> enginesIn(Decided decided) {
+        return decided.plugin(PreviousMasters.PLUGIN)
+                .frameworkId()
+                .flatMap(decided::framework)
+                .map(framework -> framework.info());
     }
 
     boolean reportsPreviousMasters(PluginId id) {

@@ -1,5 +1,6 @@
 package io.moorage.master.secrets;
 
+import io.moorage.protocol.Operation;
 import io.moorage.endpoints.BoundedBody;
 import io.moorage.engine.change.RotatedKey;
 import io.moorage.engine.change.StoredSecret;
@@ -33,19 +34,20 @@ import org.slf4j.LoggerFactory;
  */
 public final class KeyExchange {
     private static final Logger LOG = LoggerFactory.getLogger(KeyExchange.class);
-    private static final String PATH = PeerApi.LIST_PEER_KEYS.path();
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final int BODY_BYTES_MAX = 1024;
 
     private final Vertx vertx;
     private final Peers peers;
     private final Keyring keys;
+    private final Keyring storeKeys;
     private final Supplier<Decided> decided;
     private final PeerClient client;
     private final Map<MasterAddress, Set<String>> confirmed = new ConcurrentHashMap<>();
     private volatile boolean currentUsed;
 
-    public KeyExchange(Vertx vertx, Peers peers, Keyring keys, Supplier<Decided> decided) {
+    public KeyExchange(Vertx vertx, Peers peers, Keyring keys, Keyring storeKeys, Supplier<Decided> decided) {
+        this.storeKeys = storeKeys;
         this.vertx = vertx;
         this.peers = peers;
         this.keys = keys;
@@ -54,15 +56,20 @@ public final class KeyExchange {
     }
 
     public void mount(Routes routes) {
-        routes.add(PeerApi.LIST_PEER_KEYS, context -> context.json(new JsonArray(keys.ids())));
+        mount(routes, keys, PeerApi.LIST_PEER_KEYS, PeerApi.IMPORT_PEER_KEY);
+        mount(routes, storeKeys, PeerApi.LIST_PEER_STORE_KEYS, PeerApi.IMPORT_PEER_STORE_KEY);
+    }
+
+    private void mount(Routes routes, Keyring ring, Operation<?, ?> list, Operation<?, ?> receive) {
+        routes.add(list, context -> context.json(new JsonArray(ring.ids())));
         routes.add(
-                PeerApi.IMPORT_PEER_KEY,
+                receive,
                 context -> BoundedBody.read(
                         vertx,
                         context.request(),
                         BODY_BYTES_MAX,
                         body -> vertx.executeBlocking(() -> {
-                                    keys.importKey(body.toString());
+                                    ring.importKey(body.toString());
                                     return new JsonObject();
                                 })
                                 .onSuccess(context::json)
@@ -80,7 +87,7 @@ public final class KeyExchange {
     /** Sends the rotated key and those of stored secrets. Never fails: an unreachable master gets them from a later call. */
     public Future<?> shareUsed() {
         var state = decided.get();
-        return share(Stream.of(
+        return share(keys, PeerApi.LIST_PEER_KEYS.path(), Stream.of(
                         state.secretKey().map(RotatedKey::id).stream(),
                         state.secrets().values().stream().map(StoredSecret::keyId),
                         currentUsed ? Stream.of(keys.currentId()) : Stream.<String>empty())
@@ -90,7 +97,12 @@ public final class KeyExchange {
 
     /** Sends one key. Never fails. */
     public Future<?> share(String id) {
-        return share(Set.of(id));
+        return share(keys, PeerApi.LIST_PEER_KEYS.path(), Set.of(id));
+    }
+
+    /** Sends all keys of the store, because any of them may have objects. Never fails. */
+    Future<?> shareStoreKeys() {
+        return share(storeKeys, PeerApi.LIST_PEER_STORE_KEYS.path(), Set.copyOf(storeKeys.ids()));
     }
 
     /** Returns the members that lack a key, or have not confirmed it to this master. */
@@ -103,18 +115,18 @@ public final class KeyExchange {
                 .toList();
     }
 
-    private Future<?> share(Set<String> ids) {
+    private Future<?> share(Keyring ring, String path, Set<String> ids) {
         return ids.isEmpty()
                 ? Future.succeededFuture()
                 : Future.join(peers.others().stream()
-                                .map(master -> share(ids, master))
+                                .map(master -> share(ring, path, ids, master))
                                 .toList())
                         .onFailure(error -> LOG.debug("Cannot send keys to every master: {}", error.toString()))
                         .otherwiseEmpty();
     }
 
-    private Future<?> share(Set<String> ids, MasterAddress master) {
-        return client.get(master, PATH, TIMEOUT).map(Buffer::toJsonArray).compose(listed -> {
+    private Future<?> share(Keyring ring, String path, Set<String> ids, MasterAddress master) {
+        return client.get(master, path, TIMEOUT).map(Buffer::toJsonArray).compose(listed -> {
             var known = new HashSet<String>();
             listed.forEach(id -> known.add(String.valueOf(id)));
             // A slow response must not erase what a later request has confirmed.
@@ -122,9 +134,9 @@ public final class KeyExchange {
             all.addAll(known);
             return Future.join(ids.stream()
                     .filter(id -> !known.contains(id))
-                    .flatMap(id -> keys
+                    .flatMap(id -> ring
                             .exportKey(id)
-                            .map(key -> client.put(master, PATH, key, TIMEOUT).andThen(sent -> {
+                            .map(key -> client.put(master, path, key, TIMEOUT).andThen(sent -> {
                                 if (sent.succeeded()) {
                                     all.add(id);
                                 } else {

@@ -32,6 +32,7 @@ public record Secrets(SecretCipher cipher, SecretResolver resolver, KeyExchange 
         vertx.setPeriodic(INTERVAL_MILLIS, timer -> {
             secrets.resolver().prune();
             exchange.shareUsed();
+            exchange.shareStoreKeys();
         });
         return secrets;
     }

@@ -1,5 +1,8 @@
 package io.moorage.master.storage;
 
+import io.moorage.master.stores.EncryptedStore;
+import java.util.function.BooleanSupplier;
+import io.moorage.trust.Keyring;
 import io.moorage.api.DataLoss;
 import io.moorage.api.store.ObjectStore;
 import io.moorage.master.bundles.BundleStore;
@@ -45,6 +48,7 @@ public final class ClusterStores implements AutoCloseable {
     private final StorePlugins plugins;
     private final DefaultStore defaultStore;
     private final ObjectStore watchedMain;
+    private final ObjectStore encryptedMain;
     private final ObjectStore backups;
     private final BundleStore bundles;
     private final PeriodicWork worker;
@@ -56,7 +60,7 @@ public final class ClusterStores implements AutoCloseable {
         boolean wasWritten() throws IOException;
     }
 
-    public ClusterStores(MasterContext master, StorePlugins plugins, ArchiveUse archiveUse) {
+    public ClusterStores(MasterContext master, StorePlugins plugins, Keyring keys, BooleanSupplier encrypts, ArchiveUse archiveUse) {
         this.master = master;
         this.plugins = plugins;
         data = plugins.data();
@@ -96,10 +100,11 @@ public final class ClusterStores implements AutoCloseable {
                 .flatMap(Optional::stream)
                 .toList();
         watchedMain = watched(main);
+        encryptedMain = new EncryptedStore(watchedMain, keys, encrypts);
         backups = ofBackups.map(ClusterStores::watched).orElse(watchedMain);
         boolean inDefault = ofBundles.isEmpty() && plugins.archive().isEmpty();
         bundles = new BundleStore(
-                ofBundles.map(ClusterStores::watched).orElse(watchedMain),
+                new EncryptedStore(ofBundles.map(ClusterStores::watched).orElse(watchedMain), keys, encrypts),
                 ofBundles.isPresent() ? "--bundles" : mainName(),
                 own,
                 inDefault ? Optional.of(main) : Optional.empty());
@@ -111,6 +116,12 @@ public final class ClusterStores implements AutoCloseable {
         return plugins.archive().isPresent() || plugins.hasDefault();
     }
 
+    /** Returns the store for logs and outputs. */
+    public ObjectStore archive() {
+        return encryptedMain;
+    }
+
+    /** Returns the store for snapshots, which are encrypted before they arrive. So are {@link #backups}. */
     public ObjectStore main() {
         return watchedMain;
     }

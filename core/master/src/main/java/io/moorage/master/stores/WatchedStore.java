@@ -33,7 +33,7 @@ public final class WatchedStore implements ObjectStore {
 
     /** Returns an error message if calls are waiting and none has made progress for a while. {@code name} says which store it is. */
     public static Optional<String> stall(ObjectStore store, String name) {
-        return store instanceof WatchedStore watched
+        return EncryptedStore.below(store) instanceof WatchedStore watched
                 ? watched.silence()
                         .map(silence ->
                                 "The store in %s has not responded for %d s.".formatted(name, silence.toSeconds()))

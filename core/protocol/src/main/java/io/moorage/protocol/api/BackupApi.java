@@ -20,7 +20,7 @@ import java.util.Optional;
 /** Backup and restore. A backup is a POST, so that it is audited and is authenticated even where reads are not. */
 public final class BackupApi {
     public static final Operation<Empty, Void> CREATE_BACKUP = Operation.post(
-                    "/backup", MANAGE_BACKUPS, "Download a backup")
+                    "/backup", MANAGE_BACKUPS, "Download a backup that the recovery key decrypts")
             .needs(TASKS)
             .or(503, "Another backup is being written, or some tasks are still unknown.", schema("Message"))
             .returns(media("application/octet-stream"));

@@ -60,6 +60,15 @@ public final class PeerApi {
             .accepts(media("text/plain"))
             .returns(Content.of(Empty.class));
 
+    public static final Operation<Empty, Void> LIST_PEER_STORE_KEYS = Operation.get(
+                    "/peer/store-keys", MASTER, "List a master's encryption keys for the store")
+            .returns(schema("KeyIds"));
+
+    public static final Operation<Void, Void> IMPORT_PEER_STORE_KEY = Operation.put(
+                    "/peer/store-keys", MASTER, "Send an encryption key for the store to a master")
+            .accepts(media("text/plain"))
+            .returns(Content.of(Empty.class));
+
     public static final Operation<Empty, Void> DOWNLOAD_PLUGIN = Operation.get(
                     "/peer/plugins/{sha256}", MASTER, "Download a plugin")
             .or(404, "This master lacks the zip.")

@@ -1,5 +1,7 @@
 package io.moorage.server.backup;
 
+import io.moorage.link.previous.PreviousRelease;
+import io.moorage.master.backup.EncryptedBackup;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
@@ -35,12 +37,9 @@ import picocli.CommandLine.Parameters;
             "",
             "Backups from before a restore are never deleted. To free one series, delete backups/*/*SERIES in the store, where SERIES is the end of their names, such as 9f3a61c0-1.",
             "",
-            BackupVerb.KEYS
+            "Backups are encrypted. Keep the key that 'moor cluster recovery-key' prints outside the cluster."
         })
 public final class BackupVerb extends AskingVerb {
-    static final String KEYS =
-            "A backup file omits the keys for stored secrets, tokens and TLS. Keep a separate copy of the cluster secret, and of 'secret' and 'secret-keys' if the master's data directory has them.";
-
     private static final int ATTEMPTS_MAX = 3;
     private static final int BUFFER_BYTES = 64 << 10;
     private static final Duration OUTAGE_MAX = Duration.ofMinutes(1);
@@ -117,12 +116,13 @@ public final class BackupVerb extends AskingVerb {
             manifest.missingPlugins()
                     .forEach(id -> warn(
                             "The backup lacks the zip of plugin '%s', which the master does not have.".formatted(id)));
+            var note = keyAdvice(target);
             var json = Json.object()
                     .put("file", target.toString())
                     .put("bytes", Files.size(target))
                     .put("clusterId", manifest.clusterId().value())
                     .put("takenAt", manifest.takenAt().toString())
-                    .put("note", KEYS);
+                    .put("note", note);
             manifest.plugins().forEach(json.putArray("plugins")::add);
             answer(json);
             say("Saved cluster '%s' and %s to '%s'."
@@ -130,11 +130,23 @@ public final class BackupVerb extends AskingVerb {
                             manifest.clusterId().value(),
                             Words.count(manifest.plugins().size(), "installed plugin"),
                             file));
-            say(KEYS);
+            say(note);
             return ExitCode.OK;
         } catch (IOException e) {
             throw failed(failure, e);
         }
+    }
+
+    private String keyAdvice(Path backup) throws IOException {
+        var id = EncryptedBackup.keyId(backup);
+        if (id.isEmpty()) {
+            return PreviousRelease.UNENCRYPTED_BACKUP;
+        }
+        return new LocalRecoveryKeys(surroundings())
+                .save(id.get())
+                .map("A restore needs the recovery key in '%s'. Keep a copy on another host."::formatted)
+                .orElse(
+                        "A restore needs the recovery key. On the leader's host, 'moor cluster recovery-key' prints it. Keep a copy on another host.");
     }
 
     /** The master does not keep a backup, so a download that breaks off starts again with a new one. */

@@ -148,7 +148,7 @@ record RestoreFromStore(Verb verb, StoreRestoreOptions options, Map<PluginId, Ma
         return StoreLocations.normalized(options.from.orElseThrow());
     }
 
-    private static RecoveryKey readKey(String file) {
+    static RecoveryKey readKey(String file) {
         if (file.matches("moorage-recovery-\\d+-[\\p{XDigit}-]{16,}")) {
             throw usage("--recovery-key takes a file, or - for standard input, and not the key itself.");
         }

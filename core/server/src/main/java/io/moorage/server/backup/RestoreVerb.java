@@ -1,5 +1,10 @@
 package io.moorage.server.backup;
 
+import java.nio.file.Files;
+import io.moorage.trust.RecoveryKey;
+import io.moorage.master.FileRestore;
+import io.moorage.master.backup.BackupIndex;
+import io.moorage.master.backup.EncryptedBackup;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.ExitCode;
@@ -71,6 +76,7 @@ public final class RestoreVerb extends AskingVerb {
     protected ExitCode run() throws InterruptedException {
         if (Collections.frequency(List.of(store.isUsed(), file.isPresent(), status, allowEdits, code.isPresent()), true)
                         != 1
+                || (store.recoveryKey.isPresent() && !store.isUsed() && file.isEmpty())
                 || (!store.isUsed() && file.isPresent() != data.isPresent())) {
             throw FailedException.usage(
                     "Invalid arguments for 'moor restore'.",
@@ -112,7 +118,10 @@ public final class RestoreVerb extends AskingVerb {
     private void restore(Path backup, Path directory) throws InterruptedException {
         try {
 
-            var restored = DataRestore.restore(backup, directory.toAbsolutePath(), now());
+            var keyId = EncryptedBackup.keyId(backup);
+            var restored = keyId.isPresent()
+                    ? FileRestore.restore(backup, recoveryKey(keyId.get()), directory.toAbsolutePath(), now())
+                    : DataRestore.restore(backup, directory.toAbsolutePath(), now());
             answer(Json.object()
                     .put("data", directory.toString())
                     .put("clusterId", restored.clusterId().value())
@@ -126,14 +135,29 @@ public final class RestoreVerb extends AskingVerb {
                             directory,
                             restored.clusterId().value()));
             say("1. Make sure that no old master is running.");
-            say(
-                    "2. The backup has no keys. Use the old --cluster-secret, if any, and copy the old 'secret' and 'secret-keys', if any, to '%s'."
-                            .formatted(directory));
+            var secret = directory.resolve(BackupIndex.CLUSTER_SECRET);
+            if (keyId.isEmpty()) {
+                say(
+                        "2. The backup has no keys. Use the old --cluster-secret, if any, and copy the old 'secret' and 'secret-keys', if any, to '%s'."
+                                .formatted(directory));
+            } else {
+                say("2. Use the old flags%s.".formatted(Files.exists(secret) ? ", with --cluster-secret " + secret : ""));
+            }
             say("3. Start one master on this directory, without --masters, at an address that the agents know.");
             say("4. Run 'moor restore --status'. Nothing is killed, launched or deleted until you confirm.");
         } catch (IOException e) {
             throw BackupVerb.failed("Cannot restore '%s'.".formatted(backup), e);
         }
+    }
+
+    private RecoveryKey recoveryKey(String id) throws IOException {
+        if (store.recoveryKey.isPresent()) {
+            return RestoreFromStore.readKey(store.recoveryKey.get());
+        }
+        return new LocalRecoveryKeys(surroundings())
+                .find(id)
+                .orElseThrow(() -> new IOException(
+                        "It is encrypted, and this host lacks its key. Add --recovery-key FILE; 'moor cluster recovery-key' prints the key of a secret."));
     }
 
     private void print(JsonNode report) {

@@ -17,7 +17,7 @@ final class StoreRestoreOptions {
     @Option(
             names = "--recovery-key",
             paramLabel = "FILE",
-            description = "for --from: the file with the recovery key, or - for standard input")
+            description = "the file with the recovery key, or - for standard input (default for FILE: the key on this host)")
     Optional<String> recoveryKey = Optional.empty();
 
     @Option(
@@ -57,6 +57,6 @@ final class StoreRestoreOptions {
         return list
                 || trial
                 || skipDamaged
-                || Stream.of(from, recoveryKey, clusterSecret, backup, plugin).anyMatch(Optional::isPresent);
+                || Stream.of(from, clusterSecret, backup, plugin).anyMatch(Optional::isPresent);
     }
 }

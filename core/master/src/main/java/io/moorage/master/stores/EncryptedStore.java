@@ -1,0 +1,175 @@
+package io.moorage.master.stores;
+
+import io.moorage.api.store.ObjectKeys;
+import io.moorage.api.store.ObjectStore;
+import io.moorage.trust.Keyring;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.file.NoSuchFileException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A store that encrypts its objects with an {@link ObjectCipher}. Thread-safe; blocks.
+ *
+ * <p>An object is stored as {@code NAME.KEY_ID.enc}, so a listing tells its format, key and size without a read. An object without that
+ * suffix is unencrypted. An object with an unknown key belongs to another cluster, and is neither listed nor deleted.
+ *
+ * @param encrypts whether new objects are encrypted, which they are unless a master could not read them
+ */
+public record EncryptedStore(ObjectStore raw, Keyring keys, BooleanSupplier encrypts) implements ObjectStore {
+    private static final Pattern ENCRYPTED = Pattern.compile("(.+)\\.[0-9a-f]{8}\\.enc");
+    private static final int SEGMENTS_MAX = Integer.MAX_VALUE / ObjectCipher.SEGMENT_BYTES;
+
+    /** One way in which an object can be stored. */
+    private record Form(String key, Optional<ObjectCipher> cipher) {}
+
+    /** Returns the store that has the objects as they are stored. */
+    public static ObjectStore below(ObjectStore store) {
+        return store instanceof EncryptedStore encrypted ? encrypted.raw() : store;
+    }
+
+    /** Returns whether a key in the store {@link #below} is that of an encrypted object. */
+    public static boolean isEncrypted(String storedKey) {
+        return ENCRYPTED.matcher(storedKey).matches();
+    }
+
+    @Override
+    public String scheme() {
+        return raw.scheme();
+    }
+
+    @Override
+    public void open(String location) {
+        throw new IllegalStateException("The store is open.");
+    }
+
+    @Override
+    public void put(String key, InputStream content, long length) throws IOException {
+        var target = encrypts.getAsBoolean() ? encrypted(key, keys.currentId()) : new Form(key, Optional.empty());
+        if (!ObjectKeys.isValid(target.key()) || isEncrypted(key)) {
+            throw new IllegalArgumentException(
+                    "Cannot store '%s': a name has at most 187 characters, and must not end like '.0123abcd.enc'. Rename it."
+                            .formatted(key));
+        }
+        if (target.cipher().isEmpty()) {
+            raw.put(key, content, length);
+        } else {
+            var encrypted = target.cipher().get().encrypt(content, length);
+            // The store repeats a failed call only if it can read the content again.
+            raw.put(
+                    target.key(),
+                    content.markSupported() ? new BufferedInputStream(encrypted) : encrypted,
+                    ObjectCipher.storedSize(length));
+        }
+        for (var other : forms(key)) {
+            if (!other.equals(target) && exists(other)) {
+                raw.delete(other.key());
+            }
+        }
+    }
+
+    @Override
+    public byte[] read(String key, long offset, int length) throws IOException {
+        long first = offset / ObjectCipher.CONTENT_BYTES;
+        int skipped = (int) (offset % ObjectCipher.CONTENT_BYTES);
+        long segments = Math.ceilDiv(skipped + (long) length, ObjectCipher.CONTENT_BYTES);
+        int wanted = Math.clamp(segments, 1, SEGMENTS_MAX) * ObjectCipher.SEGMENT_BYTES;
+        for (var form : forms(key)) {
+            byte[] stored;
+            try {
+                if (form.cipher().isEmpty()) {
+                    return raw.read(key, offset, length);
+                }
+                stored = raw.read(form.key(), first * ObjectCipher.SEGMENT_BYTES, wanted);
+            } catch (NoSuchFileException inAnotherForm) {
+                continue;
+            }
+            var cipher = form.cipher().get();
+            if (stored.length < wanted && !ObjectCipher.isWhole(stored.length > 0 ? stored.length : size(form))) {
+                throw cipher.damaged();
+            }
+            var content = cipher.decrypt(stored, first);
+            return Arrays.copyOfRange(
+                    content, Math.min(skipped, content.length), (int) Math.min(skipped + (long) length, content.length));
+        }
+        throw new NoSuchFileException(key);
+    }
+
+    /** Only masters have the keys, so agents read an encrypted object through a master. */
+    @Override
+    public Optional<URI> signedUrl(String key, Duration lifetime) throws IOException {
+        var url = raw.signedUrl(key, lifetime);
+        return url.isPresent() && exists(new Form(key, Optional.empty())) ? url : Optional.empty();
+    }
+
+    @Override
+    public List<Entry> list(String directory) throws IOException {
+        var sizes = new HashMap<String, Long>();
+        raw.list(directory).forEach(entry -> sizes.put(entry.key(), entry.size()));
+        var entries = new ArrayList<Entry>();
+        sizes.keySet().stream()
+                .map(stored -> ENCRYPTED.matcher(stored).replaceFirst("$1"))
+                .distinct()
+                .forEach(key -> forms(key).stream()
+                        .filter(form -> sizes.containsKey(form.key()))
+                        .findFirst()
+                        .ifPresent(form -> {
+                            long size = sizes.getOrDefault(form.key(), 0L);
+                            entries.add(new Entry(key, form.cipher().isEmpty() ? size : ObjectCipher.contentSize(size)));
+                        }));
+        return entries;
+    }
+
+    /** The form that readers prefer goes last, so that a failure does not bring an older content back. */
+    @Override
+    public void delete(String key) throws IOException {
+        for (var form : forms(key).reversed()) {
+            raw.delete(form.key());
+        }
+    }
+
+    /** Returns the forms in the order in which readers prefer them. */
+    private List<Form> forms(String key) {
+        return Stream.concat(
+                        Stream.concat(Stream.of(keys.currentId()), keys.ids().stream().sorted())
+                                .distinct()
+                                .map(id -> encrypted(key, id))
+                                .filter(form -> ObjectKeys.isValid(form.key())),
+                        Stream.of(new Form(key, Optional.empty()))
+                                .filter(form -> !isEncrypted(key)))
+                .toList();
+    }
+
+    private Form encrypted(String key, String keyId) {
+        int start = keyId.indexOf('-') + 1;
+        return new Form(
+                key + "." + keyId.substring(start, start + 8) + ".enc",
+                Optional.of(new ObjectCipher(keys, keyId, key)));
+    }
+
+    private boolean exists(Form form) throws IOException {
+        try {
+            raw.read(form.key(), 0, 1);
+            return true;
+        } catch (NoSuchFileException absent) {
+            return false;
+        }
+    }
+
+    private long size(Form form) throws IOException {
+        return raw.list(form.key().substring(0, form.key().lastIndexOf('/'))).stream()
+                .filter(entry -> entry.key().equals(form.key()))
+                .mapToLong(Entry::size)
+                .sum();
+    }
+}
