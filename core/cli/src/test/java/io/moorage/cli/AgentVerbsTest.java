@@ -92,7 +92,9 @@ class AgentVerbsTest {
         // given
         var gone = AGENT.formatted(0, "one", 0, "").replace("ADMITTED", "GONE");
         master.answerNow(
-                "GET /moorage/v1/agents", 200, "{\"agents\":[%s,%s]}".formatted(gone, AGENT.formatted(1, "one", 2, "")));
+                "GET /moorage/v1/agents",
+                200,
+                "{\"agents\":[%s,%s]}".formatted(gone, AGENT.formatted(1, "one", 2, "")));
         master.answer("POST /moorage/v1/agents/c-A1/deactivate", 200, "{}");
 
         // when

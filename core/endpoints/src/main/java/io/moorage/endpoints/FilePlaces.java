@@ -1,13 +1,13 @@
 package io.moorage.endpoints;
 
-import java.util.Set;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.LinkOption;
-import java.nio.channels.SeekableByteChannel;
 import java.io.IOException;
+import java.nio.channels.SeekableByteChannel;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 
 /** Which files are shown, and by what names. Asked from any thread; may look at the disk. */

@@ -1,10 +1,10 @@
 package io.moorage.endpoints;
 
-import java.util.stream.Stream;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * JSON, or, for a script that names a function of its own, a call of that ({@code ?jsonp=NAME}). Browsers let a page run a script of any site,

@@ -91,14 +91,18 @@ record PeerSocket(int uid, boolean relayed) {
 
     private static PeerSocket parse(ByteBuffer response) throws IOException {
         if (response.getShort(TYPE) != SOCK_DIAG_BY_FAMILY) {
-            throw new IOException("the kernel's tcp_diag reported no socket (errno %d)".formatted(-response.getInt(ERROR)));
+            throw new IOException(
+                    "the kernel's tcp_diag reported no socket (errno %d)".formatted(-response.getInt(ERROR)));
         }
-        // A closed socket has no inode and may report UID 0. Without a match, the kernel reports a listener on the port.
+        // A closed socket has no inode and may report UID 0. Without a match, the kernel reports a listener on the
+        // port.
         if (response.getInt(INODE) == 0 || response.get(STATE) == TCP_LISTEN) {
             throw new IOException("the client has closed its socket");
         }
         boolean relayed = false;
-        for (int at = ATTRIBUTES; at + ATTRIBUTE_HEADER_BYTES < response.limit(); at += (response.getShort(at) + 3) & ~3) {
+        for (int at = ATTRIBUTES;
+                at + ATTRIBUTE_HEADER_BYTES < response.limit();
+                at += (response.getShort(at) + 3) & ~3) {
             int type = response.getShort(at + Short.BYTES);
             relayed |= (type == INET_DIAG_TOS || type == INET_DIAG_TCLASS)
                     && response.get(at + ATTRIBUTE_HEADER_BYTES) == RelayMark.TRAFFIC_CLASS;

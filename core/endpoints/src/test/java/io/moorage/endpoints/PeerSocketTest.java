@@ -20,9 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PeerSocketTest {
     private static PeerSocket peerOf(Socket accepted) throws IOException {
-        return PeerSocket.find(
-                (InetSocketAddress) accepted.getRemoteSocketAddress(),
-                (InetSocketAddress) accepted.getLocalSocketAddress());
+        return PeerSocket.find((InetSocketAddress) accepted.getRemoteSocketAddress(), (InetSocketAddress)
+                accepted.getLocalSocketAddress());
     }
 
     @ParameterizedTest

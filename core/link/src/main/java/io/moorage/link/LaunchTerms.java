@@ -1,11 +1,11 @@
 package io.moorage.link;
 
-import io.moorage.api.format.Compatible;
-import io.moorage.api.tenancy.HostGrants;
 import io.moorage.api.FrameworkCapability;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.FrameworkProfile;
 import io.moorage.api.Role;
+import io.moorage.api.format.Compatible;
+import io.moorage.api.tenancy.HostGrants;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -21,11 +21,17 @@ import java.util.TreeMap;
  * @param grants present if the tasks are a team's, which get nothing else of the host
  */
 public record LaunchTerms(
-        Optional<Role> role, boolean killingState, Optional<FrameworkInfo> framework, Boolean startingState,
-        @Compatible("An older agent enforces none of these limits.") Optional<HostGrants> grants) {
+        Optional<Role> role,
+        boolean killingState,
+        Optional<FrameworkInfo> framework,
+        Boolean startingState,
+
+        @Compatible("An older agent enforces none of these limits.")
+        Optional<HostGrants> grants) {
 
     /** Of a launch by a master that did not state them. */
-    public static final LaunchTerms UNSTATED = new LaunchTerms(Optional.empty(), false, Optional.empty(), false, Optional.empty());
+    public static final LaunchTerms UNSTATED =
+            new LaunchTerms(Optional.empty(), false, Optional.empty(), false, Optional.empty());
 
     /** Labels are sent and journalled with every launch. */
     private static final int LABEL_CHARS_MAX = 4_096;

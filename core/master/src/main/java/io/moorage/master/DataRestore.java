@@ -1,9 +1,9 @@
 package io.moorage.master;
 
-import io.moorage.engine.change.IssuedToken;
 import io.moorage.api.ClusterId;
 import io.moorage.api.ClusterLineage;
 import io.moorage.codec.DiskFiles;
+import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.state.ClusterAppliers;
 import io.moorage.engine.state.RestoreHold;
 import io.moorage.engine.turn.BackupCommands;
@@ -50,7 +50,8 @@ public final class DataRestore {
         try (var data = DataDirectory.open(staging)) {
             try (var registry = open(data.registry(), id, new DecidedImage(new CborChangeCodec()))) {
                 BackupFile.extract(file, registry::append, data.plugins());
-                for (var command : BackupCommands.ending(ended, new CborChangeCodec()).toList()) {
+                for (var command :
+                        BackupCommands.ending(ended, new CborChangeCodec()).toList()) {
                     registry.append(command);
                 }
             }

@@ -95,7 +95,8 @@ final class EffectRouter implements LoopOutlet {
         features.usage.recorder().released(released.turn());
         features.history.recorder().released(released.turn());
         features.rules.released(epoch, released.turn().after().decided());
-        features.settingsFeature.released(epoch, released.turn().after().decided().rules());
+        features.settingsFeature.released(
+                epoch, released.turn().after().decided().rules());
         features.checkReady();
     }
 

@@ -1,13 +1,5 @@
 package io.moorage.master;
 
-import io.moorage.master.settings.StoredSettings;
-import io.moorage.master.settings.SettingsFeature;
-import io.moorage.master.settings.Settings;
-import java.util.TreeMap;
-import java.util.function.Supplier;
-import io.moorage.master.backup.BackupKeys;
-import io.moorage.master.plugins.PluginHost;
-import io.moorage.link.previous.PreviousMasters;
 import io.moorage.api.Epoch;
 import io.moorage.api.machine.NodeProvider;
 import io.moorage.endpoints.ProcessLog;
@@ -17,6 +9,7 @@ import io.moorage.engine.command.CapabilityGate;
 import io.moorage.engine.offer.Allocators;
 import io.moorage.engine.state.Decided;
 import io.moorage.engine.turn.DecidedImage;
+import io.moorage.link.previous.PreviousMasters;
 import io.moorage.master.agents.AgentFeature;
 import io.moorage.master.agents.AgentLossWatch;
 import io.moorage.master.alerts.AlertRoutes;
@@ -24,6 +17,7 @@ import io.moorage.master.alerts.Alerts;
 import io.moorage.master.archive.Archive;
 import io.moorage.master.backup.AutomaticBackups;
 import io.moorage.master.backup.BackupConfig;
+import io.moorage.master.backup.BackupKeys;
 import io.moorage.master.backup.BackupRepository;
 import io.moorage.master.backup.BackupRoutes;
 import io.moorage.master.backup.BackupSources;
@@ -72,6 +66,7 @@ import io.moorage.master.mesos.operator.ThisMaster;
 import io.moorage.master.metrics.MetricsRoutes;
 import io.moorage.master.outbound.WebhookSender;
 import io.moorage.master.peers.MasterAddress;
+import io.moorage.master.plugins.PluginHost;
 import io.moorage.master.plugins.allocator.AllocatorHost;
 import io.moorage.master.plugins.http.KindRequests;
 import io.moorage.master.plugins.http.PendingResponses;
@@ -98,6 +93,9 @@ import io.moorage.master.server.MasterContext;
 import io.moorage.master.server.PendingTickets;
 import io.moorage.master.server.RouterBuilder;
 import io.moorage.master.server.Standby;
+import io.moorage.master.settings.Settings;
+import io.moorage.master.settings.SettingsFeature;
+import io.moorage.master.settings.StoredSettings;
 import io.moorage.master.setup.SetupRoutes;
 import io.moorage.master.snapshots.SnapshotArea;
 import io.moorage.master.snapshots.SnapshotGate;
@@ -140,8 +138,10 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Creates the loop and the features of a master in the order of their dependencies. */
@@ -219,11 +219,17 @@ final class MasterFeatures {
         operators = new OperatorStreams(loop);
         var stored = new StoredSettings(config.settings(), resources.ruleFlags(), resources.keys());
         var activeRules = new ActiveRules(
-                config.identity(), loop, image::decided, (version, acls) -> stored.in(version).limit(acls));
+                config.identity(),
+                loop,
+                image::decided,
+                (version, acls) -> stored.in(version).limit(acls));
         settings = () -> stored.in(activeRules.current().stored());
         var retention = config.retention();
         history = new TaskHistory(
-                data.history(), () -> settings.get().history(), retention.archive().isPresent(), clock);
+                data.history(),
+                () -> settings.get().history(),
+                retention.archive().isPresent(),
+                clock);
         chronicle = new Chronicle((source, happening) -> {
             operators.tell(source, happening);
             history.recorder().heard(happening);
@@ -252,7 +258,12 @@ final class MasterFeatures {
                         resources.trust(),
                         config.http(),
                         peers::members));
-        agents = new AgentFeature(context, limits.agentLinks(), resources.trust(), secrets.resolver(), () -> settings.get().renewsExpired());
+        agents = new AgentFeature(
+                context,
+                limits.agentLinks(),
+                resources.trust(),
+                secrets.resolver(),
+                () -> settings.get().renewsExpired());
         plugins = new PluginFeature(
                 context,
                 config.pluginHost(data),
@@ -279,9 +290,17 @@ final class MasterFeatures {
                 NodeProvider.TIMEOUT);
         rules = new RuleUpdates(context, resources.ruleFlags(), plugins.host(), plugins.responses()::ask);
         alerts = new Alerts(
-                context, membership, config.dataDir(), config.http().shown().cluster(), () -> settings.get().alerts());
+                context,
+                membership,
+                config.dataDir(),
+                config.http().shown().cluster(),
+                () -> settings.get().alerts());
         settingsFeature = new SettingsFeature(
-                context, stored, retention.archive().isPresent(), membership::otherCapabilities, secrets.exchange()::share);
+                context,
+                stored,
+                retention.archive().isPresent(),
+                membership::otherCapabilities,
+                secrets.exchange()::share);
         usage = new UsageHistory(data.usage(), clock);
         usageReports = new UsageReports(usage.store());
         agents.links().usage().observe((agentId, report) -> {
@@ -324,7 +343,8 @@ final class MasterFeatures {
                 grants,
                 resources.trust().map(shared -> config.dataDir()));
         agents.links().openRepositoriesWith(snapshots::open);
-        checkpoints = new CheckpointArea(context, stores.bundles(), () -> settings.get().checkpointQuotaBytes());
+        checkpoints = new CheckpointArea(
+                context, stores.bundles(), () -> settings.get().checkpointQuotaBytes());
         storeGate = new StoreGate(
                 context,
                 grants,
@@ -370,7 +390,11 @@ final class MasterFeatures {
                 config.retention().backsUpToBundleStore(),
                 resources.lastCommit()::index);
         var started = new AutomaticBackups(
-                context, target, () -> settings.get().backups(), new BackupRepository(stores.backups(), resources.recoveryKey()), sources);
+                context,
+                target,
+                () -> settings.get().backups(),
+                new BackupRepository(stores.backups(), resources.recoveryKey()),
+                sources);
         bundles.keepForBackups(started::neededBundles);
         return started;
     }

@@ -1,7 +1,7 @@
 package io.moorage.master;
 
-import io.moorage.master.backup.BackupIndex;
 import io.moorage.engine.registry.Registry;
+import io.moorage.master.backup.BackupIndex;
 import io.moorage.master.identity.Tokens;
 import io.moorage.master.plugins.allocator.AllocatorZip;
 import io.moorage.master.rules.FlagFiles;
@@ -57,7 +57,8 @@ record MasterResources(
             var allocator = allocator(config, data);
             var tokens = new Tokens(data.secret(config.identity().secret()));
             var keys = data.keyring(config.identity().secret());
-            var ruleFlags = FlagFiles.open(data.ruleFlags(), config.identity().ruleFlags(), config.settings(), Instant.now());
+            var ruleFlags =
+                    FlagFiles.open(data.ruleFlags(), config.identity().ruleFlags(), config.settings(), Instant.now());
             stores.load(data.secretStores(), config.plugins().settings());
             var objectStores = config.openStores(data);
             var recoveryKey = RecoveryKey.of(data.secret(config.identity().secret()));

@@ -10,8 +10,10 @@ import java.util.Optional;
  *
  * @param bundles an absolute path, or {@code SCHEME://...}
  */
-public record RetentionConfig(Optional<ArchiveConfig> archive, Optional<String> bundles, Optional<BackupConfig> backups) {
-    public static final RetentionConfig DEFAULT = new RetentionConfig(Optional.empty(), Optional.empty(), Optional.empty());
+public record RetentionConfig(
+        Optional<ArchiveConfig> archive, Optional<String> bundles, Optional<BackupConfig> backups) {
+    public static final RetentionConfig DEFAULT =
+            new RetentionConfig(Optional.empty(), Optional.empty(), Optional.empty());
 
     /** Returns whether {@code --backups} names the archive. */
     boolean backsUpToArchive() {

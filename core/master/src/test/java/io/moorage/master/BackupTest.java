@@ -1,17 +1,17 @@
 package io.moorage.master;
 
-import java.nio.charset.StandardCharsets;
-import io.moorage.trust.ClusterSecret;
-import io.moorage.trust.RecoveryKey;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.api.ClusterId;
 import io.moorage.master.backup.BackupManifest;
 import io.moorage.master.identity.Acls;
+import io.moorage.trust.ClusterSecret;
+import io.moorage.trust.RecoveryKey;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -1,6 +1,5 @@
 package io.moorage.master;
 
-import io.moorage.master.server.HttpConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
@@ -8,6 +7,7 @@ import io.moorage.master.identity.Acls;
 import io.moorage.master.identity.Credentials;
 import io.moorage.master.identity.IdentityConfig;
 import io.moorage.master.peers.MasterAddress;
+import io.moorage.master.server.HttpConfig;
 import io.moorage.testing.Await;
 import io.moorage.testing.LiveFiles;
 import io.moorage.testing.Ports;
@@ -47,7 +47,8 @@ class ClusterSettingsTest {
             exchange.close();
         });
         receiver.start();
-        var webhook = "http://127.0.0.1:%d/k4711".formatted(receiver.getAddress().getPort());
+        var webhook =
+                "http://127.0.0.1:%d/k4711".formatted(receiver.getAddress().getPort());
         try (var master = start("m", Map.of())) {
             var ops = Asker.basic(master, "ops");
 
@@ -66,9 +67,18 @@ class ClusterSettingsTest {
                     .startsWith("200");
             assertThat(set(ops, "acme-directory", "https://127.0.0.1:1/")).startsWith("200");
 
-            assertThat(ops.json("/moorage/v1/bundle-limits").getLong("quotaBytes")).isEqualTo(1L << 30);
-            assertThat(ops.json("/moorage/v1/acme/challenges").getBoolean("automatic")).isTrue();
-            assertThat(master.master.features.context.authority().rules().current().acls().root())
+            assertThat(ops.json("/moorage/v1/bundle-limits").getLong("quotaBytes"))
+                    .isEqualTo(1L << 30);
+            assertThat(ops.json("/moorage/v1/acme/challenges").getBoolean("automatic"))
+                    .isTrue();
+            assertThat(master.master
+                            .features
+                            .context
+                            .authority()
+                            .rules()
+                            .current()
+                            .acls()
+                            .root())
                     .isFalse();
             assertThat(ops.ask("GET", "/flags", "").body()).contains("\"root_submissions\":\"false\"");
             assertThat(ops.ask("POST", "/moorage/v1/alerts/test", "").body()).contains("\"delivered\":true");
@@ -82,7 +92,9 @@ class ClusterSettingsTest {
         }
         try (var files = LiveFiles.walk(data)) {
             for (var file : files.filter(Files::isRegularFile).toList()) {
-                assertThat(LiveFiles.read(file).contains("k4711")).as("%s", file).isFalse();
+                assertThat(LiveFiles.read(file).contains("k4711"))
+                        .as("%s", file)
+                        .isFalse();
             }
         }
     }
@@ -133,8 +145,11 @@ class ClusterSettingsTest {
                     .startsWith("200");
             var before = values(ops);
             var key = leader.master.features.resources.keys().currentId();
-            Await.eventually("all masters have the key of the webhook", () -> masters.stream()
-                    .allMatch(master -> master.master.features.resources.keys().has(key)));
+            Await.eventually(
+                    "all masters have the key of the webhook",
+                    () -> masters.stream()
+                            .allMatch(master ->
+                                    master.master.features.resources.keys().has(key)));
 
             leader.close();
             masters.remove(leader);

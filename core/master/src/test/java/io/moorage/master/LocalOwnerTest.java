@@ -1,8 +1,5 @@
 package io.moorage.master;
 
-import java.net.http.HttpResponse;
-import java.net.http.HttpRequest;
-import java.net.URI;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.RelayMark;
@@ -15,6 +12,9 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -129,7 +129,9 @@ class LocalOwnerTest {
         try (var masters = new SeveralMasters(data, address -> Map.of(), config -> config)) {
             // given
             var uri = URI.create("http://" + masters.standbys().getFirst() + WEIGHT);
-            Await.eventually("the standby forwards the owner's change", () -> send(uri, "PUT", THREE).statusCode() == 200);
+            Await.eventually(
+                    "the standby forwards the owner's change",
+                    () -> send(uri, "PUT", THREE).statusCode() == 200);
             var created = send(
                     uri.resolve("/moorage/v1/tokens"),
                     "POST",
@@ -145,7 +147,8 @@ class LocalOwnerTest {
             assertThat(OtherUser.curl(uri.resolve(STATE))).startsWith("401");
             assertThat(OtherUser.curl(uri, "-X", "PUT", "-d", THREE, "--oauth2-bearer", admin))
                     .startsWith("200");
-            assertThat(OtherUser.curl(uri.resolve(STATE), "--oauth2-bearer", admin)).startsWith("200");
+            assertThat(OtherUser.curl(uri.resolve(STATE), "--oauth2-bearer", admin))
+                    .startsWith("200");
             assertThat(send(uri, "PUT", THREE).statusCode()).isEqualTo(200);
         }
     }

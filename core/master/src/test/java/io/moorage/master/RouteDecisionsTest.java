@@ -41,15 +41,21 @@ class RouteDecisionsTest {
             entry("/quota/{role}", "{'limits':{'cpus':9}}"),
             entry("/weights/{role}", "{'weight':3}"),
             entry("/priorities/{role}", "{'priority':3}"),
-            entry("/maintenance/schedule", "{'windows':[{'machines':[{'hostname':'other'}],'start':'2100-01-01T00:00:00Z'}]}"),
+            entry(
+                    "/maintenance/schedule",
+                    "{'windows':[{'machines':[{'hostname':'other'}],'start':'2100-01-01T00:00:00Z'}]}"),
             entry("/maintenance/down", MACHINES),
             entry("/maintenance/up", MACHINES),
             entry("/agents/{agentId}/reserve", "{'resources':%s}".formatted(CPUS)),
             entry("/agents/{agentId}/unreserve", "{'resources':%s}".formatted(CPUS)),
             entry("/agents/{agentId}/volumes/create", "{'volumes':%s}".formatted(DISK)),
             entry("/agents/{agentId}/volumes/destroy", "{'volumes':%s}".formatted(DISK)),
-            entry("/agents/{agentId}/volumes/grow", "{'volume':%s,'addition':1}".formatted(DISK.substring(1, DISK.length() - 1))),
-            entry("/agents/{agentId}/volumes/shrink", "{'volume':%s,'subtraction':1}".formatted(DISK.substring(1, DISK.length() - 1))),
+            entry(
+                    "/agents/{agentId}/volumes/grow",
+                    "{'volume':%s,'addition':1}".formatted(DISK.substring(1, DISK.length() - 1))),
+            entry(
+                    "/agents/{agentId}/volumes/shrink",
+                    "{'volume':%s,'subtraction':1}".formatted(DISK.substring(1, DISK.length() - 1))),
             entry("/volumes/adopt", "{'workload':'/x'}"),
             entry("/volumes/restore", "{'workload':'/x','volumes':['x']}"),
             entry("/volumes/destroy", "{'volumes':['x']}"),
@@ -142,16 +148,21 @@ class RouteDecisionsTest {
                 case OWN_CREDENTIAL -> status / 100 == 4;
                 case RENEWING_CREDENTIAL -> status == 401;
                 case MASTER -> status == 403;
-                case MANAGE_PLUGINS, MANAGE_MASTERS, MANAGE_BACKUPS, MANAGE_RULES -> status == (who.equals(nobody) ? 401 : 403);
+                case MANAGE_PLUGINS, MANAGE_MASTERS, MANAGE_BACKUPS, MANAGE_RULES ->
+                    status == (who.equals(nobody) ? 401 : 403);
                 case READ, METRICS, AGENT_METRICS, OWN_TOKEN -> (status == 401) == (who.equals(nobody));
-                case PLUGIN -> who.equals(nobody) ? status == 401 : status == 403 || status == 404 || (who.equals(reader) && reads);
+                case PLUGIN ->
+                    who.equals(nobody)
+                            ? status == 401
+                            : status == 403 || status == 404 || (who.equals(reader) && reads);
                 // A team is told that another's object does not exist.
                 case WRITE -> who.equals(nobody) ? status == 401 : status == 403 || (who.equals(team) && status == 404);
                 case MESOS_READ, MESOS_WRITE, MESOS_FRAMEWORK, MESOS_READ_ENDPOINT, MESOS_WRITE_ENDPOINT, MESOS_LOGS ->
                     false;
             };
             // An error message may repeat the request.
-            boolean reveals = !who.equals(reader) && status < 400 && answer.body().contains(TwoTenants.OF_BLUE);
+            boolean reveals =
+                    !who.equals(reader) && status < 400 && answer.body().contains(TwoTenants.OF_BLUE);
             if (!decided || reveals) {
                 var name = who.equals(nobody) ? "nobody" : who.equals(team) ? "another team" : "a reader";
                 faults.add("%s %s as %s: %d %.200s".formatted(method, path, name, status, answer.body()));

@@ -1,6 +1,5 @@
 package io.moorage.master;
 
-import io.moorage.trust.RecoveryKey;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,6 +13,7 @@ import io.moorage.master.identity.Tokens;
 import io.moorage.testing.Await;
 import io.moorage.testing.LiveFiles;
 import io.moorage.trust.ClusterSecret;
+import io.moorage.trust.RecoveryKey;
 import io.moorage.wire.Encoding;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -95,7 +95,8 @@ class RulesTest {
                     .contains("\"kept\":[\"protect_services\"]");
             assertThat(ops.ask("GET", RULES, "").body()).contains("protect_services", "shop");
 
-            assertThat(apply(ops, "launchPolicy", "{\"protect_services\": false}")).startsWith("200");
+            assertThat(apply(ops, "launchPolicy", "{\"protect_services\": false}"))
+                    .startsWith("200");
             assertThat(ops.ask("GET", RULES, "").body()).contains("shop").doesNotContain("protect_services");
         }
     }

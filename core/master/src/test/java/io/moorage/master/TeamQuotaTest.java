@@ -56,12 +56,17 @@ class TeamQuotaTest {
         for (var config : List.of("", ",'guarantees':{'cpus':{'value':1}}", ",'limits':{'cpus':{'value':900}}")) {
             assertThat(updateQuota("blue/prod", config)).as(config).isEqualTo(403);
         }
-        assertThat(updateQuota("blue/new", ",'guarantees':{'cpus':{'value':1}}")).isEqualTo(403);
+        assertThat(updateQuota("blue/new", ",'guarantees':{'cpus':{'value':1}}"))
+                .isEqualTo(403);
         assertThat(updateQuota("blue/new", ",'limits':{'cpus':{'value':1}}")).isEqualTo(200);
-        var older = "{'role':'blue/old','force':true,'guarantee':[{'name':'cpus','type':'SCALAR','scalar':{'value':1}}]}";
-        assertThat(blue.ask("POST", "/quota", older.replace('\'', '"')).statusCode()).isEqualTo(403);
-        assertThat(operatorCall("{'type':'SET_QUOTA','set_quota':{'quota_request':%s}}".formatted(older))).isEqualTo(403);
-        assertThat(operatorCall("{'type':'REMOVE_QUOTA','remove_quota':{'role':'blue/prod'}}")).isEqualTo(403);
+        var older =
+                "{'role':'blue/old','force':true,'guarantee':[{'name':'cpus','type':'SCALAR','scalar':{'value':1}}]}";
+        assertThat(blue.ask("POST", "/quota", older.replace('\'', '"')).statusCode())
+                .isEqualTo(403);
+        assertThat(operatorCall("{'type':'SET_QUOTA','set_quota':{'quota_request':%s}}".formatted(older)))
+                .isEqualTo(403);
+        assertThat(operatorCall("{'type':'REMOVE_QUOTA','remove_quota':{'role':'blue/prod'}}"))
+                .isEqualTo(403);
         assertThat(send(blue, "PUT", path, "{'limits':{'cpus':1}}").body()).contains("guarantees 500");
 
         for (var body : List.of(

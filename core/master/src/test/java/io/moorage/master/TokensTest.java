@@ -41,9 +41,18 @@ class TokensTest {
         try (var master = Asker.start(data, Acls.NONE, "ops")) {
             var ops = Asker.basic(master, "ops");
             for (var access : new String[] {
-                "", ",'roles':[]", ",'admin':false,'readOnly':false", ",'admin':true,'roles':['red']", ",'admin':true,'readOnly':true"
+                "",
+                ",'roles':[]",
+                ",'admin':false,'readOnly':false",
+                ",'admin':true,'roles':['red']",
+                ",'admin':true,'readOnly':true"
             }) {
-                var answer = ops.ask("POST", TOKENS, "{'principal':'ann','ttlSeconds':600%s}".formatted(access).replace('\'', '"'));
+                var answer = ops.ask(
+                        "POST",
+                        TOKENS,
+                        "{'principal':'ann','ttlSeconds':600%s}"
+                                .formatted(access)
+                                .replace('\'', '"'));
                 assertThat(answer.statusCode()).as(access).isEqualTo(400);
                 assertThat(answer.body()).contains("--admin");
             }

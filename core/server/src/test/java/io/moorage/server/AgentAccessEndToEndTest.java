@@ -1,11 +1,11 @@
 package io.moorage.server;
 
-import io.moorage.testing.OtherUser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.cli.Terminal;
 import io.moorage.cli.client.Json;
 import io.moorage.testing.LocalCluster;
+import io.moorage.testing.OtherUser;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -126,7 +126,8 @@ class AgentAccessEndToEndTest {
         int port = master.get("/moorage/v1/state").json().at("/agents/0/port").asInt();
         var agent = URI.create("http://127.0.0.1:" + port);
         var own = get(port, "/state", "");
-        var container = Json.read(own.body()).at("/frameworks/0/executors/0/container").asText();
+        var container =
+                Json.read(own.body()).at("/frameworks/0/executors/0/container").asText();
         var exec = """
                 {"type":"LAUNCH_NESTED_CONTAINER","launch_nested_container":{"command":{"value":"true"},
                  "container_id":{"value":"c","parent":{"value":"%s"}}}}""".formatted(container);
@@ -135,7 +136,8 @@ class AgentAccessEndToEndTest {
         assertThat(own.statusCode()).isEqualTo(200);
         assertThat(get(port, "/state", "wrong").statusCode()).isEqualTo(401);
         assertThat(OtherUser.curl(agent.resolve("/state"))).startsWith("401");
-        assertThat(OtherUser.curl(agent.resolve("/state"), "-u", "any:password")).startsWith("401");
+        assertThat(OtherUser.curl(agent.resolve("/state"), "-u", "any:password"))
+                .startsWith("401");
         assertThat(OtherUser.curl(agent.resolve("/state"), "--oauth2-bearer", token("ann", "--admin")))
                 .startsWith("200");
         assertThat(OtherUser.curl(agent.resolve("/api/v1"), "-H", "Content-Type: application/json", "-d", exec))

@@ -1,11 +1,10 @@
 package io.moorage.server;
 
-import java.util.regex.Pattern;
-import io.moorage.cli.client.Json;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.cli.Terminal;
+import io.moorage.cli.client.Json;
 import io.moorage.testing.Await;
 import io.moorage.testing.LiveFiles;
 import io.moorage.testing.LocalCluster;
@@ -18,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -105,7 +105,8 @@ class PrivateValuesEndToEndTest {
                     .doesNotContain(MARKER);
         }
         assertThat(admin.send("GET /v2/apps/last")).contains(MARKER);
-        assertThat(admin.send("PUT /v2/apps/last {'env':" + reader.json("/v2/apps/last").at("/app/env") + "}"))
+        assertThat(admin.send("PUT /v2/apps/last {'env':"
+                        + reader.json("/v2/apps/last").at("/app/env") + "}"))
                 .startsWith("400")
                 .contains("read-only token");
     }
@@ -115,10 +116,15 @@ class PrivateValuesEndToEndTest {
         // given an upload, a Compose secret and a backup
         start();
         write("code/data", MARKER);
-        var job = write("job.yaml", "{moorage: 1, kind: job, id: read, schedule: '0 3 * * *', cpus: 0.1, mem: 32MiB, workdir: code, command: cat data}");
+        var job = write(
+                "job.yaml",
+                "{moorage: 1, kind: job, id: read, schedule: '0 3 * * *', cpus: 0.1, mem: 32MiB, workdir: code, command: cat data}");
         moor("run", job);
         write("shop/pw", MARKER);
-        moor("run", "--detach", write("shop/compose.yaml", "{services: {db: {image: db, secrets: [pw]}}, secrets: {pw: {file: pw}}}"));
+        moor(
+                "run",
+                "--detach",
+                write("shop/compose.yaml", "{services: {db: {image: db, secrets: [pw]}}, secrets: {pw: {file: pw}}}"));
         moor("backup");
         var file = up.home().resolve("backup").toString();
         assertThat(moor("backup", file)).contains("needs the recovery key in");
@@ -133,23 +139,43 @@ class PrivateValuesEndToEndTest {
         var newHost = new Terminal(Files.createDirectory(up.home().resolve("new")), Map.of());
         var fromFile = up.home().resolve("from-file").toString();
         assertThat(newHost.run("restore", file, "--data", fromFile).errors()).contains("Add --recovery-key");
-        assertThat(newHost.run("restore", file, "--data", fromFile, "--recovery-key", key).exitCode())
+        assertThat(newHost.run("restore", file, "--data", fromFile, "--recovery-key", key)
+                        .exitCode())
                 .isZero();
-        assertThat(Terminal.at(up).run("restore", file, "--data", fromFile + "2").exitCode())
+        assertThat(Terminal.at(up)
+                        .run("restore", file, "--data", fromFile + "2")
+                        .exitCode())
                 .isZero();
         var restored = newHost.run(
-                "restore", "--from", store.toString(), "--recovery-key", key, "--store-plugin", "../../plugins/directory-store/target/directory.zip", "--data", up.data().resolve("master").toString());
+                "restore",
+                "--from",
+                store.toString(),
+                "--recovery-key",
+                key,
+                "--store-plugin",
+                "../../plugins/directory-store/target/directory.zip",
+                "--data",
+                up.data().resolve("master").toString());
         assertThat(restored.exitCode()).as("%s", restored).isZero();
         up.start("--authenticate", "--runtime=process");
-        moor("restore", "--confirm", Json.read(moor("restore", "--status", "-o", "json")).path("code").asText());
+        moor(
+                "restore",
+                "--confirm",
+                Json.read(moor("restore", "--status", "-o", "json"))
+                        .path("code")
+                        .asText());
 
         // then
         assertThat(admin.send("GET /moorage/v1/secrets")).contains("compose/shop/pw", "\"keyAvailable\":true");
         Await.atMost(Await.TIMEOUT)
-                .until("the job starts", () -> admin.send("PUT /scheduler/job/read").startsWith("20"));
+                .until(
+                        "the job starts",
+                        () -> admin.send("PUT /scheduler/job/read").startsWith("20"));
         Await.atMost(Await.TIMEOUT)
                 .reporting(() -> admin.moor("logs", "read").toString())
-                .until("the job prints its upload", () -> admin.moor("logs", "read").output().contains(MARKER));
+                .until(
+                        "the job prints its upload",
+                        () -> admin.moor("logs", "read").output().contains(MARKER));
     }
 
     @Test
@@ -157,17 +183,23 @@ class PrivateValuesEndToEndTest {
         var archive = up.home().resolve("archive");
         start("--archive=" + archive);
 
-        moor("run", write("job.yaml", "{moorage: 1, kind: job, id: say, cpus: 0.1, mem: 32MiB, outputs: [out], command: echo %s | tee out}".formatted(MARKER)));
+        moor(
+                "run",
+                write(
+                        "job.yaml",
+                        "{moorage: 1, kind: job, id: say, cpus: 0.1, mem: 32MiB, outputs: [out], command: echo %s | tee out}"
+                                .formatted(MARKER)));
 
-        Await.atMost(Await.TIMEOUT).untilAsserted("the task is archived", () -> assertThat(archive)
-                .isDirectoryRecursivelyContaining("glob:**/stderr.*.end.*.enc"));
+        Await.atMost(Await.TIMEOUT)
+                .untilAsserted(
+                        "the task is archived",
+                        () -> assertThat(archive).isDirectoryRecursivelyContaining("glob:**/stderr.*.end.*.enc"));
         assertNoMarkerIn(archive);
         assertThat(moor("logs", "say")).contains(MARKER);
     }
 
     private static List<String> excerpts(String source, CharSequence text) {
-        return ENCODED
-                .matcher(text)
+        return ENCODED.matcher(text)
                 .results()
                 .limit(2)
                 .map(match -> source + ": " + text.subSequence(Math.max(0, match.start() - 150), match.end()))
@@ -180,10 +212,11 @@ class PrivateValuesEndToEndTest {
         var routes = RouteCatalog.ofMaster(up.home().resolve("routes"));
         for (var task : admin.json("/tasks?limit=3").path("tasks")) {
             for (var route : routes) {
-                requests.add(route.replace("{frameworkId}", task.path("framework_id").asText())
-                        .replace("{taskId}", task.path("id").asText())
-                        .replace("{agentId}", task.path("slave_id").asText())
-                        .replaceAll("\\{[^}]+}", "web"));
+                requests.add(
+                        route.replace("{frameworkId}", task.path("framework_id").asText())
+                                .replace("{taskId}", task.path("id").asText())
+                                .replace("{agentId}", task.path("slave_id").asText())
+                                .replaceAll("\\{[^}]+}", "web"));
             }
         }
         for (var id : List.of("web", "pod")) {

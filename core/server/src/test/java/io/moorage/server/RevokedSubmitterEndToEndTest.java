@@ -43,7 +43,9 @@ class RevokedSubmitterEndToEndTest {
         var ofBob = run(bob, "fourth", SERVICE);
 
         // when one token ends, as at a logout, then tasks are not affected
-        var id = bob.json("/moorage/v1/tokens").path("tokens").valueStream()
+        var id = bob.json("/moorage/v1/tokens")
+                .path("tokens")
+                .valueStream()
                 .filter(token -> token.path("principal").asText().equals("ann"))
                 .findFirst()
                 .orElseThrow()
@@ -57,7 +59,9 @@ class RevokedSubmitterEndToEndTest {
         var revoked = bob.moor("token", "revoke", "ann");
 
         // then
-        assertThat(revoked.output()).contains("first", "second", "third", "sixth").doesNotContain("fourth");
+        assertThat(revoked.output())
+                .contains("first", "second", "third", "sixth")
+                .doesNotContain("fourth");
         var later = run(TokenHolder.create(up, "ann --admin"), "fifth", JOB);
         for (var task : List.of(service, job, child, pod)) {
             assertThat(task.send(READ)).startsWith("401");
@@ -69,8 +73,7 @@ class RevokedSubmitterEndToEndTest {
     /** Returns the holder of the new task's token. */
     private TokenHolder run(TokenHolder submitter, String id, String fields) throws IOException {
         var file = Files.writeString(
-                up.home().resolve(id + ".yaml"),
-                "{moorage: 1, id: %s, role: red, %s}".formatted(id, fields));
+                up.home().resolve(id + ".yaml"), "{moorage: 1, id: %s, role: red, %s}".formatted(id, fields));
         var result = submitter.moor("run", "--detach", file.toString());
         assertThat(result.exitCode()).as(result.errors()).isZero();
         var token = Await.retryingOn(UncheckedIOException.class).untilPresent("a token in " + id, () -> {

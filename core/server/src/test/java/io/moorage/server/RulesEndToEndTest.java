@@ -111,7 +111,11 @@ class RulesEndToEndTest {
         var acls = Files.writeString(up.home().resolve("acls.json"), "{\"permissive\": false}");
         moor("rules", "apply", "--acls", acls.toString());
         assertThat(operator.send("GET /moorage/v1/rules")).startsWith("403");
-        moor("rules", "apply", "--acls", Files.writeString(acls, "{\"permissive\": true}").toString());
+        moor(
+                "rules",
+                "apply",
+                "--acls",
+                Files.writeString(acls, "{\"permissive\": true}").toString());
         assertThat(operator.send("GET /moorage/v1/rules")).startsWith("200");
     }
 

@@ -1,10 +1,5 @@
 package io.moorage.server;
 
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import io.moorage.master.backup.EncryptedBackup;
-import io.moorage.trust.ClusterSecret;
-import io.moorage.trust.RecoveryKey;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -22,12 +17,17 @@ import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.master.Master;
 import io.moorage.master.MasterConfig;
+import io.moorage.master.backup.EncryptedBackup;
 import io.moorage.master.server.HttpConfig;
 import io.moorage.protocol.Operation;
 import io.moorage.server.agent.LeftTasks;
 import io.moorage.testing.Await;
 import io.moorage.testing.LiveFiles;
 import io.moorage.testing.Ports;
+import io.moorage.trust.ClusterSecret;
+import io.moorage.trust.RecoveryKey;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -129,7 +129,16 @@ class ZooKeeperEndToEndTest {
                     .asText();
             var agent = agent(file, "join", token);
             await("a connected agent", () -> agent.output().contains("Connected to master"));
-            run(0, "token", "create", "admin", "--admin", "--save", "--secret=" + home.resolve("secret"), "--master", zk);
+            run(
+                    0,
+                    "token",
+                    "create",
+                    "admin",
+                    "--admin",
+                    "--save",
+                    "--secret=" + home.resolve("secret"),
+                    "--master",
+                    zk);
 
             int first = leader(zooKeeper).path("port").asInt();
             masters.get(first).signal("STOP");

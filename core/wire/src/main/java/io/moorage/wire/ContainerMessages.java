@@ -96,7 +96,9 @@ public final class ContainerMessages {
                         container.parameters().stream()
                                 .map(parameter -> newMessage("Parameter")
                                         .set("key", parameter.key())
-                                        .set("value", HiddenVariables.inDockerOption(parameter.key(), parameter.value()))
+                                        .set(
+                                                "value",
+                                                HiddenVariables.inDockerOption(parameter.key(), parameter.value()))
                                         .build())
                                 .toList())
                 .set("force_pull_image", container.forcePullImage())

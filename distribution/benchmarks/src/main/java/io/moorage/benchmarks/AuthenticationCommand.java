@@ -1,10 +1,10 @@
 package io.moorage.benchmarks;
 
-import java.nio.file.Files;
-import io.moorage.codec.DiskFiles;
 import io.moorage.benchmarks.report.Report;
 import io.moorage.benchmarks.servers.AuthenticationBenchmark;
+import io.moorage.codec.DiskFiles;
 import java.io.IOException;
+import java.nio.file.Files;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

@@ -44,7 +44,8 @@ abstract class DetailPageTest extends PageTest {
     }
 
     void signIn(String principal, String fields, String access) throws Exception {
-        var request = json("{'principal':'%s','ttlSeconds':600%s}".formatted(principal, fields.isEmpty() ? ",'admin':true" : fields));
+        var request = json("{'principal':'%s','ttlSeconds':600%s}"
+                .formatted(principal, fields.isEmpty() ? ",'admin':true" : fields));
         var token = asOwner("POST", "/moorage/v1/tokens", request).path("token").asText();
         visit("/cluster");
         page.getByTestId("token").fill(token);

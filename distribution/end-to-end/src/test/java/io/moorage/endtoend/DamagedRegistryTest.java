@@ -1,12 +1,12 @@
 package io.moorage.endtoend;
 
-import io.moorage.trust.ClusterSecret;
-import io.moorage.trust.RecoveryKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.testing.Await;
 import io.moorage.testing.Fault;
 import io.moorage.testing.LocalCluster;
+import io.moorage.trust.ClusterSecret;
+import io.moorage.trust.RecoveryKey;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,7 +76,8 @@ class DamagedRegistryTest {
             assertThat(cluster.master().output()).contains("is corrupt", "moor restore BACKUP --data DIR");
             Files.move(data, cluster.data().resolve("damaged"));
             var key = copies.resolve("recovery.key");
-            RecoveryKey.of(ClusterSecret.read(cluster.data().resolve("damaged/secret"))).writeTo(key);
+            RecoveryKey.of(ClusterSecret.read(cluster.data().resolve("damaged/secret")))
+                    .writeTo(key);
             cluster.run("restore", backup.toString(), "--data", data.toString(), "--recovery-key", key.toString());
             cluster.master().startAgain();
             cluster.await("the agent is adopted", () -> report(cluster).contains("which the backup lacks"));

@@ -75,7 +75,8 @@ final class FaultCluster {
         return launch(
                 List.of(),
                 "proxy",
-                "proxy --master https://%s --http %s:8000 --service-ports 1-65535".formatted(FaultNetwork.address(0), CabledHosts.MASTER));
+                "proxy --master https://%s --http %s:8000 --service-ports 1-65535"
+                        .formatted(FaultNetwork.address(0), CabledHosts.MASTER));
     }
 
     void startMaster(int master, String extraFlags) throws IOException {

@@ -109,7 +109,8 @@ final class GuestCluster {
                 .formatted(UnpackedArchive.build(directory)));
         team.output("ip tuntap add %1$s mode tap; ip link set %1$s up; ip route add %2$s dev %1$s src %3$s"
                 .formatted(GUEST, GUEST_ADDRESS, ROUTER));
-        var lines = services.setUp(master1, "moor setup master --no-firewall --invite master,agent,ingress" + startStore())
+        var lines = services.setUp(
+                        master1, "moor setup master --no-firewall --invite master,agent,ingress" + startStore())
                 .required("join");
         master1.output("cp .moor/authorities/* ../authority.pem");
         team = team.with("CURL_CA_BUNDLE", directory.resolve("authority.pem").toString());

@@ -198,7 +198,8 @@ final class MultiHostCluster {
         if (proxyFlags.contains("--credential credential")) {
             operator.output("umask 077; moor token create edge --renewing ingress >../proxy/credential");
         }
-        var command = "moor proxy --http %s:8000 --dns %s:8053 --service-ports 1-65535 %s".formatted(GATEWAY, GATEWAY, proxyFlags);
+        var command = "moor proxy --http %s:8000 --dns %s:8053 --service-ports 1-65535 %s"
+                .formatted(GATEWAY, GATEWAY, proxyFlags);
         startServer(gateway, command);
         gateway.await("curl -sS -i %s:8000; cat moor.log".formatted(GATEWAY), " 404 ");
     }

@@ -1,19 +1,18 @@
 package io.moorage.simulation;
 
-import io.moorage.api.containerizer.ImageResolution;
-import io.moorage.api.TaskStatus;
-import io.moorage.api.StatusSource;
-import io.moorage.api.StartReport;
-import io.moorage.api.ContainerStatus;
-import io.moorage.api.ContainerId;
-import java.util.TreeMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Blob;
+import io.moorage.api.ContainerId;
+import io.moorage.api.ContainerStatus;
 import io.moorage.api.Role;
+import io.moorage.api.StartReport;
+import io.moorage.api.StatusSource;
 import io.moorage.api.TaskState;
+import io.moorage.api.TaskStatus;
+import io.moorage.api.containerizer.ImageResolution;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.tenancy.LaunchPolicy;
@@ -28,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

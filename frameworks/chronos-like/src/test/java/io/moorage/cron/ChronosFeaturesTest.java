@@ -33,9 +33,7 @@ class ChronosFeaturesTest extends CronScenario {
 
     @Test
     void shouldIgnorePortMappings() {
-        create(
-                "a",
-                "'container':{'image':'i','networkInfos':[{'name':'n','portMappings':[{'hostPort':1}]}]}");
+        create("a", "'container':{'image':'i','networkInfos':[{'name':'n','portMappings':[{'hostPort':1}]}]}");
         var container = onlyTask("a").info().container().orElseThrow();
         assertThat(container.portMappings()).isEmpty();
     }

@@ -92,7 +92,8 @@ class CronKindTest {
     @ParameterizedTest
     @ValueSource(strings = {"'mode':'RW'", "'persistent':{'size':8}"})
     void shouldRejectAVolumeWithoutASourceOnChronosRoutes(String fields) {
-        var job = "{'name':'a','command':'true','schedule':'R//P1D','container':{'image':'i','volumes':[{'containerPath':'/d',%s}]}}";
+        var job =
+                "{'name':'a','command':'true','schedule':'R//P1D','container':{'image':'i','volumes':[{'containerPath':'/d',%s}]}}";
 
         var response = host().request("POST", "/v1/scheduler/iso8601", job.formatted(fields));
 

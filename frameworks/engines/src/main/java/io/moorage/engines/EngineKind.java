@@ -7,6 +7,7 @@ import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.tenancy.Requester;
+import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.engines.cluster.Cluster;
 import io.moorage.engines.cluster.Clusters;
 import io.moorage.engines.cluster.Controller;
@@ -14,7 +15,6 @@ import io.moorage.engines.cluster.PortProtection;
 import io.moorage.engines.model.ClusterReader;
 import io.moorage.engines.model.ClusterSpec;
 import io.moorage.engines.model.Variables;
-import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.json.Cursor;
@@ -177,9 +177,15 @@ record EngineKind(Clusters clusters, Controller controller, Notifier notifier, L
         var users = users(change, role, spec);
         boolean protect = PortProtection.decide(
                 spec, users, clusters.find(change.id()), change.turn().caller().confined());
-        var submitter = change.turn().caller().users().submitter().filter(any -> spec.components().values().stream()
-                .anyMatch(component -> component.task().options().token().isPresent()));
-        var cluster = new Cluster(change.id(), role, template, definition, users, Cluster.Phase.ACTIVE, protect, submitter);
+        var submitter = change.turn()
+                .caller()
+                .users()
+                .submitter()
+                .filter(any -> spec.components().values().stream()
+                        .anyMatch(
+                                component -> component.task().options().token().isPresent()));
+        var cluster =
+                new Cluster(change.id(), role, template, definition, users, Cluster.Phase.ACTIVE, protect, submitter);
         conflict(change.turn().caller(), cluster, spec).ifPresent(message -> {
             throw new RejectedException(409, message);
         });

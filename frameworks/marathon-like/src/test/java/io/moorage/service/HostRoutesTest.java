@@ -32,10 +32,7 @@ class HostRoutesTest {
 
     @Test
     void shouldPublishPathsOnlyAsRoutes() {
-        put(
-                "two",
-                "blue",
-                "'HAPROXY_0_PATH':'/a /b','HAPROXY_0_HTTP_BACKEND_PROXYPASS_PATH':'/a/'");
+        put("two", "blue", "'HAPROXY_0_PATH':'/a /b','HAPROXY_0_HTTP_BACKEND_PROXYPASS_PATH':'/a/'");
 
         assertThat(port("two").path("hosts")).isEmpty();
         assertThat(port("two").path("routes").findValuesAsText("path")).containsExactly("/a", "/b");

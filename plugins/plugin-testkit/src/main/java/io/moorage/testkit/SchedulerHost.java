@@ -1,6 +1,5 @@
 package io.moorage.testkit;
 
-import io.moorage.api.ContainerStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -8,6 +7,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.moorage.api.AgentId;
 import io.moorage.api.Blob;
 import io.moorage.api.ClusterId;
+import io.moorage.api.ContainerStatus;
 import io.moorage.api.Epoch;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.FaultDomain;

@@ -1,11 +1,11 @@
 package io.moorage.agent.daemon;
 
-import io.moorage.endpoints.LocalOwner;
 import io.moorage.agent.daemon.http.AgentHttp;
 import io.moorage.agent.engine.ExecutorTimeouts;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.Resources;
 import io.moorage.api.Value;
+import io.moorage.endpoints.LocalOwner;
 import io.moorage.endpoints.MesosDuration;
 import io.moorage.zookeeper.ZooKeeperAddress;
 import io.vertx.core.net.KeyCertOptions;
@@ -134,7 +134,8 @@ public record AgentSettings(
         var keys = beyond && !insecureListen && known.isPresent()
                 ? Optional.of(known.get().keysFor(http.host()))
                 : Optional.<KeyCertOptions>empty();
-        return new AgentHttp.Place(http.host(), http.port(), hostname, beyond, keys, LocalOwner.of(identity.isPresent(), insecureListen));
+        return new AgentHttp.Place(
+                http.host(), http.port(), hostname, beyond, keys, LocalOwner.of(identity.isPresent(), insecureListen));
     }
 
     /** Those of Mesos' flags of which it has something, by their names. */

@@ -1,10 +1,10 @@
 package io.moorage.agent.daemon;
 
-import io.moorage.api.RelayMark;
-import io.moorage.agent.daemon.http.CallerProof;
 import io.moorage.agent.daemon.AgentSettings.Address;
 import io.moorage.agent.daemon.http.CallerGate;
 import io.moorage.agent.daemon.http.CallerGate.Said;
+import io.moorage.agent.daemon.http.CallerProof;
+import io.moorage.api.RelayMark;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;

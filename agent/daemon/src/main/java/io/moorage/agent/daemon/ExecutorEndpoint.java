@@ -1,8 +1,8 @@
 package io.moorage.agent.daemon;
 
-import io.moorage.endpoints.LocalOwner;
 import io.moorage.agent.daemon.http.AgentHttp;
 import io.moorage.codec.DiskFiles;
+import io.moorage.endpoints.LocalOwner;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
 import java.io.IOException;
@@ -46,6 +46,7 @@ final class ExecutorEndpoint {
     }
 
     private static AgentHttp listen(Vertx vertx, int port) throws IOException, InterruptedException {
-        return AgentHttp.listen(vertx, new AgentHttp.Place(LOOPBACK, port, "localhost", false, Optional.empty(), LocalOwner.NOBODY));
+        return AgentHttp.listen(
+                vertx, new AgentHttp.Place(LOOPBACK, port, "localhost", false, Optional.empty(), LocalOwner.NOBODY));
     }
 }

@@ -1,8 +1,8 @@
 package io.moorage.agent.daemon;
 
-import java.nio.file.AccessDeniedException;
 import io.moorage.endpoints.FileSteps;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;

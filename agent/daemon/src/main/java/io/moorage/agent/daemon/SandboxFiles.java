@@ -1,11 +1,10 @@
 package io.moorage.agent.daemon;
 
-import io.moorage.trust.files.TaskFile;
-import io.moorage.agent.daemon.disk.TaskFileAccess;
 import io.moorage.agent.daemon.disk.GroupSandbox;
 import io.moorage.agent.daemon.disk.LogTimes;
 import io.moorage.agent.daemon.disk.SparseFile;
 import io.moorage.agent.daemon.disk.Subdirectories;
+import io.moorage.agent.daemon.disk.TaskFileAccess;
 import io.moorage.agent.daemon.disk.TaskLog;
 import io.moorage.agent.engine.SandboxLayout;
 import io.moorage.api.AgentId;
@@ -19,6 +18,7 @@ import io.moorage.endpoints.PublishedFiles;
 import io.moorage.link.LinkProtocol;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
+import io.moorage.trust.files.TaskFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.SeekableByteChannel;
@@ -168,8 +168,7 @@ final class SandboxFiles {
     private static String sentence(String verb, String path, IOException e) {
         var why = switch (e) {
             case Unreadable unreadable -> String.valueOf(unreadable.getMessage());
-            case TaskFile.NotRegularException other ->
-                other.isDirectory() ? "is a directory" : "not a regular file";
+            case TaskFile.NotRegularException other -> other.isDirectory() ? "is a directory" : "not a regular file";
             case NoSuchFileException none -> "no such file";
             case NotDirectoryException file -> "a path component is not a directory";
             default ->

@@ -1,13 +1,11 @@
 package io.moorage.agent.daemon;
 
-import org.junit.jupiter.api.Tag;
-import java.nio.file.Files;
-import io.moorage.testing.OtherUser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.agent.daemon.executor.ExecutorApi;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.Resources;
+import io.moorage.testing.OtherUser;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
 import java.io.IOException;
@@ -17,12 +15,14 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -145,7 +145,8 @@ class ExecutorApiTest {
     @Test
     @Tag("root")
     void shouldAcceptACallWithoutATokenOnlyFromTheExecutorsUser() throws Exception {
-        var sandbox = Path.of(agent.image().executors().values().iterator().next().container().sandbox());
+        var sandbox = Path.of(
+                agent.image().executors().values().iterator().next().container().sandbox());
         var uri = agent.uri("/api/v1/executor");
         var body = "{'framework_id':{'value':'f'},'executor_id':{'value':'e'},%s}".formatted(HEARTBEAT);
         String[] post = {"-H", "Content-Type: application/json", "-d", body.replace('\'', '"')};

@@ -55,7 +55,8 @@ class TrimmedOutputTest {
         var data = Files.writeString(directory.resolve("data"), OUTPUT);
 
         var symbolic = new TaskLog(Files.createSymbolicLink(directory.resolve("stdout"), data));
-        assertThatThrownBy(() -> symbolic.trimTo(1)).hasMessageMatching(".* (is not a regular file|has a second hard link)");
+        assertThatThrownBy(() -> symbolic.trimTo(1))
+                .hasMessageMatching(".* (is not a regular file|has a second hard link)");
         var hard = new TaskLog(Files.createLink(directory.resolve("stderr"), data));
         assertThatThrownBy(hard::clear).hasMessageMatching(".* (is not a regular file|has a second hard link)");
 

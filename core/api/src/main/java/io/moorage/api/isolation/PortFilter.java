@@ -48,7 +48,8 @@ public interface PortFilter extends Isolator {
         boolean enabled();
 
         /** Returns true. */
-        // For PreviousRelease: its firewall plugin calls this, and stays on an upgraded agent until it is installed again.
+        // For PreviousRelease: its firewall plugin calls this, and stays on an upgraded agent until it is installed
+        // again.
         default boolean failsClosed() {
             return true;
         }

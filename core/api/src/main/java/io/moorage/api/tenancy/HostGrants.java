@@ -21,8 +21,8 @@ public record HostGrants(List<String> localUrls, List<String> linkLocal, List<St
     public static final HostGrants NONE = new HostGrants(List.of(), List.of(), List.of());
 
     private static final String OCTET = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
-    private static final Pattern ADDRESS = Pattern.compile(
-            "169\\.254\\.%1$s\\.%1$s|(fe80|fd00:ec2):(:[0-9a-f]{1,4}){1,4}".formatted(OCTET));
+    private static final Pattern ADDRESS =
+            Pattern.compile("169\\.254\\.%1$s\\.%1$s|(fe80|fd00:ec2):(:[0-9a-f]{1,4}){1,4}".formatted(OCTET));
 
     public HostGrants {
         localUrls = List.copyOf(localUrls);

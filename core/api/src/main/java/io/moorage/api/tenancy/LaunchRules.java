@@ -36,24 +36,26 @@ public record LaunchRules(
             Map.entry(HostGrants.LINK_LOCAL, List.of()),
             Map.entry(HostGrants.REGISTRY_LOGINS, List.of()),
             Map.entry("devices", List.of("*")),
-            Map.entry("docker_parameters", List.of(
-                    "add-host",
-                    "cap-drop",
-                    "dns",
-                    "dns-opt",
-                    "dns-option",
-                    "dns-search",
-                    "domainname",
-                    "entrypoint",
-                    "env",
-                    "hostname",
-                    "init",
-                    "read-only",
-                    "restart",
-                    "rm",
-                    "shm-size",
-                    "stop-signal",
-                    "workdir")));
+            Map.entry(
+                    "docker_parameters",
+                    List.of(
+                            "add-host",
+                            "cap-drop",
+                            "dns",
+                            "dns-opt",
+                            "dns-option",
+                            "dns-search",
+                            "domainname",
+                            "entrypoint",
+                            "env",
+                            "hostname",
+                            "init",
+                            "read-only",
+                            "restart",
+                            "rm",
+                            "shm-size",
+                            "stop-signal",
+                            "workdir")));
 
     /** The rules of a confined caller to whom the operator granted nothing. */
     public static final LaunchRules RESTRICTED = new LaunchRules(Optional.empty(), false, true, Map.of());

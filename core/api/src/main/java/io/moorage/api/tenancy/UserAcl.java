@@ -1,7 +1,7 @@
 package io.moorage.api.tenancy;
 
-import io.moorage.api.format.Compatible;
 import io.moorage.api.Experimental;
+import io.moorage.api.format.Compatible;
 import java.util.Map;
 import java.util.Optional;
 

@@ -1,13 +1,13 @@
 package io.moorage.cli.client;
 
-import java.util.stream.Stream;
-import java.util.List;
 import io.moorage.codec.DiskFiles;
 import io.moorage.codec.text.InvalidTextException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The cluster that {@code moor connect} or {@code moor setup} made the default, in {@code ~/.moor/connection}.

@@ -1,12 +1,12 @@
 package io.moorage.cli.membership;
 
-import io.moorage.cli.client.PinnedCluster;
-import io.moorage.cli.client.JoinTokenListing;
 import io.moorage.cli.client.Authorities;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.JoinTokenListing;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterAddress;
+import io.moorage.cli.client.PinnedCluster;
 import io.moorage.cli.client.SavedConnection;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.client.ZooKeeperLookup;
@@ -222,9 +222,11 @@ public final class ClusterVerb extends Verb {
         if (file.isEmpty()) {
             var found = SavedConnection.readableSecrets(surroundings());
             file = found.stream().findFirst();
-            found.stream().skip(1).forEach(other -> warn(
-                    "This is the key of '%s'. For a local master that runs without that secret, add '--cluster-secret %s'."
-                            .formatted(found.getFirst(), other)));
+            found.stream()
+                    .skip(1)
+                    .forEach(other -> warn(
+                            "This is the key of '%s'. For a local master that runs without that secret, add '--cluster-secret %s'."
+                                    .formatted(found.getFirst(), other)));
         }
         var text = RecoveryKey.of(secret()).text();
         answer(Json.object().put("recoveryKey", text));

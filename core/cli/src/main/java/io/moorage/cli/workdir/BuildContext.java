@@ -1,6 +1,5 @@
 package io.moorage.cli.workdir;
 
-import java.util.stream.Collectors;
 import io.moorage.api.bundle.BundleEntry;
 import io.moorage.api.bundle.ImageBuild;
 import io.moorage.cli.client.FailedException;
@@ -18,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The files of a directory that a build can copy, with its Dockerfile.

@@ -1,6 +1,5 @@
 package io.moorage.cli.workdir;
 
-import java.util.stream.Stream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The entries that only git's rules keep out of an upload, and its {@link EnvFiles}. They are not sent, because they often hold passwords, but are named,

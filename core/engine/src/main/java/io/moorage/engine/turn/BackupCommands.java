@@ -1,8 +1,8 @@
 package io.moorage.engine.turn;
 
-import io.moorage.engine.command.tokens.EndedTokens;
-import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.change.DurableChange;
+import io.moorage.engine.change.IssuedToken;
+import io.moorage.engine.command.tokens.EndedTokens;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.RestoreHold;
 import io.moorage.engine.volumes.RestoredRecords;
@@ -37,11 +37,13 @@ public final class BackupCommands {
 
     /** Returns the commands that repeat the revocations that are newer than a backup. */
     public static Stream<byte[]> ending(List<IssuedToken> markers, ChangeCodec codec) {
-        return markers.isEmpty() ? Stream.empty() : encode(
-                markers.stream()
-                        .flatMap(marker -> EndedTokens.changes(marker).stream())
-                        .toList(),
-                codec);
+        return markers.isEmpty()
+                ? Stream.empty()
+                : encode(
+                        markers.stream()
+                                .flatMap(marker -> EndedTokens.changes(marker).stream())
+                                .toList(),
+                        codec);
     }
 
     private static Stream<byte[]> encode(List<DurableChange> changes, ChangeCodec codec) {

@@ -127,7 +127,8 @@ final class VolumeRecovery {
         }
         if (defaultSource(volume, group).isPresent()) {
             // The agent is not at fault, and a person may have chosen it.
-            var holder = volume.holder().filter(id -> view.state().whyNotOffered(id).isEmpty());
+            var holder =
+                    volume.holder().filter(id -> view.state().whyNotOffered(id).isEmpty());
             return fromSnapshots(view, group, now).stream()
                     .map(member -> member.edit().holder(holder).build())
                     .toList();

@@ -1,6 +1,5 @@
 package io.moorage.master.agents;
 
-import java.util.function.BooleanSupplier;
 import io.moorage.master.secrets.SecretResolver;
 import io.moorage.master.server.Feature;
 import io.moorage.master.server.MasterContext;
@@ -11,6 +10,7 @@ import io.moorage.trust.MasterTrust;
 import io.moorage.trust.PeerRole;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** Enrols, connects, lists and drains agents. */
 public final class AgentFeature implements Feature {
@@ -20,7 +20,11 @@ public final class AgentFeature implements Feature {
     private final BooleanSupplier renewsExpired;
 
     public AgentFeature(
-            MasterContext master, AgentLinkConfig config, Optional<MasterTrust> trust, SecretResolver secrets, BooleanSupplier renewsExpired) {
+            MasterContext master,
+            AgentLinkConfig config,
+            Optional<MasterTrust> trust,
+            SecretResolver secrets,
+            BooleanSupplier renewsExpired) {
         this.renewsExpired = renewsExpired;
         this.master = master;
         this.trust = trust;

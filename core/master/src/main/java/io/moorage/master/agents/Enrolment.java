@@ -1,9 +1,8 @@
 package io.moorage.master.agents;
 
-import java.util.function.BooleanSupplier;
-import io.moorage.engine.command.tokens.JoinHandler;
-import io.moorage.engine.command.tokens.EndedTokens;
 import io.moorage.engine.change.IssuedToken;
+import io.moorage.engine.command.tokens.EndedTokens;
+import io.moorage.engine.command.tokens.JoinHandler;
 import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.CertificateName;
 import io.moorage.engine.state.ClusterState;
@@ -26,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /**
  * Gives agents their certificates: one for a new name to who has a token, the next one for its name to who has one already. A name begins with

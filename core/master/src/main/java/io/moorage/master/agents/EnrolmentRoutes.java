@@ -1,9 +1,8 @@
 package io.moorage.master.agents;
 
-import io.moorage.engine.effect.Ticket;
-import io.moorage.engine.command.Command;
-import io.moorage.trust.JoinToken;
 import io.moorage.endpoints.BoundedBody;
+import io.moorage.engine.command.Command;
+import io.moorage.engine.effect.Ticket;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.peers.Peers;
 import io.moorage.master.server.Answers;
@@ -13,6 +12,7 @@ import io.moorage.master.server.Routes;
 import io.moorage.protocol.api.AgentLinkApi;
 import io.moorage.protocol.api.StatusApi;
 import io.moorage.trust.Certificates;
+import io.moorage.trust.JoinToken;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;

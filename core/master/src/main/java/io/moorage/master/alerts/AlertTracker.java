@@ -1,6 +1,5 @@
 package io.moorage.master.alerts;
 
-import java.util.Optional;
 import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.engine.notice.Subject;
 import io.moorage.master.alerts.Findings.Finding;
@@ -15,6 +14,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -135,7 +135,8 @@ final class AlertTracker {
     private static boolean hasRoom(int max, List<Optional<String>> open, Optional<String> team) {
         return team.isEmpty()
                 ? open.size() < max
-                : new SharedLimit(max * 4L / 5, "alerts").admits(open.size(), 1, () -> Collections.frequency(open, team));
+                : new SharedLimit(max * 4L / 5, "alerts")
+                        .admits(open.size(), 1, () -> Collections.frequency(open, team));
     }
 
     private static String group(String subjectType, String type) {

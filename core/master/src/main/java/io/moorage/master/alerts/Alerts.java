@@ -43,7 +43,12 @@ public final class Alerts implements AutoCloseable {
 
     private record Term(Epoch epoch, AlertQueue queue) {}
 
-    public Alerts(MasterContext master, Membership membership, Path dataDir, Optional<String> clusterName, Supplier<Optional<AlertConfig>> config) {
+    public Alerts(
+            MasterContext master,
+            Membership membership,
+            Path dataDir,
+            Optional<String> clusterName,
+            Supplier<Optional<AlertConfig>> config) {
         this.config = config;
         this.master = master;
         this.clusterName = clusterName;
@@ -93,7 +98,9 @@ public final class Alerts implements AutoCloseable {
         LOG.info("Cluster problems are sent to the webhook at {}.", chosen.webhook());
         var own = new AlertQueue(chosen.delay(), leader.read(), leader::store, chosen.webhook()::post);
         long millis = Math.min(TICK_MAX.toMillis(), chosen.delay().toMillis() / TICKS_PER_DELAY_MIN);
-        for (long tick = 0; !closed.await(millis, TimeUnit.MILLISECONDS) && config.get().equals(Optional.of(chosen)); tick++) {
+        for (long tick = 0;
+                !closed.await(millis, TimeUnit.MILLISECONDS) && config.get().equals(Optional.of(chosen));
+                tick++) {
             try {
                 own.observe(leader.check(), body(), elapsed(), Instant.now());
                 own.deliver(elapsed(), Instant.now());

@@ -1,10 +1,10 @@
 package io.moorage.master.alerts;
 
-import java.util.Optional;
 import io.moorage.engine.notice.Subject;
 import io.moorage.protocol.api.AlertApi;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 
@@ -19,7 +19,14 @@ public record Findings(List<Finding> problems, Predicate<AlertApi.ClusterAlert> 
      *
      * @param key tells it from other problems of its subject, and does not change while it lasts
      */
-    public record Finding(String key, boolean critical, String type, Subject subject, String title, String message, Optional<String> team) {
+    public record Finding(
+            String key,
+            boolean critical,
+            String type,
+            Subject subject,
+            String title,
+            String message,
+            Optional<String> team) {
         /** A problem that belongs to no team. */
         public Finding(String key, boolean critical, String type, Subject subject, String title, String message) {
             this(key, critical, type, subject, title, message, Optional.empty());

@@ -1,6 +1,5 @@
 package io.moorage.master.backup;
 
-import java.util.function.Supplier;
 import io.moorage.api.Epoch;
 import io.moorage.api.Role;
 import io.moorage.engine.state.ClusterState;
@@ -29,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,7 +55,11 @@ public final class AutomaticBackups implements StoreArea, AutoCloseable {
     private volatile boolean local;
 
     public AutomaticBackups(
-            MasterContext master, BackupConfig config, Supplier<BackupSchedule> schedule, BackupRepository repository, BackupSources sources) {
+            MasterContext master,
+            BackupConfig config,
+            Supplier<BackupSchedule> schedule,
+            BackupRepository repository,
+            BackupSources sources) {
         this.master = master;
         this.config = config;
         this.schedule = schedule;

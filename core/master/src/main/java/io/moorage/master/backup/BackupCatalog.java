@@ -1,6 +1,5 @@
 package io.moorage.master.backup;
 
-import java.util.function.Supplier;
 import io.moorage.api.ClusterId;
 import java.io.IOException;
 import java.time.Instant;
@@ -12,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -49,7 +49,12 @@ final class BackupCatalog {
      * @param mayWrite whether the leadership lasts, and the cluster is not on hold
      */
     BackupCatalog(
-            BackupRepository repository, BackupConfig config, Supplier<BackupSchedule> schedule, ClusterId cluster, long commit, BooleanSupplier mayWrite)
+            BackupRepository repository,
+            BackupConfig config,
+            Supplier<BackupSchedule> schedule,
+            ClusterId cluster,
+            long commit,
+            BooleanSupplier mayWrite)
             throws IOException {
         this.repository = repository;
         this.config = config;
@@ -87,7 +92,8 @@ final class BackupCatalog {
     boolean isDue(Instant now) {
         return newest().flatMap(Listed::summary)
                 .map(BackupIndex.Summary::takenAt)
-                .filter(at -> !at.isAfter(now) && now.isBefore(at.plus(schedule.get().interval())))
+                .filter(at ->
+                        !at.isAfter(now) && now.isBefore(at.plus(schedule.get().interval())))
                 .isEmpty();
     }
 

@@ -11,11 +11,7 @@ import java.util.Map;
  * @param files the files that those flags name, by the same keys
  * @param byDefault whether no flag names the location, so that backups go to the main store
  */
-public record BackupConfig(
-        String location,
-        Map<String, String> flags,
-        Map<String, Path> files,
-        boolean byDefault) {
+public record BackupConfig(String location, Map<String, String> flags, Map<String, Path> files, boolean byDefault) {
     public BackupConfig {
         flags = Map.copyOf(flags);
         files = Map.copyOf(files);

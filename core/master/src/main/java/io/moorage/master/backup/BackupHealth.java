@@ -1,11 +1,11 @@
 package io.moorage.master.backup;
 
-import java.util.function.Supplier;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** Tracks whether backups are late or failing. It uses monotonic time, so a clock step raises no alarm. Thread-safe. */
 final class BackupHealth {
@@ -54,7 +54,8 @@ final class BackupHealth {
     }
 
     synchronized boolean mayAttempt() {
-        return failure.isEmpty() || nanos.getAsLong() - failedAt >= Math.min(interval.get().toNanos(), RETRY.toNanos());
+        return failure.isEmpty()
+                || nanos.getAsLong() - failedAt >= Math.min(interval.get().toNanos(), RETRY.toNanos());
     }
 
     synchronized long failures() {

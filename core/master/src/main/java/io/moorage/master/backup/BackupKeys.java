@@ -20,8 +20,8 @@ public record BackupKeys(Path data, Optional<ClusterSecret> clusterSecret, Recov
     /** Returns the keys by their paths in a backup. Call it after taking the state, so that none of its keys is missing. */
     Map<String, byte[]> read() throws IOException {
         var keys = new TreeMap<String, byte[]>();
-        clusterSecret.ifPresent(secret ->
-                keys.put(BackupIndex.CLUSTER_SECRET, secret.encoded().getBytes(StandardCharsets.US_ASCII)));
+        clusterSecret.ifPresent(
+                secret -> keys.put(BackupIndex.CLUSTER_SECRET, secret.encoded().getBytes(StandardCharsets.US_ASCII)));
         if (Files.exists(data.resolve("secret"))) {
             keys.put("secret", Files.readAllBytes(data.resolve("secret")));
         }

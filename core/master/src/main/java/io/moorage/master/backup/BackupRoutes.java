@@ -34,7 +34,8 @@ public final class BackupRoutes implements Feature {
     private final VolumeIndex volumes;
     private final AtomicBoolean writing = new AtomicBoolean();
 
-    public BackupRoutes(MasterContext master, Path plugins, BackupKeys keys, WorkloadIndex workloads, VolumeIndex volumes) {
+    public BackupRoutes(
+            MasterContext master, Path plugins, BackupKeys keys, WorkloadIndex workloads, VolumeIndex volumes) {
         this.master = master;
         this.plugins = plugins;
         this.keys = keys;

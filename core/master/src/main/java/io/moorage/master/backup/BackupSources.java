@@ -24,12 +24,7 @@ import java.util.function.LongSupplier;
  * @param commit the index of the registry's last commit
  */
 public record BackupSources(
-        Path data,
-        BackupKeys keys,
-        TaskHistory history,
-        Bundles bundles,
-        boolean bundlesInStore,
-        LongSupplier commit) {
+        Path data, BackupKeys keys, TaskHistory history, Bundles bundles, boolean bundlesInStore, LongSupplier commit) {
     private static final List<String> ZIP_DIRECTORIES = List.of("stores", "node-providers", "secret-stores");
 
     /** Files that a repeated attempt can reuse come first. */

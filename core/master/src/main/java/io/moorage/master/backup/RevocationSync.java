@@ -1,12 +1,12 @@
 package io.moorage.master.backup;
 
+import io.moorage.api.Epoch;
 import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.Ticket;
-import io.moorage.api.Epoch;
-import io.moorage.master.taskhistory.PeriodicWork;
 import io.moorage.engine.state.Decided;
 import io.moorage.master.loop.MasterLoop;
+import io.moorage.master.taskhistory.PeriodicWork;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,9 +1,9 @@
 package io.moorage.master.backup;
 
-import io.moorage.engine.change.IssuedToken;
 import io.moorage.api.store.ObjectStore;
 import io.moorage.codec.CodecException;
 import io.moorage.codec.RecordCodec;
+import io.moorage.engine.change.IssuedToken;
 import java.io.IOException;
 import java.util.List;
 

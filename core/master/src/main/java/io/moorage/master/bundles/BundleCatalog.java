@@ -1,6 +1,5 @@
 package io.moorage.master.bundles;
 
-import java.util.function.Supplier;
 import io.moorage.api.ClusterId;
 import io.moorage.api.Role;
 import io.moorage.api.bundle.BundleManifest;
@@ -26,6 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * The bundles of all roles during one leadership. The store is the only record of them; times of use are kept in memory, and start
@@ -93,7 +93,9 @@ final class BundleCatalog {
     List<BundleManifest.Part> create(Account account, BundleManifest manifest) throws IOException {
         boolean image = StoredImage.isImage(manifest);
         // The quota counts a repeated part once, so it does not limit what an agent would load.
-        long bytesMax = image ? Math.min(config.get().quotaBytes(), StoredImage.BYTES_MAX) : config.get().bundleBytesMax();
+        long bytesMax = image
+                ? Math.min(config.get().quotaBytes(), StoredImage.BYTES_MAX)
+                : config.get().bundleBytesMax();
         if (manifest.bytes() > bytesMax) {
             throw new HttpException(
                     PAYLOAD_TOO_LARGE,
@@ -194,7 +196,8 @@ final class BundleCatalog {
                             bytes,
                             used.contains(digest),
                             one.image(digest).map(StoredImage::name)))));
-            return new BundleApi.BundleList(bundles, usage(visible), config.get().quotaBytes());
+            return new BundleApi.BundleList(
+                    bundles, usage(visible), config.get().quotaBytes());
         });
     }
 

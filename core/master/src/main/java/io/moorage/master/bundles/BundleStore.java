@@ -1,8 +1,8 @@
 package io.moorage.master.bundles;
 
-import io.moorage.master.stores.EncryptedStore;
 import io.moorage.api.store.ObjectKeys;
 import io.moorage.api.store.ObjectStore;
+import io.moorage.master.stores.EncryptedStore;
 import io.moorage.master.stores.GuardedStore;
 import io.moorage.master.stores.StoreRecord;
 import io.moorage.master.stores.WatchedStore;

@@ -62,7 +62,12 @@ public final class Bundles implements StoreArea.Open, AutoCloseable {
     private volatile Optional<BundleCatalog.InUse> inBackups = Optional.empty();
     private Instant nextSweep = Instant.now().plus(SWEEP_INTERVAL);
 
-    public Bundles(MasterContext master, Supplier<BundleConfig> config, BundleStore store, Grants grants, StoreThreads threads) {
+    public Bundles(
+            MasterContext master,
+            Supplier<BundleConfig> config,
+            BundleStore store,
+            Grants grants,
+            StoreThreads threads) {
         this.grants = grants;
         this.threads = threads;
         this.master = master;

@@ -1,6 +1,5 @@
 package io.moorage.master.certificates;
 
-import java.util.function.Supplier;
 import io.moorage.api.Epoch;
 import io.moorage.engine.change.SecretId;
 import io.moorage.master.acme.AcmeChallenges;
@@ -22,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,6 +1,5 @@
 package io.moorage.master.checkpoints;
 
-import java.util.function.LongSupplier;
 import io.moorage.api.Epoch;
 import io.moorage.api.Role;
 import io.moorage.master.bundles.BundleStore;
@@ -15,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**

@@ -1,9 +1,9 @@
 package io.moorage.master.events;
 
-import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.change.Change;
-import io.moorage.master.identity.Caller;
+import io.moorage.engine.change.DurableChange;
 import io.moorage.master.grid.MasterGrid;
+import io.moorage.master.identity.Caller;
 import io.moorage.master.server.Feature;
 import io.moorage.master.server.MasterContext;
 import io.moorage.master.server.Routes;

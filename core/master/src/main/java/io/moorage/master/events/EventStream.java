@@ -1,12 +1,12 @@
 package io.moorage.master.events;
 
-import io.vertx.core.buffer.Buffer;
-import io.moorage.master.server.HiddenValues;
 import io.moorage.engine.change.Change;
 import io.moorage.master.server.Connections;
+import io.moorage.master.server.HiddenValues;
 import io.moorage.master.server.Sequence;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import java.util.ArrayDeque;
@@ -155,7 +155,8 @@ final class EventStream {
         }
         var own = entry.only(seen);
         if (!own.isEmpty()) {
-            response.write(hidesValues ? Buffer.buffer(HiddenValues.in(own.buffer().getBytes())) : own.buffer());
+            response.write(
+                    hidesValues ? Buffer.buffer(HiddenValues.in(own.buffer().getBytes())) : own.buffer());
         }
     }
 

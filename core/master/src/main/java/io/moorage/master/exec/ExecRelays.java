@@ -1,8 +1,8 @@
 package io.moorage.master.exec;
 
+import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.master.identity.Caller;
 import io.moorage.master.server.SharedSlots;
-import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.master.transfers.Tickets;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
@@ -35,16 +35,17 @@ public final class ExecRelays {
      * @param authorized whether the client's credentials are still valid
      */
     public Optional<String> open(Caller caller, Predicate<String> invite, BooleanSupplier authorized) {
-        return slots.acquire(caller).map(release -> issue(
-                client -> {
-                    var relay = new Relay(vertx, client, authorized, release);
-                    if (relay.checkAuthorized()
-                            && !invite.test(
-                                    issue(relay::connect, () -> relay.fail("Timed out waiting for the agent.")))) {
-                        relay.fail("The agent is not connected.");
-                    }
-                },
-                release));
+        return slots.acquire(caller)
+                .map(release -> issue(
+                        client -> {
+                            var relay = new Relay(vertx, client, authorized, release);
+                            if (relay.checkAuthorized()
+                                    && !invite.test(issue(
+                                            relay::connect, () -> relay.fail("Timed out waiting for the agent.")))) {
+                                relay.fail("The agent is not connected.");
+                            }
+                        },
+                        release));
     }
 
     /** Upgrades the request to a WebSocket. Returns false, without responding, if its ticket is not valid. */

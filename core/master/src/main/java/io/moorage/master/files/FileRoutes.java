@@ -1,11 +1,10 @@
 package io.moorage.master.files;
 
-import io.moorage.master.server.SharedSlots;
-import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskKey;
+import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.link.LinkProtocol;
 import io.moorage.link.ToMaster;
 import io.moorage.master.agents.AgentFiles;
@@ -15,6 +14,7 @@ import io.moorage.master.server.Answers;
 import io.moorage.master.server.Feature;
 import io.moorage.master.server.HttpException;
 import io.moorage.master.server.Routes;
+import io.moorage.master.server.SharedSlots;
 import io.moorage.master.transfers.ResponseBytes;
 import io.moorage.master.transfers.SandboxStream;
 import io.moorage.protocol.api.TaskApi;

@@ -1,13 +1,13 @@
 package io.moorage.master.identity;
 
-import java.util.stream.Stream;
-import java.util.function.BiFunction;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.engine.change.ClusterRules;
 import io.moorage.engine.state.Decided;
 import io.moorage.master.loop.MasterLoop;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,7 +26,11 @@ public final class ActiveRules {
     public record Version(ClusterRules stored, LaunchPolicy launchPolicy, Acls acls, Passwords credentials) {}
 
     /** @param limits adds what the settings in the rules forbid to the ACLs */
-    public ActiveRules(IdentityConfig flags, MasterLoop loop, Supplier<Decided> committed, BiFunction<ClusterRules, Acls, Acls> limits) {
+    public ActiveRules(
+            IdentityConfig flags,
+            MasterLoop loop,
+            Supplier<Decided> committed,
+            BiFunction<ClusterRules, Acls, Acls> limits) {
         this.limits = limits;
         this.flags = flags;
         this.loop = loop;
@@ -69,7 +73,10 @@ public final class ActiveRules {
     /** Returns false if the stored rules may have changed without this master's knowledge. */
     boolean settled() {
         return loop.readable().leads()
-                || (loop.registryCaughtUp() && Stream.of(RuleKind.values()).map(RuleKind::key).noneMatch(current().stored().files()::containsKey));
+                || (loop.registryCaughtUp()
+                        && Stream.of(RuleKind.values())
+                                .map(RuleKind::key)
+                                .noneMatch(current().stored().files()::containsKey));
     }
 
     private void advance(ClusterRules stored) {

@@ -203,8 +203,10 @@ public final class Authority {
                 caller.principal(),
                 caller.roles(),
                 current.launchPolicy(),
-                current.acls().users(caller, taskTokens.exceed(current.acls(), caller))
-                        .withSubmitter(TokenHoldingTask.submitter(caller, loop.published().state())));
+                current.acls()
+                        .users(caller, taskTokens.exceed(current.acls(), caller))
+                        .withSubmitter(TokenHoldingTask.submitter(
+                                caller, loop.published().state())));
     }
 
     /** Whether they may read the files of all tasks that they see. */

@@ -308,7 +308,9 @@ public final class Gate {
             var cause = "Authentication required: %s."
                     .formatted(notOwner.orElse("the request has no valid token or credentials"));
             var body = new JsonObject()
-                    .put("message", cause + " Run 'moor token create NAME --role ROLE' on the master's host to get a token.");
+                    .put(
+                            "message",
+                            cause + " Run 'moor token create NAME --role ROLE' on the master's host to get a token.");
             json(context, 401, notOwner.isPresent() ? body.put("cause", cause) : body);
         }
     }

@@ -1,10 +1,10 @@
 package io.moorage.master.identity;
 
-import com.fasterxml.jackson.databind.node.BooleanNode;
-import io.moorage.api.tenancy.HostGrants;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
+import io.moorage.api.tenancy.HostGrants;
 import io.moorage.api.tenancy.IdPrefix;
 import io.moorage.api.tenancy.ImageUser;
 import io.moorage.api.tenancy.LaunchPolicy;
@@ -205,7 +205,8 @@ public final class LaunchPolicyReader {
                 case HostGrants.LOCAL_URLS ->
                     new Form(
                             value -> UrlPattern.parse(value)
-                                    .filter(url -> url.namesAddress() || url.host().equals("localhost"))
+                                    .filter(url ->
+                                            url.namesAddress() || url.host().equals("localhost"))
                                     .isPresent(),
                             "URLs with an IP address or localhost, such as http://localhost:8081/files");
                 case HostGrants.LINK_LOCAL ->
@@ -223,7 +224,11 @@ public final class LaunchPolicyReader {
         var form = Form.of(rule);
         Predicate<JsonNode> valid = value ->
                 value.isTextual() && (value.asText().equals("*") || form.valid().test(value.asText()));
-        return field(entry, rule, node -> node.isArray() && node.valueStream().allMatch(valid), "a list of " + form.expected())
+        return field(
+                        entry,
+                        rule,
+                        node -> node.isArray() && node.valueStream().allMatch(valid),
+                        "a list of " + form.expected())
                 .valueStream()
                 .map(JsonNode::asText)
                 .toList();

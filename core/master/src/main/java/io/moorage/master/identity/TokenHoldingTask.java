@@ -1,7 +1,5 @@
 package io.moorage.master.identity;
 
-import io.moorage.engine.state.LiveTask;
-import io.moorage.engine.command.tokens.Submitters;
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Role;
@@ -10,7 +8,9 @@ import io.moorage.api.TaskKey;
 import io.moorage.api.TaskToken;
 import io.moorage.api.TokenScope;
 import io.moorage.api.tenancy.LaunchPolicy;
+import io.moorage.engine.command.tokens.Submitters;
 import io.moorage.engine.state.ClusterState;
+import io.moorage.engine.state.LiveTask;
 import java.util.List;
 import java.util.Optional;
 

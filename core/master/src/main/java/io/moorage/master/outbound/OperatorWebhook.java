@@ -1,6 +1,5 @@
 package io.moorage.master.outbound;
 
-import org.jspecify.annotations.Nullable;
 import io.moorage.api.tenancy.UrlPattern;
 import java.net.InetAddress;
 import java.net.URI;
@@ -12,6 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /** A webhook from the cluster's settings, which needs no grant of the launch policy. No text that it returns has the URL's secret parts. */
 public final class OperatorWebhook {

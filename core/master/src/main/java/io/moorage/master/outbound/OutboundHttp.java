@@ -1,8 +1,8 @@
 package io.moorage.master.outbound;
 
-import io.moorage.api.RelayMark;
 import io.moorage.api.Blob;
 import io.moorage.api.PluginId;
+import io.moorage.api.RelayMark;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.IoEvent.FailureCause;

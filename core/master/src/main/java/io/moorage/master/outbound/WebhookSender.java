@@ -1,6 +1,5 @@
 package io.moorage.master.outbound;
 
-import io.moorage.trust.outbound.AddressGuard;
 import io.moorage.api.Blob;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoEvent;
@@ -13,6 +12,7 @@ import io.moorage.engine.change.SecretId;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.peers.Peers;
+import io.moorage.trust.outbound.AddressGuard;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;

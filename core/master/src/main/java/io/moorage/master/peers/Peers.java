@@ -1,7 +1,7 @@
 package io.moorage.master.peers;
 
-import io.moorage.endpoints.LocalOwner;
 import io.moorage.api.ClusterId;
+import io.moorage.endpoints.LocalOwner;
 import io.moorage.registry.GroupView;
 import io.moorage.registry.RegistryConfig;
 import io.moorage.registry.RegistryConfig.Member;

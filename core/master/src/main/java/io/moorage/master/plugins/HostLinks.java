@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 
 /** The links of schedulers in processes of their own. Opened by the HTTP server, each given to the place of its plugin. */
 public final class HostLinks {
@@ -30,7 +30,8 @@ public final class HostLinks {
     private volatile String address = "";
     private volatile String authority = "";
     /** Whether who says this may host a plugin that nobody asked for. */
-    private volatile BiFunction<String, Boolean, Optional<BooleanSupplier>> bringers = (token, fromOwner) -> Optional.of(() -> true);
+    private volatile BiFunction<String, Boolean, Optional<BooleanSupplier>> bringers =
+            (token, fromOwner) -> Optional.of(() -> true);
 
     private final Set<HostSession> sessions = ConcurrentHashMap.newKeySet();
     private final Map<PluginId, HostPlace> places = new ConcurrentHashMap<>();

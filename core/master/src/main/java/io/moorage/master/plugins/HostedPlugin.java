@@ -1,6 +1,5 @@
 package io.moorage.master.plugins;
 
-import io.moorage.link.previous.PreviousMasters;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.PluginId;
 import io.moorage.api.scheduler.Incarnation;
@@ -13,6 +12,7 @@ import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.UnrenderedOffers;
 import io.moorage.engine.state.LiveFramework;
 import io.moorage.hosting.PluginRefusedException;
+import io.moorage.link.previous.PreviousMasters;
 import io.moorage.master.loop.Published;
 import io.moorage.master.plugins.runtime.PluginHostConfig;
 import io.moorage.master.plugins.runtime.PluginWork;

@@ -1,22 +1,22 @@
 package io.moorage.master.rules;
 
-import io.moorage.codec.Sha256;
-import java.nio.charset.StandardCharsets;
-import java.util.HexFormat;
-import java.util.Map;
 import io.moorage.codec.DiskFiles;
+import io.moorage.codec.Sha256;
 import io.moorage.codec.text.UserText;
 import io.moorage.engine.change.ClusterRules;
 import io.moorage.master.identity.RuleContent;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -73,7 +73,8 @@ public final class FlagFiles {
             }
             flags.add(new Flag(content, Instant.parse(next.getJsonObject(key).getString("editedAt"))));
         }
-        var edits = edits(next.getJsonObject(SETTINGS, new JsonObject()), settings, previous.isEmpty() ? Instant.EPOCH : now);
+        var edits = edits(
+                next.getJsonObject(SETTINGS, new JsonObject()), settings, previous.isEmpty() ? Instant.EPOCH : now);
         next.put(SETTINGS, edits);
         if (!previous.equals(Optional.of(next))) {
             write(record, next);

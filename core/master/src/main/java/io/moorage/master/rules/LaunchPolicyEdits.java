@@ -41,7 +41,8 @@ public final class LaunchPolicyEdits {
     /** Lets a role's images keep their users. That needs the firewall, so a policy that protects no services stays as it is. */
     public static Optional<String> allowImageUsers(String text, Role role) {
         return edit(text, policy -> {
-            if (policy.path("protect_services").isObject() && !LaunchPolicyReader.read(text).allowsImageUsers(role)) {
+            if (policy.path("protect_services").isObject()
+                    && !LaunchPolicyReader.read(text).allowsImageUsers(role)) {
                 addAll(policy, ImageUser.RULE, List.of(role.value()));
             }
         });

@@ -1,13 +1,13 @@
 package io.moorage.master.rules;
 
-import io.moorage.engine.change.ClusterRules;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.tenancy.ImageUser;
 import io.moorage.codec.text.InvalidTextException;
 import io.moorage.codec.text.SourceMap;
 import io.moorage.codec.text.UserJson;
-import io.moorage.api.tenancy.ImageUser;
+import io.moorage.engine.change.ClusterRules;
 import io.moorage.master.identity.RuleContent;
 import io.moorage.master.identity.RuleKind;
 import java.util.ArrayList;

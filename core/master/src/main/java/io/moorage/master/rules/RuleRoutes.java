@@ -1,6 +1,5 @@
 package io.moorage.master.rules;
 
-import java.util.ArrayList;
 import io.moorage.api.Blob;
 import io.moorage.codec.text.UserText;
 import io.moorage.engine.change.RuleFile;
@@ -19,6 +18,7 @@ import io.moorage.master.server.Routes;
 import io.moorage.protocol.api.RulesApi;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
@@ -57,7 +57,8 @@ public final class RuleRoutes implements Feature {
             boolean merges = texts.keySet().stream().anyMatch(RuleMerge.KINDS::contains);
             change(
                     call,
-                    body.ifVersion().or(() -> Optional.of(rules.stored().version()).filter(any -> merges)),
+                    body.ifVersion()
+                            .or(() -> Optional.of(rules.stored().version()).filter(any -> merges)),
                     body.dryRun().orElse(false),
                     texts.keySet(),
                     kind -> {
@@ -93,7 +94,8 @@ public final class RuleRoutes implements Feature {
         var rules = master.authority().rules().current();
         return LaunchPolicyEdits.admitIngress(
                         describe(RuleKind.LAUNCH_POLICY, rules).text().orElse("{}"), address)
-                .map(text -> collect(List.of(load(RuleKind.LAUNCH_POLICY, text, rules).content()), "setup", false))
+                .map(text -> collect(
+                        List.of(load(RuleKind.LAUNCH_POLICY, text, rules).content()), "setup", false))
                 .map(changes -> ticket ->
                         changes.command(ticket, Optional.of(rules.stored().version())));
     }

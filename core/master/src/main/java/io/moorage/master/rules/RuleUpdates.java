@@ -113,7 +113,10 @@ public final class RuleUpdates {
             try {
                 if (flag.replaces(stored)) {
                     changes.add(
-                            RuleMerge.keepingProtection(flag.content(), stored), RuleChanges.source(flag.content(), master), "restart", flag.editedAt());
+                            RuleMerge.keepingProtection(flag.content(), stored),
+                            RuleChanges.source(flag.content(), master),
+                            "restart",
+                            flag.editedAt());
                 }
             } catch (IllegalArgumentException e) {
                 LOG.error("Ignoring the edited {}. {}", flag.content().kind().flag(), e.getMessage());

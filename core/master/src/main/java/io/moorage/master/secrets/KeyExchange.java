@@ -1,6 +1,5 @@
 package io.moorage.master.secrets;
 
-import io.moorage.protocol.Operation;
 import io.moorage.endpoints.BoundedBody;
 import io.moorage.engine.change.RotatedKey;
 import io.moorage.engine.change.StoredSecret;
@@ -9,6 +8,7 @@ import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.peers.PeerClient;
 import io.moorage.master.peers.Peers;
 import io.moorage.master.server.Routes;
+import io.moorage.protocol.Operation;
 import io.moorage.protocol.api.PeerApi;
 import io.moorage.trust.Keyring;
 import io.vertx.core.Future;
@@ -87,12 +87,15 @@ public final class KeyExchange {
     /** Sends the rotated key and those of stored secrets. Never fails: an unreachable master gets them from a later call. */
     public Future<?> shareUsed() {
         var state = decided.get();
-        return share(keys, PeerApi.LIST_PEER_KEYS.path(), Stream.of(
-                        state.secretKey().map(RotatedKey::id).stream(),
-                        state.secrets().values().stream().map(StoredSecret::keyId),
-                        currentUsed ? Stream.of(keys.currentId()) : Stream.<String>empty())
-                .flatMap(ids -> ids)
-                .collect(Collectors.toSet()));
+        return share(
+                keys,
+                PeerApi.LIST_PEER_KEYS.path(),
+                Stream.of(
+                                state.secretKey().map(RotatedKey::id).stream(),
+                                state.secrets().values().stream().map(StoredSecret::keyId),
+                                currentUsed ? Stream.of(keys.currentId()) : Stream.<String>empty())
+                        .flatMap(ids -> ids)
+                        .collect(Collectors.toSet()));
     }
 
     /** Sends one key. Never fails. */

@@ -1,9 +1,7 @@
 package io.moorage.master.server;
 
-import io.vertx.core.http.HttpServerRequest;
-import java.util.Optional;
-import io.moorage.endpoints.LocalOwner;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.endpoints.LocalOwner;
 import io.moorage.endpoints.logging.LogRedaction;
 import io.moorage.master.identity.Caller;
 import io.moorage.master.identity.TokenHoldingTask;
@@ -11,12 +9,14 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.regex.Pattern;

@@ -51,9 +51,10 @@ public final class HiddenValues {
                 return Optional.of(text);
             }
             hide(json);
-            return Optional.of(text.substring(0, text.length() - text.stripLeading().length())
-                    + json
-                    + text.substring(text.stripTrailing().length()));
+            return Optional.of(
+                    text.substring(0, text.length() - text.stripLeading().length())
+                            + json
+                            + text.substring(text.stripTrailing().length()));
         } catch (JsonProcessingException notJson) {
             return Optional.empty();
         }
@@ -70,7 +71,8 @@ public final class HiddenValues {
                 object.put(
                         "value",
                         HiddenVariables.inDockerOption(
-                                object.path("key").asText(), object.path("value").asText()));
+                                object.path("key").asText(),
+                                object.path("value").asText()));
             }
             if (object.path("options") instanceof ArrayNode options) {
                 hideOptions(options);

@@ -1,17 +1,17 @@
 package io.moorage.master.server;
 
-import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.Handler;
 import io.moorage.endpoints.LocalOwner;
 import io.moorage.link.LinkProtocol;
 import io.moorage.trust.MasterTrust;
 import io.netty.channel.ChannelOption;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.core.net.impl.ConnectionBase;
 import io.vertx.ext.web.Router;

@@ -89,7 +89,10 @@ public record Setting<T>(String name, SettingType<T> type, String defaultText, S
             new Setting<>("bundle-max", SettingType.SIZE, "1GB", "size of one uploaded directory");
 
     static final Setting<Long> BUNDLE_QUOTA = new Setting<>(
-            "bundle-quota", SettingType.SIZE, "50GB", "size of all uploaded directories and stored images of one tenant");
+            "bundle-quota",
+            SettingType.SIZE,
+            "50GB",
+            "size of all uploaded directories and stored images of one tenant");
 
     static final Setting<Long> SNAPSHOT_QUOTA = new Setting<>(
             "snapshot-quota",

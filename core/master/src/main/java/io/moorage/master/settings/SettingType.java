@@ -60,8 +60,7 @@ public record SettingType<T>(String label, String expected, Function<String, Opt
     public static final SettingType<Set<Role>> ROLES = new SettingType<>(
             "ROLE",
             "role names, separated by commas",
-            text -> Optional.of(
-                    Stream.of(text.split(",", 0)).map(Role::new).collect(Collectors.toUnmodifiableSet())));
+            text -> Optional.of(Stream.of(text.split(",", 0)).map(Role::new).collect(Collectors.toUnmodifiableSet())));
 
     private static final Pattern SIZE_PATTERN = Pattern.compile("(\\d+(?:\\.\\d+)?) ?(B|[KMGT](?:I?B)?)");
 

@@ -1,10 +1,10 @@
 package io.moorage.master.settings;
 
+import io.moorage.api.Epoch;
 import io.moorage.engine.change.ClusterRules;
 import io.moorage.engine.change.RuleFile;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.Ticket;
-import io.moorage.api.Epoch;
 import io.moorage.link.previous.PreviousRelease;
 import io.moorage.master.server.AuditLog;
 import io.moorage.master.server.Call;
@@ -69,8 +69,9 @@ public final class SettingsFeature implements Feature {
     public void mount(Routes routes) {
         routes.read(SettingsApi.GET_SETTINGS, call -> {
             var rules = master.authority().rules().current().stored();
-            return new SettingsApi.ClusterSettings(
-                    Setting.ALL.stream().map(setting -> describe(setting, rules)).toList());
+            return new SettingsApi.ClusterSettings(Setting.ALL.stream()
+                    .map(setting -> describe(setting, rules))
+                    .toList());
         });
         routes.handle(SettingsApi.CHANGE_SETTINGS, this::change);
     }
@@ -91,7 +92,8 @@ public final class SettingsFeature implements Feature {
             master.loop()
                     .offer(
                             epoch,
-                            new Command.ChangeRules(UNANSWERED, entries, Optional.empty(), Optional.of(rules.version())));
+                            new Command.ChangeRules(
+                                    UNANSWERED, entries, Optional.empty(), Optional.of(rules.version())));
         }
     }
 
@@ -117,7 +119,8 @@ public final class SettingsFeature implements Feature {
         });
         if (otherMasters.get().stream().anyMatch(PreviousRelease::ignoresSettings)) {
             throw new HttpException(
-                    409, "Cannot change the settings: a master of the previous release would ignore them. Upgrade all masters first.");
+                    409,
+                    "Cannot change the settings: a master of the previous release would ignore them. Upgrade all masters first.");
         }
         var changed = List.copyOf(names.keySet());
         AuditLog.asked(call.context(), JsonObject.of("settings", changed));
@@ -130,7 +133,8 @@ public final class SettingsFeature implements Feature {
         try {
             setting.check(text, archived);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("Invalid value for '%s'. %s".formatted(setting.name(), e.getMessage()), e);
+            throw new IllegalArgumentException(
+                    "Invalid value for '%s'. %s".formatted(setting.name(), e.getMessage()), e);
         }
     }
 

@@ -65,12 +65,14 @@ public final class StoredSettings {
     /** Returns what an administrator must know about a setting on this master. */
     Optional<String> warning(Setting<?> setting, ClusterRules rules) {
         if (isUnreadable(setting, rules) && !flagIsNewer(setting, rules)) {
-            return Optional.of("The leader cannot decrypt or read the stored '%s'. Set it again.".formatted(setting.name()));
+            return Optional.of(
+                    "The leader cannot decrypt or read the stored '%s'. Set it again.".formatted(setting.name()));
         }
         return flag(setting)
                 .filter(flag -> !in(rules).text(setting).equals(Optional.of(flag)))
-                .map(flag -> "The leader's flag --%s has no effect, because the setting has another value. Remove the flag."
-                        .formatted(setting.name()));
+                .map(flag ->
+                        "The leader's flag --%s has no effect, because the setting has another value. Remove the flag."
+                                .formatted(setting.name()));
     }
 
     /** Returns the ID of the key that other masters need for a stored setting. */

@@ -1,18 +1,13 @@
 package io.moorage.master.setup;
 
-import java.util.HexFormat;
-import java.nio.charset.StandardCharsets;
-import io.moorage.trust.JoinToken;
-import io.moorage.protocol.api.TokenApi;
-import io.moorage.master.tokens.TokenRoutes;
-import io.moorage.master.agents.Enrolment;
-import io.moorage.engine.command.tokens.JoinHandler;
-import io.moorage.engine.command.tokens.EndedTokens;
-import io.moorage.engine.command.Command;
-import io.moorage.engine.change.IssuedToken;
-import io.moorage.codec.Sha256;
 import io.moorage.api.TokenScope;
+import io.moorage.codec.Sha256;
 import io.moorage.codec.text.UserText;
+import io.moorage.engine.change.IssuedToken;
+import io.moorage.engine.command.Command;
+import io.moorage.engine.command.tokens.EndedTokens;
+import io.moorage.engine.command.tokens.JoinHandler;
+import io.moorage.master.agents.Enrolment;
 import io.moorage.master.backup.BackupConfig;
 import io.moorage.master.identity.Caller;
 import io.moorage.master.rules.RuleRoutes;
@@ -22,12 +17,17 @@ import io.moorage.master.server.Call;
 import io.moorage.master.server.Feature;
 import io.moorage.master.server.Routes;
 import io.moorage.master.tokens.TokenIssuer;
+import io.moorage.master.tokens.TokenRoutes;
 import io.moorage.protocol.api.SetupApi;
+import io.moorage.protocol.api.TokenApi;
 import io.moorage.trust.ClusterSecret;
+import io.moorage.trust.JoinToken;
 import io.moorage.trust.SetupToken;
 import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
@@ -75,7 +75,8 @@ public record SetupRoutes(
             Answers.later(context, "No leader is elected.");
         } else {
             Caller.signIn(context, "setup:" + kind);
-            return Optional.of(IssuedToken.ofJoin(token.get().id(), kind.name(), now, token.get().expires()));
+            return Optional.of(IssuedToken.ofJoin(
+                    token.get().id(), kind.name(), now, token.get().expires()));
         }
         return Optional.empty();
     }
@@ -101,14 +102,17 @@ public record SetupRoutes(
 
     /** The engine rejects a token that was revoked or that another host has used. */
     private static void store(Call<?, ?> call, IssuedToken record, Runnable next) {
-        call.master().tickets().submitAuthorized(call.context(), ticket -> new Command.IssueToken(ticket, record), next);
+        call.master()
+                .tickets()
+                .submitAuthorized(call.context(), ticket -> new Command.IssueToken(ticket, record), next);
     }
 
     private void master(Call<SetupApi.MasterJoin, SetupApi.MasterSetup> call) {
         admit(call, call.body().token(), SetupToken.Kind.master).ifPresent(token -> {
             var shared = backups.orElseThrow(() -> new IllegalArgumentException(
                     "The leader has no store. Run 'moor setup --store' on every master's host first."));
-            var host = HexFormat.of().formatHex(Sha256.newDigest().digest(call.body().hostKey().getBytes(StandardCharsets.UTF_8)));
+            var host = HexFormat.of()
+                    .formatHex(Sha256.newDigest().digest(call.body().hostKey().getBytes(StandardCharsets.UTF_8)));
             store(call, token.usedBy(host), () -> respondWithSecret(call, shared));
         });
     }

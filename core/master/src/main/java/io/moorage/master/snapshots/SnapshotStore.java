@@ -1,6 +1,5 @@
 package io.moorage.master.snapshots;
 
-import java.util.function.Supplier;
 import io.moorage.api.store.ObjectStore;
 import io.moorage.engine.change.RotatedKey;
 import io.moorage.master.secrets.SecretCipher;
@@ -11,6 +10,7 @@ import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 

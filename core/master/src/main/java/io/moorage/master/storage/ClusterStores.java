@@ -1,8 +1,5 @@
 package io.moorage.master.storage;
 
-import io.moorage.master.stores.EncryptedStore;
-import java.util.function.BooleanSupplier;
-import io.moorage.trust.Keyring;
 import io.moorage.api.DataLoss;
 import io.moorage.api.store.ObjectStore;
 import io.moorage.master.bundles.BundleStore;
@@ -10,6 +7,7 @@ import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.peers.MasterClientOptions;
 import io.moorage.master.server.MasterContext;
 import io.moorage.master.stores.DefaultStore;
+import io.moorage.master.stores.EncryptedStore;
 import io.moorage.master.stores.GuardedStore;
 import io.moorage.master.stores.LocalStore;
 import io.moorage.master.stores.LoopStoreRegistry;
@@ -20,6 +18,7 @@ import io.moorage.master.stores.StoreRecord;
 import io.moorage.master.stores.StoreSite;
 import io.moorage.master.stores.WatchedStore;
 import io.moorage.master.taskhistory.PeriodicWork;
+import io.moorage.trust.Keyring;
 import io.vertx.core.http.PoolOptions;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -28,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,7 +60,8 @@ public final class ClusterStores implements AutoCloseable {
         boolean wasWritten() throws IOException;
     }
 
-    public ClusterStores(MasterContext master, StorePlugins plugins, Keyring keys, BooleanSupplier encrypts, ArchiveUse archiveUse) {
+    public ClusterStores(
+            MasterContext master, StorePlugins plugins, Keyring keys, BooleanSupplier encrypts, ArchiveUse archiveUse) {
         this.master = master;
         this.plugins = plugins;
         data = plugins.data();

@@ -99,8 +99,8 @@ public record EncryptedStore(ObjectStore raw, Keyring keys, BooleanSupplier encr
                 throw cipher.damaged();
             }
             var content = cipher.decrypt(stored, first);
-            return Arrays.copyOfRange(
-                    content, Math.min(skipped, content.length), (int) Math.min(skipped + (long) length, content.length));
+            return Arrays.copyOfRange(content, Math.min(skipped, content.length), (int)
+                    Math.min(skipped + (long) length, content.length));
         }
         throw new NoSuchFileException(key);
     }
@@ -125,7 +125,8 @@ public record EncryptedStore(ObjectStore raw, Keyring keys, BooleanSupplier encr
                         .findFirst()
                         .ifPresent(form -> {
                             long size = sizes.getOrDefault(form.key(), 0L);
-                            entries.add(new Entry(key, form.cipher().isEmpty() ? size : ObjectCipher.contentSize(size)));
+                            entries.add(
+                                    new Entry(key, form.cipher().isEmpty() ? size : ObjectCipher.contentSize(size)));
                         }));
         return entries;
     }
@@ -141,12 +142,13 @@ public record EncryptedStore(ObjectStore raw, Keyring keys, BooleanSupplier encr
     /** Returns the forms in the order in which readers prefer them. */
     private List<Form> forms(String key) {
         return Stream.concat(
-                        Stream.concat(Stream.of(keys.currentId()), keys.ids().stream().sorted())
+                        Stream.concat(
+                                        Stream.of(keys.currentId()),
+                                        keys.ids().stream().sorted())
                                 .distinct()
                                 .map(id -> encrypted(key, id))
                                 .filter(form -> ObjectKeys.isValid(form.key())),
-                        Stream.of(new Form(key, Optional.empty()))
-                                .filter(form -> !isEncrypted(key)))
+                        Stream.of(new Form(key, Optional.empty())).filter(form -> !isEncrypted(key)))
                 .toList();
     }
 

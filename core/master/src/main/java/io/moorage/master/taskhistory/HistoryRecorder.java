@@ -1,6 +1,5 @@
 package io.moorage.master.taskhistory;
 
-import java.util.function.BooleanSupplier;
 import io.moorage.api.AgentId;
 import io.moorage.api.StatusSource;
 import io.moorage.api.TaskInfo;
@@ -28,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /** Follows the leader's turns and collects what the history has not stored yet. Thread-safe; does no I/O. */
 public final class HistoryRecorder {

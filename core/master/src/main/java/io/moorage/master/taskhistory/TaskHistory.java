@@ -1,6 +1,5 @@
 package io.moorage.master.taskhistory;
 
-import java.util.function.Supplier;
 import io.moorage.api.AgentId;
 import io.moorage.api.TaskKey;
 import io.moorage.master.peers.Peers;
@@ -20,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -316,8 +316,8 @@ public final class TaskHistory implements AutoCloseable {
     void prune() throws IOException {
         boolean more = database.exists() && !keepAll.getAsBoolean();
         while (more) {
-            more = database.write(db ->
-                    new HistoryPruner(db, database.id(), recorder.leads(), archived).prune(config.get(), clock.instant()));
+            more = database.write(db -> new HistoryPruner(db, database.id(), recorder.leads(), archived)
+                    .prune(config.get(), clock.instant()));
         }
     }
 

@@ -1,12 +1,12 @@
 package io.moorage.master.tokens;
 
-import io.moorage.engine.command.tokens.RevokeTokenHandler;
-import io.moorage.engine.command.tokens.Submitters;
-import io.moorage.api.TaskToken;
 import io.moorage.api.Role;
+import io.moorage.api.TaskToken;
 import io.moorage.api.TokenScope;
 import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.command.Command;
+import io.moorage.engine.command.tokens.RevokeTokenHandler;
+import io.moorage.engine.command.tokens.Submitters;
 import io.moorage.master.identity.Action;
 import io.moorage.master.server.Call;
 import io.moorage.master.server.Feature;
@@ -52,9 +52,12 @@ public record TokenRoutes(TokenIssuer issuer) implements Feature {
                 .toList();
         var tasks = state.agents().stream()
                 .flatMap(agent -> agent.tasks().values().stream())
-                .filter(task -> !task.latest().terminal() && TaskToken.submitterOf(task.info()).equals(submitter))
+                .filter(task -> !task.latest().terminal()
+                        && TaskToken.submitterOf(task.info()).equals(submitter))
                 .map(task -> new TokenApi.RevokedTask(
-                        task.key().frameworkId().value(), task.key().taskId().value(), task.role().value()))
+                        task.key().frameworkId().value(),
+                        task.key().taskId().value(),
+                        task.role().value()))
                 .sorted(Comparator.comparing(TokenApi.RevokedTask::taskId))
                 .toList();
         call.submit(ticket -> new Command.RevokePrincipal(ticket, principal), new TokenApi.Revocation(tokens, tasks));
@@ -62,18 +65,22 @@ public record TokenRoutes(TokenIssuer issuer) implements Feature {
 
     private void create(Call<TokenApi.TokenRequest, TokenApi.CreatedToken> call) {
         var request = call.body();
-        var roles = request.roles().orElse(List.of()).stream().map(Role::new).distinct().toList();
+        var roles = request.roles().orElse(List.of()).stream()
+                .map(Role::new)
+                .distinct()
+                .toList();
         boolean readOnly = request.readOnly().orElse(false);
         var lifetime = Duration.ofSeconds(Math.min(request.ttlSeconds().longValue(), Integer.MAX_VALUE));
         var token = issuer.make(request.principal(), roles, readOnly, lifetime);
         boolean limited = readOnly || !roles.isEmpty();
         if (limited == request.admin().orElse(false)) {
-            throw new IllegalArgumentException("Cannot create a token for '%s': %s"
-                    .formatted(
-                            token.principal(),
-                            limited
-                                    ? "an administrator's token has no roles and is not read-only. Omit --admin ('admin' in the API)."
-                                    : "the request does not specify its access. Pass --role ROLE, --read-only or --admin ('roles', 'readOnly' or 'admin' in the API)."));
+            throw new IllegalArgumentException(
+                    "Cannot create a token for '%s': %s"
+                            .formatted(
+                                    token.principal(),
+                                    limited
+                                            ? "an administrator's token has no roles and is not read-only. Omit --admin ('admin' in the API)."
+                                            : "the request does not specify its access. Pass --role ROLE, --read-only or --admin ('roles', 'readOnly' or 'admin' in the API)."));
         }
         issue(call, token);
     }

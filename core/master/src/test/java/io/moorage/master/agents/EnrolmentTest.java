@@ -80,8 +80,9 @@ class EnrolmentTest {
 
     @Test
     void shouldLockOutTheOldCertificateOnceAReadmittedAgentHasRegistered() {
-        enrolment = new Enrolment(new MasterTrust(
-                trust.secret(), List.of(), new CertificatePolicy(Duration.ofDays(1)), scene::now), () -> true);
+        enrolment = new Enrolment(
+                new MasterTrust(trust.secret(), List.of(), new CertificatePolicy(Duration.ofDays(1)), scene::now),
+                () -> true);
         agent.closeLink();
         assertThat(nameIn(renewExpired("first"))).isEqualTo("first");
 

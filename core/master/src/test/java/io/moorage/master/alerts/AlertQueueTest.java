@@ -132,7 +132,13 @@ class AlertQueueTest {
         run(40, flood.toArray(Finding[]::new));
 
         var outage = new Finding(
-                "outage", true, "unhealthy", new Subject(Subject.Type.WORKLOAD, "/web"), "Down", "", Optional.of("shop"));
+                "outage",
+                true,
+                "unhealthy",
+                new Subject(Subject.Type.WORKLOAD, "/web"),
+                "Down",
+                "",
+                Optional.of("shop"));
         run(40, Stream.concat(flood.stream(), Stream.of(outage)).toArray(Finding[]::new));
         assertThat(received).hasSize(2);
         assertThat(events()).endsWith("started /web");

@@ -25,8 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class BackupCatalogTest {
-    private static final BackupConfig CONFIG =
-            new BackupConfig("/store", Map.of(), Map.of(), false);
+    private static final BackupConfig CONFIG = new BackupConfig("/store", Map.of(), Map.of(), false);
     private static final BackupSchedule SCHEDULE = new BackupSchedule(Duration.ofHours(1), 2);
     private static final ClusterId CLUSTER = new ClusterId("00000000-1111-2222-3333-444444444444");
 

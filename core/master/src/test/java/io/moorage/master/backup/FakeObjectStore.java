@@ -52,7 +52,8 @@ public final class FakeObjectStore implements ObjectStore {
             throw new UnusableStoreException("The store is down.");
         }
         var content = Optional.ofNullable(objects.get(key)).orElseThrow(() -> new NoSuchFileException(key));
-        return Arrays.copyOfRange(content, (int) Math.min(content.length, offset), (int) Math.min(content.length, offset + length));
+        return Arrays.copyOfRange(
+                content, (int) Math.min(content.length, offset), (int) Math.min(content.length, offset + length));
     }
 
     @Override

@@ -1,13 +1,12 @@
 package io.moorage.master.outbound;
 
-import io.moorage.api.RelayMark;
-import io.moorage.trust.outbound.AddressGuard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import io.moorage.api.Blob;
 import io.moorage.api.PluginId;
+import io.moorage.api.RelayMark;
 import io.moorage.api.Role;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoEvent;
@@ -15,6 +14,7 @@ import io.moorage.api.scheduler.WebhookGrant;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.UrlPattern;
 import io.moorage.master.identity.LaunchPolicyReader;
+import io.moorage.trust.outbound.AddressGuard;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -40,7 +40,8 @@ class RuleMergeTest {
     void shouldKeepAclsRestrictive() {
         var merge = RuleMerge.of(RuleKind.ACLS, json("{'permissive':false}"), json("{'run_tasks':[]}"));
 
-        assertThat(new JsonObject(merge.content().text()).getBoolean("permissive")).isFalse();
+        assertThat(new JsonObject(merge.content().text()).getBoolean("permissive"))
+                .isFalse();
         assertThat(merge.kept()).containsExactly("permissive");
     }
 
@@ -51,7 +52,9 @@ class RuleMergeTest {
         assertThatThrownBy(() -> RuleMerge.of(RuleKind.LAUNCH_POLICY, PROTECTED, json("{'protect_services':null}")))
                 .hasMessageContainingAll("Line 1", "or false");
         assertThatThrownBy(() -> RuleMerge.of(
-                        RuleKind.LAUNCH_POLICY, json("{'id_prefixes':{'a':['x']}}"), json("{'id_prefixes':{'b':['x']}}")))
+                        RuleKind.LAUNCH_POLICY,
+                        json("{'id_prefixes':{'a':['x']}}"),
+                        json("{'id_prefixes':{'b':['x']}}")))
                 .hasMessageContainingAll("Together with the rules in force", "overlaps");
     }
 

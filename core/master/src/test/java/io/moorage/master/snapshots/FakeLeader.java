@@ -66,7 +66,13 @@ final class FakeLeader implements VolumeRegistry {
         var cipher = new SecretCipher(new Keyring(secret, Optional.empty(), home.resolve("keys")), () -> rotated);
         var repositories = new Repositories(
                 new SnapshotStore(
-                        store, () -> config, RecoveryKey.of(secret), cipher, key -> {}, home.resolve("scratch"), () -> now),
+                        store,
+                        () -> config,
+                        RecoveryKey.of(secret),
+                        cipher,
+                        key -> {},
+                        home.resolve("scratch"),
+                        () -> now),
                 this);
         grants = new RepositoryGrants(repositories, new RepositorySchedule(repositories, runs::add));
     }

@@ -457,7 +457,8 @@ class TaskHistoryTest {
             assertThat(handOvers).hasValue(1);
             assertThat(history.unwritten().awaitCopied(Duration.ZERO)).isTrue();
         }
-        try (var successor = new TaskHistory(directory.resolve("standby"), () -> HistoryConfig.DEFAULT, true, scene::now)) {
+        try (var successor =
+                new TaskHistory(directory.resolve("standby"), () -> HistoryConfig.DEFAULT, true, scene::now)) {
             assertThat(successor.awaitingUpload(agent.id(), 10))
                     .map(entry -> entry.run().id() + " " + entry.run().outcome())
                     .containsExactly("t finished");
@@ -562,7 +563,8 @@ class TaskHistoryTest {
         });
 
         assertThat(second.get(1)).isEqualTo(first.get(1));
-        try (var restored = new TaskHistory(directory.resolve("restored"), () -> HistoryConfig.DEFAULT, false, scene::now)) {
+        try (var restored =
+                new TaskHistory(directory.resolve("restored"), () -> HistoryConfig.DEFAULT, false, scene::now)) {
             for (var batch : second) {
                 restored.add(HistoryExport.decode(batch, () -> {}));
             }

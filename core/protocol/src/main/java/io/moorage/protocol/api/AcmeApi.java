@@ -27,8 +27,7 @@ public final class AcmeApi {
             .returns(AcmeChallengeList.class);
 
     public record AcmeStatus(
-            @Field("Whether `acme-directory` is set.")
-            boolean enabled,
+            @Field("Whether `acme-directory` is set.") boolean enabled,
 
             @Field("Only for operators.") Optional<String> directory,
 

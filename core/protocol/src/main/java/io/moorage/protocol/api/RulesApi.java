@@ -33,7 +33,9 @@ public final class RulesApi {
             .commits(RulesChange.class);
 
     public record Rules(
-            @Field("Counts the changes of the rules and the settings.") long version,
+            @Field("Counts the changes of the rules and the settings.")
+            long version,
+
             List<RuleStatus> files,
             @Field("From the launch policy.") List<ReservedPrefix> idPrefixes) {
         /** Returns the launch policy in force, which is an empty object if the cluster has none. */

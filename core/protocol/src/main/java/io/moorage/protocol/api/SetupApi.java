@@ -54,7 +54,8 @@ public final class SetupApi {
             String token,
 
             @Field("A secret of the joining host. The token works again only with the same value.")
-            String hostKey) implements Confidential {}
+            String hostKey)
+            implements Confidential {}
 
     public record MasterSetup(
             @Field("The text of the secret's file.") String clusterSecret,

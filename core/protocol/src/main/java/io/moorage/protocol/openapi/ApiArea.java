@@ -1,6 +1,5 @@
 package io.moorage.protocol.openapi;
 
-import io.moorage.protocol.api.SettingsApi;
 import io.moorage.protocol.Operation;
 import io.moorage.protocol.api.AcmeApi;
 import io.moorage.protocol.api.AgentApi;
@@ -26,6 +25,7 @@ import io.moorage.protocol.api.RightsApi;
 import io.moorage.protocol.api.RoleApi;
 import io.moorage.protocol.api.RulesApi;
 import io.moorage.protocol.api.SecretApi;
+import io.moorage.protocol.api.SettingsApi;
 import io.moorage.protocol.api.SetupApi;
 import io.moorage.protocol.api.SharingApi;
 import io.moorage.protocol.api.StateApi;
@@ -75,7 +75,13 @@ public record ApiArea(String tag, String description, List<Class<?>> declaration
             new ApiArea(
                     "security",
                     "Access tokens, secrets and rules",
-                    List.of(TokenApi.class, LoginApi.class, RightsApi.class, SecretApi.class, RulesApi.class, SettingsApi.class)),
+                    List.of(
+                            TokenApi.class,
+                            LoginApi.class,
+                            RightsApi.class,
+                            SecretApi.class,
+                            RulesApi.class,
+                            SettingsApi.class)),
             new ApiArea("backup", "Backup and restore", List.of(BackupApi.class)),
             new ApiArea("workloads", "Workloads of every kind", List.of(WorkloadApi.class, BundleApi.class)),
             new ApiArea("store", "The store of bundles, logs and outputs", List.of(StoreApi.class)),

@@ -1,6 +1,5 @@
 package io.moorage.replay.cluster;
 
-import io.moorage.api.scheduler.SchedulerDescription;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Blob;
 import io.moorage.api.Filters;
@@ -16,6 +15,7 @@ import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.Scheduler;
 import io.moorage.api.scheduler.SchedulerCall;
+import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.api.scheduler.Start;
@@ -65,7 +65,8 @@ public final class ReplayScheduler {
                 "PUT",
                 SchedulerDescription.WORKLOADS_PATH + "/" + route,
                 Map.of("force", List.of("true")),
-                Map.of("content-type", "application/json"), Blob.utf8(body.toString()));
+                Map.of("content-type", "application/json"),
+                Blob.utf8(body.toString()));
         Consumer<Response> onResponse = response -> {
             if (response.status() >= 300) {
                 throw new ReplayException("A scheduler rejected %.500s: %.500s"

@@ -1,11 +1,11 @@
 package io.moorage.replay.rehearsal;
 
-import io.moorage.replay.cluster.Workloads;
 import io.moorage.api.TaskInfo;
 import io.moorage.batch.model.JobLimits;
 import io.moorage.replay.cluster.BatchClient;
 import io.moorage.replay.cluster.ReplayCluster;
 import io.moorage.replay.cluster.TaskProgram;
+import io.moorage.replay.cluster.Workloads;
 import io.moorage.replay.history.PastTask;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -112,10 +112,8 @@ final class BatchJobs {
             id = String.format(Locale.ROOT, "j%08d", submitted++);
             byId.put(id, this);
             var terms = job.first().allTerms();
-            var json = definitions
-                    .write(Workloads.job(id), job)
-                    .put("array", left)
-                    .put("forgetAfter", "1s");
+            var json =
+                    definitions.write(Workloads.job(id), job).put("array", left).put("forgetAfter", "1s");
             json.put("concurrency", terms.concurrency().orElse(Math.min(left, JobLimits.LIVE_MAX)));
             json.put("gang", terms.gang().isPresent())
                     .put("revocable", job.tasks.stream().anyMatch(scenario::isRevocable));

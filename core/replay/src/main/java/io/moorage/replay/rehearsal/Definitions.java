@@ -1,12 +1,12 @@
 package io.moorage.replay.rehearsal;
 
-import io.moorage.replay.history.History;
-import io.moorage.workload.format.Units;
-import io.moorage.replay.cluster.Workloads;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Resources;
 import io.moorage.protocol.RightSize;
+import io.moorage.replay.cluster.Workloads;
+import io.moorage.replay.history.History;
 import io.moorage.replay.history.PastTask;
+import io.moorage.workload.format.Units;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

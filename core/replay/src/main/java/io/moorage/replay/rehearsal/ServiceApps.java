@@ -1,10 +1,10 @@
 package io.moorage.replay.rehearsal;
 
-import io.moorage.replay.cluster.Workloads;
 import io.moorage.api.TaskInfo;
 import io.moorage.replay.cluster.ReplayCluster;
 import io.moorage.replay.cluster.ReplayScheduler;
 import io.moorage.replay.cluster.TaskProgram;
+import io.moorage.replay.cluster.Workloads;
 import io.moorage.replay.history.PastTask;
 import io.moorage.service.ServiceSchedulerFactory;
 import java.util.ArrayDeque;
@@ -111,7 +111,8 @@ final class ServiceApps {
                 time.at(time.now(), () -> {
                     changed = false;
                     scheduler.submit(
-                            "service", definitions.write(Workloads.service(id), job).put("instances", wanted));
+                            "service",
+                            definitions.write(Workloads.service(id), job).put("instances", wanted));
                 });
             }
         }

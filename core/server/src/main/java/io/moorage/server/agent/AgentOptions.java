@@ -231,7 +231,8 @@ public final class AgentOptions {
                     Duration.ofSeconds(gcDelay),
                     gcDiskHeadroom,
                     Duration.ofSeconds(diskWatchInterval),
-                    new SandboxLimits(Optional.of(taskLogMax), enforceDiskQuota, Duration.ofSeconds(quotaInterval), manageDisk));
+                    new SandboxLimits(
+                            Optional.of(taskLogMax), enforceDiskQuota, Duration.ofSeconds(quotaInterval), manageDisk));
         } catch (IllegalArgumentException malformed) {
             throw FailedException.usage(
                     "Invalid sandbox cleanup options.",

@@ -1,7 +1,5 @@
 package io.moorage.server.agent;
 
-import io.moorage.link.LaunchTerms;
-import io.moorage.api.tenancy.HostGrants;
 import io.moorage.agent.daemon.Agent;
 import io.moorage.agent.daemon.AgentSettings;
 import io.moorage.agent.daemon.Host;
@@ -36,6 +34,7 @@ import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.Value;
 import io.moorage.api.containerizer.Containerizer;
+import io.moorage.api.tenancy.HostGrants;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.Surroundings;
@@ -43,6 +42,7 @@ import io.moorage.cli.command.HostVersion;
 import io.moorage.codec.ResourceText;
 import io.moorage.endpoints.ProcessLog;
 import io.moorage.hosting.PluginZip;
+import io.moorage.link.LaunchTerms;
 import io.moorage.link.Withdrawal;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,6 +1,5 @@
 package io.moorage.server.agent;
 
-import io.moorage.api.tenancy.HostGrants;
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.discovery.AddressBook;
 import io.moorage.api.ContainerId;
@@ -9,6 +8,7 @@ import io.moorage.api.Role;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.isolation.PortFilter;
+import io.moorage.api.tenancy.HostGrants;
 import io.moorage.api.tenancy.RoleUser;
 import io.moorage.api.tenancy.ServiceProtection;
 import io.moorage.link.LaunchTerms;

@@ -1,7 +1,5 @@
 package io.moorage.server.backup;
 
-import io.moorage.link.previous.PreviousRelease;
-import io.moorage.master.backup.EncryptedBackup;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
@@ -13,8 +11,10 @@ import io.moorage.cli.text.Table;
 import io.moorage.cli.text.Words;
 import io.moorage.cli.workdir.LocalBundle;
 import io.moorage.codec.DiskFiles;
+import io.moorage.link.previous.PreviousRelease;
 import io.moorage.master.backup.BackupFile;
 import io.moorage.master.backup.BackupManifest;
+import io.moorage.master.backup.EncryptedBackup;
 import io.moorage.protocol.api.BackupApi;
 import java.io.IOException;
 import java.io.InputStream;

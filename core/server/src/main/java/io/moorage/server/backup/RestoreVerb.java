@@ -1,10 +1,5 @@
 package io.moorage.server.backup;
 
-import java.nio.file.Files;
-import io.moorage.trust.RecoveryKey;
-import io.moorage.master.FileRestore;
-import io.moorage.master.backup.BackupIndex;
-import io.moorage.master.backup.EncryptedBackup;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.ExitCode;
@@ -16,9 +11,14 @@ import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Words;
 import io.moorage.engine.state.RestoreHold;
 import io.moorage.master.DataRestore;
+import io.moorage.master.FileRestore;
+import io.moorage.master.backup.BackupIndex;
+import io.moorage.master.backup.EncryptedBackup;
 import io.moorage.protocol.api.BackupApi;
 import io.moorage.server.options.PluginSettingsOption;
+import io.moorage.trust.RecoveryKey;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -141,7 +141,8 @@ public final class RestoreVerb extends AskingVerb {
                         "2. The backup has no keys. Use the old --cluster-secret, if any, and copy the old 'secret' and 'secret-keys', if any, to '%s'."
                                 .formatted(directory));
             } else {
-                say("2. Use the old flags%s.".formatted(Files.exists(secret) ? ", with --cluster-secret " + secret : ""));
+                say("2. Use the old flags%s."
+                        .formatted(Files.exists(secret) ? ", with --cluster-secret " + secret : ""));
             }
             say("3. Start one master on this directory, without --masters, at an address that the agents know.");
             say("4. Run 'moor restore --status'. Nothing is killed, launched or deleted until you confirm.");
@@ -156,8 +157,9 @@ public final class RestoreVerb extends AskingVerb {
         }
         return new LocalRecoveryKeys(surroundings())
                 .find(id)
-                .orElseThrow(() -> new IOException(
-                        "It is encrypted, and this host lacks its key. Add --recovery-key FILE; 'moor cluster recovery-key' prints the key of a secret."));
+                .orElseThrow(
+                        () -> new IOException(
+                                "It is encrypted, and this host lacks its key. Add --recovery-key FILE; 'moor cluster recovery-key' prints the key of a secret."));
     }
 
     private void print(JsonNode report) {
@@ -200,7 +202,8 @@ public final class RestoreVerb extends AskingVerb {
                 "frameworkId",
                 "name");
         say("");
-        say("Apps and jobs are as in the backup, including those deleted since. Tokens stay revoked if the cluster has its old store.");
+        say(
+                "Apps and jobs are as in the backup, including those deleted since. Tokens stay revoked if the cluster has its old store.");
         say(
                 report.path("editsAllowed").asBoolean()
                         ? "Apps and jobs can be edited now."

@@ -17,7 +17,8 @@ final class StoreRestoreOptions {
     @Option(
             names = "--recovery-key",
             paramLabel = "FILE",
-            description = "the file with the recovery key, or - for standard input (default for FILE: the key on this host)")
+            description =
+                    "the file with the recovery key, or - for standard input (default for FILE: the key on this host)")
     Optional<String> recoveryKey = Optional.empty();
 
     @Option(

@@ -192,7 +192,8 @@ public final class ProxyVerb extends BalancerVerb {
     }
 
     private boolean isExposed() {
-        var address = new InetSocketAddress(DnsOption.listenAddress(http, "--http").host(), 0);
+        var address =
+                new InetSocketAddress(DnsOption.listenAddress(http, "--http").host(), 0);
         return !address.isUnresolved() && !address.getAddress().isLoopbackAddress();
     }
 

@@ -53,8 +53,7 @@ final class ProtectionCheck {
         if (!master.address().secure()) {
             warn.accept("tls", "off. Run 'moor cluster init', and restart the masters with --cluster-secret FILE.");
         }
-        if (backups.path("local").asBoolean()
-                && !isCopied(backups.path("store").asText())) {
+        if (backups.path("local").asBoolean() && !isCopied(backups.path("store").asText())) {
             onMasters(
                     "backups",
                     "the store is not on a known network file system, and no second host has a copy. On a master's own disk, nothing survives the loss of that host",
@@ -66,7 +65,8 @@ final class ProtectionCheck {
         }
         var alerts = master.get(AlertApi.GET_ALERTS.url()).json();
         if (isOff(alerts)) {
-            warn.accept("alerts", "nobody is told of the cluster's problems. Run 'moor settings set alert-webhook=URL'.");
+            warn.accept(
+                    "alerts", "nobody is told of the cluster's problems. Run 'moor settings set alert-webhook=URL'.");
         } else if (alerts.has("error")) {
             warn.accept(
                     "alerts",

@@ -1,7 +1,7 @@
 package io.moorage.server.master;
 
-import io.moorage.master.settings.Setting;
 import io.moorage.master.backup.BackupConfig;
+import io.moorage.master.settings.Setting;
 import io.moorage.master.stores.StoreLocations;
 import io.moorage.server.options.ConfigFile;
 import io.moorage.server.options.HostVerb;
@@ -50,15 +50,11 @@ final class BackupOptions {
         }
         flags.putAll(ConfigFile.pluginKeys(verb.pluginSettings()));
         return new BackupConfig(
-                RetentionOptions.absolute("--backups", location.orElse(mainStore)),
-                flags,
-                files,
-                location.isEmpty());
+                RetentionOptions.absolute("--backups", location.orElse(mainStore)), flags, files, location.isEmpty());
     }
 
     private static boolean namesFile(OptionSpec option, String value) {
-        return option.paramLabel().startsWith("FILE")
-                        && !value.stripLeading().startsWith("{");
+        return option.paramLabel().startsWith("FILE") && !value.stripLeading().startsWith("{");
     }
 
     /** {@code moor up} also has the options of agents. */

@@ -26,7 +26,8 @@ final class IdentityOptions {
 
     @Option(
             names = "--authenticate",
-            description = "require authentication even from the local owner; sets all three --authenticate-http-* flags")
+            description =
+                    "require authentication even from the local owner; sets all three --authenticate-http-* flags")
     private boolean everybody;
 
     @Option(
@@ -113,9 +114,7 @@ final class IdentityOptions {
                     everybody || readwrite,
                     everybody || frameworks,
                     passwords,
-                    lists.map(RuleContent::text)
-                            .map(Acls::parse)
-                            .orElse(Acls.NONE),
+                    lists.map(RuleContent::text).map(Acls::parse).orElse(Acls.NONE),
                     clusterSecret,
                     policy.map(RuleContent::text).map(LaunchPolicyReader::read).orElse(LaunchPolicy.NONE),
                     oidc.config(everybody || readwrite || clusterSecret.isPresent(), flags::add),

@@ -1,6 +1,5 @@
 package io.moorage.server.master;
 
-import io.moorage.server.settings.SettingOptions;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.MinAllocatable;
 import io.moorage.api.PluginId;
@@ -22,6 +21,7 @@ import io.moorage.master.server.HttpConfig.Shown;
 import io.moorage.master.usage.report.Prices;
 import io.moorage.server.options.HostVerb;
 import io.moorage.server.process.BundledPlugins;
+import io.moorage.server.settings.SettingOptions;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;

@@ -47,8 +47,7 @@ final class TlsOptions {
             throw invalid(
                     "--tls-cert and --tls-key must be used together.", "Specify both; they may name the same file.");
         }
-        if (!hasClusterSecret
-                && (certificate.isPresent() || minVersion.isPresent() || ttl.isPresent())) {
+        if (!hasClusterSecret && (certificate.isPresent() || minVersion.isPresent() || ttl.isPresent())) {
             throw invalid(
                     "The master uses TLS only with a cluster secret.",
                     "Run 'moor cluster init' and add --cluster-secret FILE.");
@@ -56,8 +55,7 @@ final class TlsOptions {
         return new HttpsConfig(
                 certificate.map(file -> new CertificateFiles(file, key.orElseThrow())),
                 version.equals("1.2"),
-                new CertificatePolicy(
-                        ttl.map(TlsOptions::lifetime).orElse(CertificatePolicy.DEFAULT.ttl())));
+                new CertificatePolicy(ttl.map(TlsOptions::lifetime).orElse(CertificatePolicy.DEFAULT.ttl())));
     }
 
     private static Duration lifetime(String text) {

@@ -1,6 +1,5 @@
 package io.moorage.server.rules;
 
-import java.util.stream.Stream;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
@@ -13,6 +12,7 @@ import io.moorage.server.tokens.OwnerVerb;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

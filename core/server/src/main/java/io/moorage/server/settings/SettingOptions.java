@@ -1,8 +1,8 @@
 package io.moorage.server.settings;
 
+import io.moorage.cli.client.FailedException;
 import io.moorage.codec.text.InvalidTextException;
 import io.moorage.codec.text.UserText;
-import io.moorage.cli.client.FailedException;
 import io.moorage.master.settings.Setting;
 import io.moorage.master.settings.SettingType;
 import java.io.IOException;
@@ -27,7 +27,8 @@ public final class SettingOptions {
     void addOptions(CommandSpec mixin) {
         for (var setting : Setting.ALL) {
             var option = OptionSpec.builder("--" + setting.name())
-                    .description("%s (a cluster setting; default: %s)".formatted(setting.help(), setting.defaultText()));
+                    .description(
+                            "%s (a cluster setting; default: %s)".formatted(setting.help(), setting.defaultText()));
             if (setting.type().equals(SettingType.SWITCH)) {
                 option.type(Boolean.class).negatable(true).arity("0..1").fallbackValue("true");
             } else if (setting.type().equals(SettingType.ROLES)) {

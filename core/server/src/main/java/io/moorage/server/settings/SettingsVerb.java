@@ -1,9 +1,9 @@
 package io.moorage.server.settings;
 
-import io.moorage.cli.client.ExitCode;
-import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.client.ApiRequest;
+import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.text.Words;
 import io.moorage.master.settings.Setting;
@@ -76,7 +76,8 @@ public final class SettingsVerb extends OwnerVerb {
 
     private void change(SettingsApi.SettingValues values) {
         var request = ApiRequest.of(SettingsApi.CHANGE_SETTINGS).with(values);
-        var response = send(request).orFail("Cannot change the settings.", "Run 'moor settings' to see those in force.");
+        var response =
+                send(request).orFail("Cannot change the settings.", "Run 'moor settings' to see those in force.");
         say("Changed on all masters: %s."
                 .formatted(String.join(", ", request.read(response).changed())));
         answer(response.json());

@@ -1,15 +1,14 @@
 package io.moorage.server.setup;
 
-import io.moorage.master.settings.Setting;
-import java.util.HexFormat;
-import io.moorage.cli.client.JoinTokenListing;
 import io.moorage.api.mesh.MeshRange;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.JoinTokenListing;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.PinnedCluster;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.master.settings.Setting;
 import io.moorage.master.setup.SetupRoutes;
 import io.moorage.protocol.api.SetupApi;
 import io.moorage.server.master.MasterVerb;
@@ -23,6 +22,7 @@ import io.moorage.trust.ClusterSecret;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -161,7 +161,8 @@ record SetupReport(HostPlan plan, HostLayout layout, Verb console) {
             var key = RecoveryKey.of(master.secret).text();
             json.put("recoveryKey", key);
             console.say(
-                    "\nKeep this recovery key outside the cluster. Without it, no backup can be restored. Only 'moor cluster recovery-key' prints it again.\n  " + key);
+                    "\nKeep this recovery key outside the cluster. Without it, no backup can be restored. Only 'moor cluster recovery-key' prints it again.\n  "
+                            + key);
         }
         if (master.wasSetUp() && !master.previousConfig.equals(master.config.text())) {
             console.say("\nIf the cluster has other masters, make the same change on each, one at a time.");

@@ -50,10 +50,12 @@ public final class SetupVerb extends Verb {
                 report.printPlan();
             } else {
                 new PlanApplier(plan, options.layout(), this).apply();
-                report.printResult(options.invited, plan.master()
-                        .filter(MasterSetup::isReady)
-                        .map(this::signIn)
-                        .orElse(false));
+                report.printResult(
+                        options.invited,
+                        plan.master()
+                                .filter(MasterSetup::isReady)
+                                .map(this::signIn)
+                                .orElse(false));
             }
             return ExitCode.OK;
         } catch (IOException e) {
@@ -87,7 +89,11 @@ public final class SetupVerb extends Verb {
         }
         var request = ApiRequest.of(TokenApi.CREATE_TOKEN)
                 .with(new TokenApi.TokenRequest(
-                        "admin", TokenIssuer.LIFE_MAX.toSeconds(), Optional.empty(), Optional.empty(), Optional.of(true)));
+                        "admin",
+                        TokenIssuer.LIFE_MAX.toSeconds(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.of(true)));
         var owner = master.asOwner();
         var response = owner.send(request);
         if (response.ok()) {

@@ -82,7 +82,11 @@ public final class TeamVerb extends OwnerVerb {
         var role = role();
         var request = ApiRequest.of(TokenApi.CREATE_TOKEN)
                 .with(new TokenApi.TokenRequest(
-                        user.orElse(name), Ttl.parse(ttl).toSeconds(), Optional.empty(), Optional.of(List.of(name)), Optional.empty()));
+                        user.orElse(name),
+                        Ttl.parse(ttl).toSeconds(),
+                        Optional.empty(),
+                        Optional.of(List.of(name)),
+                        Optional.empty()));
         var masters = masters();
         var fingerprint = fingerprint();
         int attempt = 1;

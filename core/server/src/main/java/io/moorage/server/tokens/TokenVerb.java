@@ -1,7 +1,5 @@
 package io.moorage.server.tokens;
 
-import io.moorage.protocol.api.SetupApi;
-import io.moorage.link.previous.PreviousRelease;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.Credential;
 import io.moorage.cli.client.ExitCode;
@@ -13,6 +11,8 @@ import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.client.TokenSession;
 import io.moorage.cli.command.Ttl;
 import io.moorage.cli.text.Table;
+import io.moorage.link.previous.PreviousRelease;
+import io.moorage.protocol.api.SetupApi;
 import io.moorage.protocol.api.TokenApi;
 import io.moorage.server.process.Stopping;
 import java.io.IOException;
@@ -224,7 +224,8 @@ public final class TokenVerb extends OwnerVerb {
             var request = ApiRequest.of(TokenApi.REVOKE_PRINCIPAL).with(new TokenApi.RevocationRequest(wanted));
             var answer = send(request);
             if (!PreviousRelease.lacksRevocations(answer.status())) {
-                answer.orFail("Cannot revoke '%s'.".formatted(wanted), "List the remaining tokens with 'moor token list'.");
+                answer.orFail(
+                        "Cannot revoke '%s'.".formatted(wanted), "List the remaining tokens with 'moor token list'.");
                 return report(wanted, request.read(answer));
             }
         }
@@ -264,7 +265,8 @@ public final class TokenVerb extends OwnerVerb {
             return given;
         }
         var request = ApiRequest.of(SetupApi.RECORD_JOIN_TOKEN).with(new SetupApi.JoinTokenText(given));
-        return request.read(send(request).orFail("Cannot revoke the join token.", "List valid tokens with 'moor token list'."))
+        return request.read(send(request)
+                        .orFail("Cannot revoke the join token.", "List valid tokens with 'moor token list'."))
                 .id();
     }
 

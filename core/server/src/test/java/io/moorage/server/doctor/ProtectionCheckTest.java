@@ -21,9 +21,7 @@ class ProtectionCheckTest {
                         "GET /moorage/v1/" + route, 200, "{\"enabled\": %s, \"local\": %s}".formatted(on, localStore));
             }
             master.answerNow(
-                    "GET /flags",
-                    200,
-                    on ? "{\"flags\": {\"archive_enabled\": \"true\"}}" : "{\"flags\": {}}");
+                    "GET /flags", 200, on ? "{\"flags\": {\"archive_enabled\": \"true\"}}" : "{\"flags\": {}}");
             master.answerNow("GET /moorage/v1/state", 200, "{\"agents\": [{\"hostname\": \"a\"}]}");
             var result = Terminal.at(master, home).run("doctor");
             assertThat(result.exitCode())

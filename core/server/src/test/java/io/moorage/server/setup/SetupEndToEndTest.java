@@ -1,27 +1,27 @@
 package io.moorage.server.setup;
 
-import io.moorage.testing.Ports;
-import io.moorage.cli.client.Json;
-import io.moorage.cli.client.PinnedCluster;
-import io.moorage.trust.RecoveryKey;
-import io.moorage.master.stores.StoreDirectory;
-import io.moorage.master.backup.BackupCipher;
-import java.nio.charset.StandardCharsets;
-import io.moorage.trust.JoinToken;
-import io.moorage.trust.SetupToken;
 import static io.moorage.server.setup.TrialHost.ok;
 import static io.moorage.server.setup.TrialHost.token;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.ApiRequest;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.client.PinnedCluster;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.master.backup.BackupCipher;
+import io.moorage.master.stores.StoreDirectory;
 import io.moorage.protocol.api.SetupApi;
 import io.moorage.server.setup.host.HostService;
 import io.moorage.testing.Await;
 import io.moorage.testing.MoorProcess;
+import io.moorage.testing.Ports;
 import io.moorage.trust.ClusterSecret;
+import io.moorage.trust.JoinToken;
+import io.moorage.trust.RecoveryKey;
+import io.moorage.trust.SetupToken;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -50,7 +50,12 @@ class SetupEndToEndTest {
     static void startFirstMaster() throws IOException {
         first = host("first");
         var acls = Files.writeString(directory.resolve("acls.json"), "{\"permissive\": true}");
-        printed = ok(first.setup("master", "--set=master.history-days=7", "--set=master.acls=" + acls, "--invite=master,ingress", "-ojson"))
+        printed = ok(first.setup(
+                        "master",
+                        "--set=master.history-days=7",
+                        "--set=master.acls=" + acls,
+                        "--invite=master,ingress",
+                        "-ojson"))
                 .json();
         PROCESSES.add(first.start(printed.at("/services/0")));
         Await.until(
@@ -80,13 +85,17 @@ class SetupEndToEndTest {
     @Test
     void shouldReviveNoRevokedTokenInARestore() throws IOException {
         // given a backup in the store and one in a file, which know three tokens
-        var kept = ok(first.run("token", "create", "kept", "--role=red")).output().strip();
-        var gone = ok(first.run("token", "create", "gone", "--role=red")).output().strip();
+        var kept =
+                ok(first.run("token", "create", "kept", "--role=red")).output().strip();
+        var gone =
+                ok(first.run("token", "create", "gone", "--role=red")).output().strip();
         ok(first.run("token", "create", "gone", "--renewing=monitoring"));
         var join = Invitation.parse(invite("agent"));
         var store = Path.of(first.config("master").get("backups"));
         var secret = first.root.resolve("etc/moor/cluster.secret");
-        var key = Files.writeString(directory.resolve("key"), ok(first.run("cluster", "recovery-key")).output());
+        var key = Files.writeString(
+                directory.resolve("key"),
+                ok(first.run("cluster", "recovery-key")).output());
         var file = directory.resolve("backup").toString();
         Await.until("a backup", () -> first.run("backup").exitCode() == 0);
         ok(first.run("backup", file));
@@ -100,7 +109,8 @@ class SetupEndToEndTest {
             for (var object : new StoreDirectory(store).list()) {
                 if (object.key().matches(".*/revoked/\\w+")) {
                     var bytes = Files.readAllBytes(store.resolve(object.key()));
-                    text.append(new String(new BackupCipher(recoveryKey).decrypt(object.key(), bytes), StandardCharsets.UTF_8));
+                    text.append(new String(
+                            new BackupCipher(recoveryKey).decrypt(object.key(), bytes), StandardCharsets.UTF_8));
                 }
             }
             return text.toString().contains(JoinToken.parse(join.token()).id());
@@ -109,25 +119,44 @@ class SetupEndToEndTest {
         // then neither a master without the store nor one from the file knows them
         for (boolean fromStore : List.of(true, false)) {
             var data = directory.resolve("restored-" + fromStore).toString();
-            ok(fromStore
-                    ? first.run("restore", "--from=" + store, "--recovery-key=" + key, "--data=" + data, "--cluster-secret=" + secret)
-                    : first.run("restore", file, "--data=" + data));
+            ok(
+                    fromStore
+                            ? first.run(
+                                    "restore",
+                                    "--from=" + store,
+                                    "--recovery-key=" + key,
+                                    "--data=" + data,
+                                    "--cluster-secret=" + secret)
+                            : first.run("restore", file, "--data=" + data));
             var address = "127.0.0.1:" + Ports.freeForMaster();
             var service = Json.object().put("name", "restored").put("home", data + "-home");
             Files.createDirectory(Path.of(data + "-home"));
-            var arguments = service.putArray("arguments").add("master").add("--data=" + data).add("--http=" + address).add("--cluster-secret=" + secret);
+            var arguments = service.putArray("arguments")
+                    .add("master")
+                    .add("--data=" + data)
+                    .add("--http=" + address)
+                    .add("--cluster-secret=" + secret);
             if (!fromStore) {
                 arguments.add("--backups=" + store);
             }
             var master = first.start(service);
             PROCESSES.add(master);
-            var client = PinnedCluster.of(List.of(address), join.cluster().fingerprint()).client(Surroundings.ofThisProcess());
-            Await.until("the restored master leads", () -> client.answers() && client.bearing(kept).get("/moorage/v1/state").ok());
+            var client = PinnedCluster.of(List.of(address), join.cluster().fingerprint())
+                    .client(Surroundings.ofThisProcess());
+            Await.until(
+                    "the restored master leads",
+                    () -> client.answers()
+                            && client.bearing(kept).get("/moorage/v1/state").ok());
             if (!fromStore) {
-                Await.until("it has read the store", () -> !first.run("token", "list", "--master=https://" + address).output().matches("(?s).*(gone|join:agent).*"));
+                Await.until(
+                        "it has read the store",
+                        () -> !first.run("token", "list", "--master=https://" + address)
+                                .output()
+                                .matches("(?s).*(gone|join:agent).*"));
             }
             assertThat(client.bearing(gone).get("/moorage/v1/state").status()).isEqualTo(401);
-            assertThat(ok(first.run("token", "list", "--master=https://" + address)).output())
+            assertThat(ok(first.run("token", "list", "--master=https://" + address))
+                            .output())
                     .contains("kept")
                     .doesNotContain("gone", JoinToken.parse(join.token()).id());
             master.killHard();
@@ -153,14 +182,18 @@ class SetupEndToEndTest {
         var secret = ClusterSecret.read(first.root.resolve("etc/moor/cluster.secret"));
         var cluster = Invitation.parse(token(printed, "master")).cluster();
         for (var service : HostService.values()) {
-            var unlisted = Invitation.create(service, secret, cluster, Instant.now()).token();
+            var unlisted =
+                    Invitation.create(service, secret, cluster, Instant.now()).token();
 
             ok(first.run("token", "revoke", unlisted));
 
-            assertThat(host("revoked-" + service).setup(service.name(), "--join", unlisted).errors())
+            assertThat(host("revoked-" + service)
+                            .setup(service.name(), "--join", unlisted)
+                            .errors())
                     .contains("was revoked");
         }
-        var token = ok(first.run("cluster", "token", "--master=127.0.0.1:" + first.masterPort)).output();
+        var token = ok(first.run("cluster", "token", "--master=127.0.0.1:" + first.masterPort))
+                .output();
         ok(first.run("token", "revoke", "join." + JoinToken.parse(token).id()));
         assertThat(host("revoked").setup("agent", "--join", token).errors()).contains("was revoked");
     }
@@ -209,7 +242,8 @@ class SetupEndToEndTest {
         var expired = Invitation.create(HostService.master, secret, cluster, Instant.EPOCH)
                 .token();
         var relabeled = token(printed, "ingress").replace("moor-ingress", "moor-master");
-        var request = ApiRequest.of(SetupApi.SET_UP_MASTER).with(new SetupApi.MasterJoin(token(printed, "ingress"), "key"));
+        var request =
+                ApiRequest.of(SetupApi.SET_UP_MASTER).with(new SetupApi.MasterJoin(token(printed, "ingress"), "key"));
 
         assertThat(host.setup("master", "--join", expired).errors()).contains("The token expired at 1970");
         assertThat(host.setup("master", "--join", relabeled).errors()).contains("not this cluster's setup token");

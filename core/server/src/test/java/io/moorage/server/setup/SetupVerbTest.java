@@ -58,8 +58,7 @@ class SetupVerbTest {
     void shouldTurnOnEveryProtectionAndSayWhatToRun() throws IOException {
         var result = ok(host.setup("master", "agent", "ingress"));
 
-        assertThat(host.config("master"))
-                .containsKeys("cluster-secret", "protect-services", "archive", "backups");
+        assertThat(host.config("master")).containsKeys("cluster-secret", "protect-services", "archive", "backups");
         assertThat(host.config("agent").get("text-attribute")).asString().matches("platform=linux/(amd64|arm64)");
         assertThat(host.config("ingress")).containsKey("credential");
         assertThat(host.root.resolve("var/lib/moorage/agent/agent-plugins/firewall.zip"))

@@ -70,69 +70,70 @@ public final class TaskFile implements AutoCloseable {
      * @param errno returns the error of this thread's last call
      */
     public record Opener(NativeCall libc, IntSupplier errno) {
-    /**
-     * Opens the file at the end of the steps, or the root itself if there are none.
-     *
-     * @param root a path whose parents are trusted
-     * @param steps single names, and never {@code ..}
-     */
-    public TaskFile open(Path root, List<String> steps, boolean write) throws IOException {
-        var name = String.valueOf(root.getFileName());
-        var handle = openName(root.toString(), name, O_PATH | O_NOFOLLOW);
-        try {
-            for (var step : steps) {
-                int type = handle.type();
-                if (type != DIRECTORY) {
-                    throw type == LINK
-                            ? new FileSystemException(name, null, "symbolic links are not followed")
-                            : new NotDirectoryException(name);
+        /**
+         * Opens the file at the end of the steps, or the root itself if there are none.
+         *
+         * @param root a path whose parents are trusted
+         * @param steps single names, and never {@code ..}
+         */
+        public TaskFile open(Path root, List<String> steps, boolean write) throws IOException {
+            var name = String.valueOf(root.getFileName());
+            var handle = openName(root.toString(), name, O_PATH | O_NOFOLLOW);
+            try {
+                for (var step : steps) {
+                    int type = handle.type();
+                    if (type != DIRECTORY) {
+                        throw type == LINK
+                                ? new FileSystemException(name, null, "symbolic links are not followed")
+                                : new NotDirectoryException(name);
+                    }
+                    var parent = handle;
+                    name = step;
+                    handle = openName(parent.path() + "/" + step, name, O_PATH | O_NOFOLLOW);
+                    parent.close();
                 }
-                var parent = handle;
-                name = step;
-                handle = openName(parent.path() + "/" + step, name, O_PATH | O_NOFOLLOW);
-                parent.close();
+                int type = handle.type();
+                if (type != REGULAR) {
+                    throw new NotRegularException(name, type == DIRECTORY);
+                }
+                // Without O_NONBLOCK, a lease (see fcntl(2)) would delay this. While it is open, no conflicting one is
+                // granted.
+                return openName(handle.path().toString(), name, (write ? O_RDWR : 0) | O_NONBLOCK);
+            } finally {
+                handle.close();
             }
-            int type = handle.type();
-            if (type != REGULAR) {
-                throw new NotRegularException(name, type == DIRECTORY);
+        }
+
+        /** Returns a channel for reading the file that {@link #open} finds. */
+        public FileChannel read(Path root, List<String> steps) throws IOException {
+            try (var file = open(root, steps, false)) {
+                return FileChannel.open(file.path());
             }
-            // Without O_NONBLOCK, a lease (see fcntl(2)) would delay this. While it is open, no conflicting one is granted.
-            return openName(handle.path().toString(), name, (write ? O_RDWR : 0) | O_NONBLOCK);
-        } finally {
-            handle.close();
         }
-    }
 
-    /** Returns a channel for reading the file that {@link #open} finds. */
-    public FileChannel read(Path root, List<String> steps) throws IOException {
-        try (var file = open(root, steps, false)) {
-            return FileChannel.open(file.path());
-        }
-    }
-
-    /** Returns a channel for writing a file that exists. */
-    public FileChannel write(Path file, OpenOption... options) throws IOException {
-        try (var open = open(file, List.of(), true)) {
-            return FileChannel.open(open.path(), options);
-        }
-    }
-
-    private TaskFile openName(String path, String name, int flags) throws IOException {
-        try {
-            int opened = libc.invoke("open", path, flags | O_CLOEXEC);
-            if (opened >= 0) {
-                return new TaskFile(libc, opened);
+        /** Returns a channel for writing a file that exists. */
+        public FileChannel write(Path file, OpenOption... options) throws IOException {
+            try (var open = open(file, List.of(), true)) {
+                return FileChannel.open(open.path(), options);
             }
-        } catch (LinkageError e) {
-            throw new IOException("cannot load the native file calls: " + e.getMessage(), e);
         }
-        int error = errno.getAsInt();
-        throw switch (error) {
-            case ENOENT -> new NoSuchFileException(name);
-            case EACCES -> new AccessDeniedException(name);
-            default -> new FileSystemException(name, null, "open(2) failed with error " + error);
-        };
-    }
+
+        private TaskFile openName(String path, String name, int flags) throws IOException {
+            try {
+                int opened = libc.invoke("open", path, flags | O_CLOEXEC);
+                if (opened >= 0) {
+                    return new TaskFile(libc, opened);
+                }
+            } catch (LinkageError e) {
+                throw new IOException("cannot load the native file calls: " + e.getMessage(), e);
+            }
+            int error = errno.getAsInt();
+            throw switch (error) {
+                case ENOENT -> new NoSuchFileException(name);
+                case EACCES -> new AccessDeniedException(name);
+                default -> new FileSystemException(name, null, "open(2) failed with error " + error);
+            };
+        }
     }
 
     /** Returns the entries of a directory. The JDK would wait if it were a pipe, but not for the name {@code DIRECTORY/.}. */

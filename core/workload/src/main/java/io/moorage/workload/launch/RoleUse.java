@@ -1,9 +1,9 @@
 package io.moorage.workload.launch;
 
-import io.moorage.api.tenancy.Requester;
-import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.api.Experimental;
 import io.moorage.api.Role;
+import io.moorage.api.tenancy.Requester;
+import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.workload.offer.RoleClaim;
 import java.util.Collections;
 import java.util.HashMap;

@@ -30,7 +30,9 @@ public record Admission(TaskSpec spec, Optional<String> rejection) {
                 : named;
         var spec = given.withIdentity(role, TaskUsers.choose(caller, role, given, stored.flatMap(TaskSpec::user)));
         return new Admission(
-                spec.options().token().isPresent() ? spec.withSubmitter(caller.users().submitter()) : spec,
+                spec.options().token().isPresent()
+                        ? spec.withSubmitter(caller.users().submitter())
+                        : spec,
                 violation(caller, spec));
     }
 

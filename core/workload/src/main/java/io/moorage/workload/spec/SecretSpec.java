@@ -49,7 +49,8 @@ public record SecretSpec(
 
     void addTo(TaskInfoBuilder task, TaskOptions options) {
         var mounted = references(files);
-        options.token().ifPresent(scope -> mounted.put(TaskToken.DIRECTORY, TaskToken.reference(scope, options.submitter())));
+        options.token()
+                .ifPresent(scope -> mounted.put(TaskToken.DIRECTORY, TaskToken.reference(scope, options.submitter())));
         task.secrets(references(env))
                 .secretFiles(mounted)
                 .pullSecret(

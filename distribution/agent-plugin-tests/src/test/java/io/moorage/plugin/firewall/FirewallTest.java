@@ -249,7 +249,8 @@ class FirewallTest extends IsolatorContract {
                 config,
                 new Ruleset.Task(1000, none, Optional.empty(), Optional.empty(), false),
                 new Ruleset("host", 20_000, none),
-                true, "");
+                true,
+                "");
 
         assertThat(kernel.contains("tcp ackseq set 1000")).isEqualTo(loaded);
     }

@@ -1,9 +1,9 @@
 package io.moorage.benchmarks.cluster;
 
-import io.moorage.workload.format.Units;
-import io.moorage.replay.cluster.Workloads;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.MasterClient;
+import io.moorage.replay.cluster.Workloads;
+import io.moorage.workload.format.Units;
 
 /** The apps that benchmarks make: small, one beside the other, without a back-off. */
 public record Apps(MasterClient master) {
@@ -33,8 +33,7 @@ public record Apps(MasterClient master) {
     }
 
     public void create(ObjectNode app) {
-        master.put(SUBMIT, app)
-                .orFail("Cannot create a benchmark app.", "Run the benchmark with a smaller load.");
+        master.put(SUBMIT, app).orFail("Cannot create a benchmark app.", "Run the benchmark with a smaller load.");
     }
 
     public void delete(int number) {

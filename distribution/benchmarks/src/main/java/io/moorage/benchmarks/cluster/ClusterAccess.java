@@ -89,7 +89,8 @@ final class ClusterAccess {
             return;
         }
         var request = ApiRequest.of(TokenApi.CREATE_TOKEN)
-                .with(new TokenApi.TokenRequest("bench", TOKEN_LIFE.toSeconds(), Optional.empty(), Optional.empty(), Optional.of(true)));
+                .with(new TokenApi.TokenRequest(
+                        "bench", TOKEN_LIFE.toSeconds(), Optional.empty(), Optional.empty(), Optional.of(true)));
         var owner = anonymous(port).bearing(OwnerToken.of(secret, surroundings));
         var created = request.read(owner.send(request).orFail("Cannot create a token.", "Run the benchmark again."));
         token = Optional.of(created.token());

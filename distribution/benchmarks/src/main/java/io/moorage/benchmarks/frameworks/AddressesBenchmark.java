@@ -69,7 +69,9 @@ public final class AddressesBenchmark {
     }
 
     private void start() throws InterruptedException {
-        var backend = Apps.service("backend", "serve", 1, 64).put("instances", BACKENDS).put("port", "auto");
+        var backend = Apps.service("backend", "serve", 1, 64)
+                .put("instances", BACKENDS)
+                .put("port", "auto");
         backend.putObject("health").put("failures", 0);
         var apps = new Apps(master.client());
         apps.create(backend);

@@ -1,10 +1,10 @@
 package io.moorage.benchmarks.frameworks;
 
-import io.moorage.benchmarks.cluster.Apps;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskId;
 import io.moorage.api.Value;
+import io.moorage.benchmarks.cluster.Apps;
 import io.moorage.benchmarks.cluster.BenchMaster;
 import io.moorage.benchmarks.cluster.Jobs;
 import io.moorage.benchmarks.cluster.LinkedAgent;

@@ -1,6 +1,5 @@
 package io.moorage.benchmarks.frameworks;
 
-import io.moorage.replay.cluster.Workloads;
 import io.moorage.api.Blob;
 import io.moorage.api.ClusterId;
 import io.moorage.api.Epoch;
@@ -13,6 +12,7 @@ import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.Start;
 import io.moorage.benchmarks.report.Report;
 import io.moorage.cron.CronSchedulerFactory;
+import io.moorage.replay.cluster.Workloads;
 import java.lang.management.ManagementFactory;
 import java.lang.ref.Reference;
 import java.time.Duration;

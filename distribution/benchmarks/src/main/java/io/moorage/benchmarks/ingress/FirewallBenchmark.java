@@ -92,7 +92,10 @@ public final class FirewallBenchmark {
                 .put("hostPort", 31_000)
                 .put("health", "none");
         for (int port = 31_001; port < 31_100; port++) {
-            app.withObjectProperty("ports").putObject("p" + port).put("port", port).put("hostPort", port);
+            app.withObjectProperty("ports")
+                    .putObject("p" + port)
+                    .put("port", port)
+                    .put("hostPort", port);
         }
         Files.writeString(home.resolve("app.json"), app.toString());
     }

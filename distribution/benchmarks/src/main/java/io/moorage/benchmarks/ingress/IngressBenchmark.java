@@ -1,9 +1,9 @@
 package io.moorage.benchmarks.ingress;
 
-import io.moorage.benchmarks.cluster.Apps;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskId;
 import io.moorage.api.Value;
+import io.moorage.benchmarks.cluster.Apps;
 import io.moorage.benchmarks.cluster.BenchMaster;
 import io.moorage.benchmarks.cluster.LinkedAgent;
 import io.moorage.benchmarks.report.ProcessFigures;

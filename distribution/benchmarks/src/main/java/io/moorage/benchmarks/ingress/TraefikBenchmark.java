@@ -1,10 +1,9 @@
 package io.moorage.benchmarks.ingress;
 
-import java.util.stream.IntStream;
-import io.moorage.benchmarks.cluster.Apps;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskId;
 import io.moorage.api.Value;
+import io.moorage.benchmarks.cluster.Apps;
 import io.moorage.benchmarks.cluster.BenchMaster;
 import io.moorage.benchmarks.cluster.LinkedAgent;
 import io.moorage.benchmarks.report.Figures;
@@ -18,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Gives one app a new host name, and measures the time from that request until Traefik knows the name. The other apps

@@ -1,7 +1,5 @@
 package io.moorage.benchmarks.jobs;
 
-import io.moorage.workload.format.Units;
-import io.moorage.replay.cluster.Workloads;
 import io.moorage.api.Resources;
 import io.moorage.api.Value;
 import io.moorage.api.allocation.SnapshotAllocator;
@@ -12,8 +10,10 @@ import io.moorage.replay.cluster.ReplayClock;
 import io.moorage.replay.cluster.ReplayCluster;
 import io.moorage.replay.cluster.ReplayScheduler;
 import io.moorage.replay.cluster.TaskProgram;
+import io.moorage.replay.cluster.Workloads;
 import io.moorage.replay.trace.JobList;
 import io.moorage.replay.trace.JobList.Job;
+import io.moorage.workload.format.Units;
 import io.moorage.workload.gang.Gang;
 import java.time.Duration;
 import java.util.Locale;

@@ -1,7 +1,5 @@
 package io.moorage.benchmarks.savings;
 
-import io.moorage.workload.format.Units;
-import io.moorage.replay.cluster.Workloads;
 import io.moorage.api.Resources;
 import io.moorage.api.allocation.SnapshotAllocator;
 import io.moorage.batch.BatchSchedulerFactory;
@@ -9,6 +7,8 @@ import io.moorage.batch.model.JobLimits;
 import io.moorage.replay.cluster.ReplayCluster;
 import io.moorage.replay.cluster.ReplayScheduler;
 import io.moorage.replay.cluster.TaskProgram;
+import io.moorage.replay.cluster.Workloads;
+import io.moorage.workload.format.Units;
 import io.moorage.workload.launch.OfferDemand;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -1,8 +1,5 @@
 package io.moorage.benchmarks.savings;
 
-import java.util.function.Function;
-import io.moorage.workload.format.Units;
-import io.moorage.replay.cluster.Workloads;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Resources;
 import io.moorage.api.Value;
@@ -14,10 +11,12 @@ import io.moorage.replay.cluster.ReplayClock;
 import io.moorage.replay.cluster.ReplayCluster;
 import io.moorage.replay.cluster.ReplayScheduler;
 import io.moorage.replay.cluster.TaskProgram;
+import io.moorage.replay.cluster.Workloads;
 import io.moorage.replay.trace.Workload;
 import io.moorage.replay.trace.Workload.BatchTask;
 import io.moorage.replay.trace.Workload.Service;
 import io.moorage.service.ServiceSchedulerFactory;
+import io.moorage.workload.format.Units;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,6 +29,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** One replay of a workload on a fixed number of machines, through the bundled service and batch frameworks. */

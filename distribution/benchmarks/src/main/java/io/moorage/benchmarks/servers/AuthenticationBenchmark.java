@@ -59,7 +59,9 @@ public record AuthenticationBenchmark(Report report, int count) {
                 LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
             }
             var request = "{\"principal\":\"bench\",\"ttlSeconds\":3600,\"readOnly\":true}";
-            return new JsonObject(connection.send("POST /moorage/v1/tokens", request).accepted()).getString("token");
+            return new JsonObject(
+                            connection.send("POST /moorage/v1/tokens", request).accepted())
+                    .getString("token");
         }
     }
 

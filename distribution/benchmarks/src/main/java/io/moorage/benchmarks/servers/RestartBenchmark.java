@@ -1,8 +1,8 @@
 package io.moorage.benchmarks.servers;
 
-import io.moorage.benchmarks.cluster.Jobs;
 import io.moorage.benchmarks.cluster.Apps;
 import io.moorage.benchmarks.cluster.BenchCluster;
+import io.moorage.benchmarks.cluster.Jobs;
 import io.moorage.benchmarks.report.MasterMetrics;
 import io.moorage.benchmarks.report.Report;
 import io.moorage.server.agent.RuntimeChoice;
@@ -46,8 +46,7 @@ public record RestartBenchmark(BenchCluster cluster, Report report) {
         report.say("storing %d jobs".formatted(to - from));
         var master = cluster.master();
         IntStream.range(from, to).parallel().forEach(number -> {
-            var job = Jobs.of("bench-" + number, "echo " + number)
-                    .put("schedule", "R/2099-01-01T00:00:00Z/P1D");
+            var job = Jobs.of("bench-" + number, "echo " + number).put("schedule", "R/2099-01-01T00:00:00Z/P1D");
             master.put("/moorage/v1/workloads/cron", job).orFail("Cannot store a benchmark job.", REMEDY);
         });
     }

@@ -1,12 +1,12 @@
 package io.moorage.batch.engine;
 
-import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.api.ClusterId;
 import io.moorage.api.ClusterLineage;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.tenancy.Requester;
+import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.batch.model.JobDefinition;
 import io.moorage.framework.state.Quarantine;
 import io.moorage.workload.Turn;

@@ -1,10 +1,10 @@
 package io.moorage.batch.engine;
 
+import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.JobLimits;
 import io.moorage.framework.model.Refusal.Kind;
 import io.moorage.framework.model.Result;
-import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.RoleUse;
 import java.time.Duration;

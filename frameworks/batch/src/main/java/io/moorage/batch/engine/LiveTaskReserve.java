@@ -1,8 +1,8 @@
 package io.moorage.batch.engine;
 
 import io.moorage.api.Role;
-import io.moorage.batch.model.JobLimits;
 import io.moorage.api.tenancy.SharedLimit;
+import io.moorage.batch.model.JobLimits;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -1,10 +1,10 @@
 package io.moorage.batch.http;
 
-import io.moorage.batch.model.Step;
-import io.moorage.framework.model.ImageTag;
 import io.moorage.batch.engine.BatchEngine;
 import io.moorage.batch.engine.Job;
 import io.moorage.batch.engine.Outcome;
+import io.moorage.batch.model.Step;
+import io.moorage.framework.model.ImageTag;
 import io.moorage.workload.kind.ListEntry;
 import io.moorage.workload.kind.ListEntry.Status;
 import java.time.Instant;

@@ -1,6 +1,5 @@
 package io.moorage.cron.engine;
 
-import io.moorage.framework.model.ImageTag;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
 import io.moorage.api.TaskId;
@@ -13,6 +12,7 @@ import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.cron.engine.HistoryEntry.Ended;
 import io.moorage.cron.engine.HistoryEntry.Outcome;
+import io.moorage.framework.model.ImageTag;
 import io.moorage.workload.Turn;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Parsed;

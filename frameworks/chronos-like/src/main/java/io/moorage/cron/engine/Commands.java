@@ -1,5 +1,6 @@
 package io.moorage.cron.engine;
 
+import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.cron.engine.Instance.Stop;
 import io.moorage.cron.model.Counters;
 import io.moorage.cron.model.JobDefinition;
@@ -9,7 +10,6 @@ import io.moorage.cron.model.Trigger.Dependent;
 import io.moorage.framework.model.Refusal;
 import io.moorage.framework.model.Refusal.Kind;
 import io.moorage.framework.model.Result;
-import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.RoleUse;
 import java.time.Instant;

@@ -1,13 +1,13 @@
 package io.moorage.cron.engine;
 
-import java.util.Map;
-import io.moorage.framework.model.ImageTag;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
+import io.moorage.framework.model.ImageTag;
 import io.moorage.workload.Turn;
 import io.moorage.workload.clock.ClockCorrection;
 import io.moorage.workload.task.InstanceListener;
 import java.time.Instant;
+import java.util.Map;
 
 /** What facts about launched runs mean. */
 final class InstanceFacts implements InstanceListener<Instance> {

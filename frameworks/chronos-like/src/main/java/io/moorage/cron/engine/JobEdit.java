@@ -1,6 +1,5 @@
 package io.moorage.cron.engine;
 
-import java.util.Map;
 import io.moorage.cron.model.Counters;
 import io.moorage.cron.model.JobDefinition;
 import io.moorage.cron.model.Trigger.Scheduled;
@@ -8,6 +7,7 @@ import io.moorage.cron.schedule.RepeatingInterval;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**

@@ -46,8 +46,7 @@ public record Progress(
     }
 
     static Progress from(Instant decidedUntil, Counters counters) {
-        return new Progress(
-                counters, decidedUntil, List.of(), Origin.NONE, List.of(), Set.of(), List.of(), Map.of());
+        return new Progress(counters, decidedUntil, List.of(), Origin.NONE, List.of(), Set.of(), List.of(), Map.of());
     }
 
     Progress with(Counters changed) {

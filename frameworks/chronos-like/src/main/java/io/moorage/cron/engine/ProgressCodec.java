@@ -42,7 +42,8 @@ final class ProgressCodec {
                 .forEach(alert -> json.withArrayProperty("alerts").add(alert.name()));
         progress.ranEarly().forEach(slot -> json.withArrayProperty("ranEarly").add(slot.toEpochMilli()));
         new TreeMap<>(progress.imageDigests())
-                .forEach((step, digest) -> json.withObjectProperty("imageDigests").put(step, digest));
+                .forEach((step, digest) ->
+                        json.withObjectProperty("imageDigests").put(step, digest));
         return json;
     }
 
@@ -71,7 +72,8 @@ final class ProgressCodec {
                         .toList(),
                 json.path("imageDigests")
                         .propertyStream()
-                        .collect(Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue().asText())));
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey, entry -> entry.getValue().asText())));
     }
 
     private static Backfill readBackfill(JsonNode json) {

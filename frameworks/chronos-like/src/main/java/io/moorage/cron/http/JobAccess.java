@@ -1,10 +1,9 @@
 package io.moorage.cron.http;
 
-import io.moorage.cron.model.JobWriter;
-import com.fasterxml.jackson.databind.JsonNode;
 import static io.moorage.framework.http.Routes.reject;
 import static io.moorage.framework.http.Routes.require;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.cron.engine.Commands;
@@ -12,6 +11,7 @@ import io.moorage.cron.engine.CronState;
 import io.moorage.cron.engine.Job;
 import io.moorage.cron.model.JobDefinition;
 import io.moorage.cron.model.JobName;
+import io.moorage.cron.model.JobWriter;
 import io.moorage.cron.model.RunInput;
 import io.moorage.cron.model.Trigger;
 import io.moorage.framework.model.Refusal.Kind;
@@ -75,7 +75,8 @@ record JobAccess(CronState state, Requester caller) {
         checkNames(given);
         if (problem.isPresent()
                 && state.job(given.name())
-                        .filter(stored -> JobWriter.write(stored.definition()).at(VOLUMES).equals(volumes))
+                        .filter(stored ->
+                                JobWriter.write(stored.definition()).at(VOLUMES).equals(volumes))
                         .isEmpty()) {
             throw reject(Kind.INVALID, problem.get());
         }
@@ -88,8 +89,9 @@ record JobAccess(CronState state, Requester caller) {
                 .valueStream()
                 .filter(volume -> !volume.hasNonNull("hostPath") && !volume.hasNonNull("external"))
                 .findFirst()
-                .map(volume -> "A cron job cannot have a persistent volume, or another without 'hostPath' or 'external'."
-                        + " To keep a run's files, list them in 'outputs: {paths: [...]}', or use a hostPath.");
+                .map(volume ->
+                        "A cron job cannot have a persistent volume, or another without 'hostPath' or 'external'."
+                                + " To keep a run's files, list them in 'outputs: {paths: [...]}', or use a hostPath.");
     }
 
     /** Like {@link #admit}. The batch framework admits the tasks of its own work. */

@@ -1,8 +1,8 @@
 package io.moorage.cron.model;
 
-import io.moorage.framework.model.ImageTag;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
+import io.moorage.framework.model.ImageTag;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Parsed;
 import io.moorage.workload.mount.VolumeUses;

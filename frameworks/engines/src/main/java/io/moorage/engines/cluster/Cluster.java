@@ -1,6 +1,5 @@
 package io.moorage.engines.cluster;
 
-import java.util.Objects;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Role;
 import io.moorage.api.VolumeUse;
@@ -17,6 +16,7 @@ import io.moorage.workload.spec.TaskSpec;
 import io.moorage.workload.volume.VolumeSpec;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -58,7 +58,8 @@ public record Cluster(
         return Optional.of(new FormatConversion.Stored(template, definition))
                 .filter(any -> keepsOlderRecord())
                 .flatMap(older -> FormatConversion.migrate(FormatConversion.start(id, role), older))
-                .map(stored -> new Cluster(id, role, stored.template(), stored.definition(), users, phase, protect, submitter))
+                .map(stored ->
+                        new Cluster(id, role, stored.template(), stored.definition(), users, phase, protect, submitter))
                 .orElse(this);
     }
 
@@ -88,7 +89,9 @@ public record Cluster(
     }
 
     public TaskSpec taskSpec(Component component) {
-        var task = component.task().withIdentity(role, Optional.ofNullable(users.get(component.name())))
+        var task = component
+                .task()
+                .withIdentity(role, Optional.ofNullable(users.get(component.name())))
                 .withSubmitter(submitter);
         var writer = writer(component);
         return task.mounts().isEmpty()

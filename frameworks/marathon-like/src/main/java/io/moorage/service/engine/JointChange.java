@@ -1,10 +1,10 @@
 package io.moorage.service.engine;
 
 import io.moorage.api.Role;
+import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.framework.model.Refusal;
 import io.moorage.framework.model.Refusal.Kind;
 import io.moorage.framework.model.Result;
-import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.service.engine.Commands.Change;
 import io.moorage.service.engine.launch.TemplateRules;
 import io.moorage.service.engine.rules.DefinitionRules;
@@ -272,7 +272,9 @@ final class JointChange {
                 && given.tasks().stream()
                         .anyMatch(task -> task.spec().options().token().isPresent());
         var admitted = given.withSpec(
-                podWithToken ? admission.spec().withSubmitter(turn.caller().users().submitter()) : admission.spec());
+                podWithToken
+                        ? admission.spec().withSubmitter(turn.caller().users().submitter())
+                        : admission.spec());
         DefinitionRules.policy(turn.caller(), admitted).ifPresent(this::refuse);
         var role = admitted.roles().role();
         if (stored.filter(old -> old.roles().role().equals(role)).isEmpty()) {

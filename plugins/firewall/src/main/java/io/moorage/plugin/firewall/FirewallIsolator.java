@@ -130,11 +130,14 @@ public final class FirewallIsolator implements PortFilter, Configurable {
         var files = known.stream()
                 .map(ContainerConfig::containerId)
                 .flatMap(id -> Stream.of(
-                        userFile(id), fixedPortsFile(id), linkLocalFile(id), accessFile(id).path()))
+                        userFile(id),
+                        fixedPortsFile(id),
+                        linkLocalFile(id),
+                        accessFile(id).path()))
                 .collect(Collectors.toSet());
         try (var recorded = Files.list(stateDirectory)) {
-            for (var file : recorded.filter(
-                            file -> file.toString().matches(".*\\.(uid|fixed|local|access|new)") && !files.contains(file))
+            for (var file : recorded.filter(file ->
+                            file.toString().matches(".*\\.(uid|fixed|local|access|new)") && !files.contains(file))
                     .toList()) {
                 Files.delete(file);
             }
@@ -304,8 +307,7 @@ public final class FirewallIsolator implements PortFilter, Configurable {
         if (uid <= 0) {
             return Optional.of("it must run as a user other than root or the agent's");
         }
-        if (!config.networks().isEmpty()
-                || (config.hasImage() && !hasHostNetwork(config))) {
+        if (!config.networks().isEmpty() || (config.hasImage() && !hasHostNetwork(config))) {
             return Optional.of("it must use the host's network");
         }
         if (sysctl("tcp_syncookies").equals("2")) {

@@ -118,7 +118,8 @@ final class LinkLocalRules {
     /** Declares a chain that gets the packets of a hook for link-local addresses, before those are translated. */
     private static Chain chain(StringBuilder script, String table, String name, String hook) {
         script.append("add table inet %1$s\nadd chain inet %1$s %2$s\n".formatted(table, name));
-        script.append("add chain inet %s %s_hook { type filter hook %s priority -170; }\n".formatted(table, name, hook));
+        script.append(
+                "add chain inet %s %s_hook { type filter hook %s priority -170; }\n".formatted(table, name, hook));
         RANGES.forEach(range -> new Chain(script, table, name + "_hook").add(range + " goto " + name));
         var chain = new Chain(script, table, name);
         EXCEPTIONS.forEach(chain::add);

@@ -1,15 +1,15 @@
 package io.moorage.agent.daemon.disk;
 
-import io.moorage.trust.files.TaskFile;
-import java.util.List;
 import com.sun.jna.Function;
 import com.sun.jna.LastErrorException;
 import com.sun.jna.NativeLibrary;
+import io.moorage.trust.files.TaskFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 
 /** An open regular file, with the Linux calls for holes and preallocation that the JDK lacks. See fallocate(2) and lseek(2). */

@@ -1,7 +1,7 @@
 package io.moorage.agent.daemon.disk;
 
-import io.moorage.trust.files.TaskFile;
 import io.moorage.api.containerizer.UploadDirectory;
+import io.moorage.trust.files.TaskFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -16,8 +16,8 @@ public final class Subdirectories {
     /** Returns the directories in {@code parent}, except those of uploads; none if it does not exist. */
     public static List<Path> of(Path parent) throws IOException {
         try {
-            return TaskFile.list(parent).stream().filter(
-                            entry -> Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS) && !UploadDirectory.is(entry))
+            return TaskFile.list(parent).stream()
+                    .filter(entry -> Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS) && !UploadDirectory.is(entry))
                     .toList();
         } catch (NoSuchFileException none) {
             return List.of();

@@ -1,8 +1,5 @@
 package io.moorage.agent.daemon.executor;
 
-import java.util.OptionalInt;
-import java.nio.file.Files;
-import io.moorage.endpoints.LocalOwner;
 import io.moorage.agent.engine.AgentImage;
 import io.moorage.agent.engine.AgentInput;
 import io.moorage.agent.engine.ExecutorCall;
@@ -11,6 +8,7 @@ import io.moorage.agent.engine.HeldExecutor;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.ContainerId;
 import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.endpoints.LocalOwner;
 import io.moorage.endpoints.PostedBody;
 import io.moorage.endpoints.Refused;
 import io.moorage.wire.Encoding;
@@ -24,9 +22,11 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Router;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;

@@ -1,7 +1,7 @@
 package io.moorage.agent.daemon.http;
 
-import io.moorage.endpoints.LocalOwner;
 import io.moorage.endpoints.HostNames;
+import io.moorage.endpoints.LocalOwner;
 import io.moorage.endpoints.Refused;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
@@ -39,7 +39,12 @@ public final class AgentHttp implements AutoCloseable {
      * @param owner who needs no token
      */
     public record Place(
-            String host, int port, String hostname, boolean beyondLoopback, Optional<KeyCertOptions> keys, LocalOwner owner) {}
+            String host,
+            int port,
+            String hostname,
+            boolean beyondLoopback,
+            Optional<KeyCertOptions> keys,
+            LocalOwner owner) {}
 
     private AgentHttp(Vertx vertx, Place place) {
         names = new HostNames(List.of(place.hostname(), place.host()), place.beyondLoopback());

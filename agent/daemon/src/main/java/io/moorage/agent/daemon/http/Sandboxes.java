@@ -1,8 +1,7 @@
 package io.moorage.agent.daemon.http;
 
-import io.moorage.agent.daemon.disk.TaskFileAccess;
-import java.nio.channels.SeekableByteChannel;
 import io.moorage.agent.daemon.disk.GroupSandbox;
+import io.moorage.agent.daemon.disk.TaskFileAccess;
 import io.moorage.agent.daemon.disk.TaskLog;
 import io.moorage.agent.engine.AgentImage;
 import io.moorage.agent.engine.SandboxLayout;
@@ -14,6 +13,7 @@ import io.moorage.endpoints.FilePlaces;
 import io.moorage.endpoints.FileSteps;
 import io.moorage.endpoints.LogPlace;
 import java.io.IOException;
+import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;

@@ -139,7 +139,8 @@ public final class ContainerCalls {
             }
             if (executor.isEmpty()) {
                 var running = describe(request).put("running", true);
-                new Reauthorization(context, () -> master.authorize(CallerProof.of(context.request()), running)).schedule();
+                new Reauthorization(context, () -> master.authorize(CallerProof.of(context.request()), running))
+                        .schedule();
             }
             return perform(request);
         });

@@ -1,8 +1,8 @@
 package io.moorage.agent.runtime.build;
 
-import io.moorage.agent.runtime.TaskFileAccess;
 import io.moorage.agent.runtime.HostUser;
 import io.moorage.agent.runtime.HostUsers;
+import io.moorage.agent.runtime.TaskFileAccess;
 import io.moorage.api.bundle.ImageBuild;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.io.IOException;
@@ -32,10 +32,7 @@ record BuildResults(ImageBuilds.Host host, HostUsers users) {
         var user = users.of(config.task());
         var name = user.isPresent()
                 ? host.publishLayout(role, sandbox, BuildCommands.LAYOUT)
-                : host.publishFromDocker(
-                        role,
-                        imageId(sandbox)
-                                .strip());
+                : host.publishFromDocker(role, imageId(sandbox).strip());
         var finish = List.of(
                 "/bin/sh", "-c", FINISH, "finish", name, ImageBuild.RESULT, BuildCommands.LAYOUT, ImageBuild.CONTEXT);
         if (!run(user, sandbox, finish)) {

@@ -1,20 +1,20 @@
 package io.moorage.agent.runtime.docker;
 
-import io.moorage.trust.files.TaskFile;
-import io.moorage.agent.runtime.TaskFileAccess;
-import java.nio.file.FileSystemException;
-import java.util.List;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.dockerjava.api.model.AuthConfig;
+import io.moorage.agent.runtime.TaskFileAccess;
 import io.moorage.api.Blob;
+import io.moorage.trust.files.TaskFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;

@@ -1,15 +1,15 @@
 package io.moorage.agent.runtime.docker;
 
-import io.moorage.agent.runtime.fetch.LocalAddresses;
-import java.net.InetAddress;
-import io.moorage.api.tenancy.HostGrants;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.core.DockerClientConfig;
+import io.moorage.agent.runtime.fetch.LocalAddresses;
 import io.moorage.api.ContainerId;
 import io.moorage.api.Role;
 import io.moorage.api.bundle.StoredImage;
 import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.api.tenancy.HostGrants;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -244,8 +244,7 @@ public final class ImageAccess {
     private Optional<LocalImage> closed(ContainerConfig container, String name) throws EngineUnavailableException {
         boolean restricts = restricts();
         return restricts || !loaded.isEmpty()
-                ? inspect(name)
-                        .filter(image -> loaded.hides(image) || (restricts && !isOpenTo(container, image)))
+                ? inspect(name).filter(image -> loaded.hides(image) || (restricts && !isOpenTo(container, image)))
                 : Optional.empty();
     }
 

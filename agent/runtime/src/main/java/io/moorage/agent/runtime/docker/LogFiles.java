@@ -1,12 +1,12 @@
 package io.moorage.agent.runtime.docker;
 
 import io.moorage.agent.runtime.TaskFileAccess;
-import java.nio.file.FileAlreadyExistsException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;

@@ -1,8 +1,8 @@
 package io.moorage.agent.runtime.docker;
 
-import io.moorage.api.tenancy.HostGrants;
 import com.github.dockerjava.api.model.AuthConfig;
 import io.moorage.api.Blob;
+import io.moorage.api.tenancy.HostGrants;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

@@ -1,14 +1,14 @@
 package io.moorage.agent.runtime.docker;
 
-import io.moorage.trust.files.TaskFile;
-import java.util.ArrayDeque;
 import io.moorage.agent.runtime.HostVolumes;
 import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.trust.files.TaskFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

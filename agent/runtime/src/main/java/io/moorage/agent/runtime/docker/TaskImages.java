@@ -1,11 +1,11 @@
 package io.moorage.agent.runtime.docker;
 
-import java.io.IOException;
 import io.moorage.api.Blob;
 import io.moorage.api.ContainerId;
 import io.moorage.api.bundle.StoredImage;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ImageResolution;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -111,18 +111,15 @@ final class TaskImages {
 
     private ImageTags tags(ContainerConfig container) {
         var image = imageOf(container);
-        return new ImageTags(
-                engine,
-                image,
-                () -> {
-                    access.checkRegistry(container);
-                    return images.login(
-                                    image,
-                                    Path.of(container.sandbox()),
-                                    pullConfigs.apply(container.containerId()),
-                                    access.allowsAgentLogin(container))
-                            .credentials();
-                });
+        return new ImageTags(engine, image, () -> {
+            access.checkRegistry(container);
+            return images.login(
+                            image,
+                            Path.of(container.sandbox()),
+                            pullConfigs.apply(container.containerId()),
+                            access.allowsAgentLogin(container))
+                    .credentials();
+        });
     }
 
     /** Returns the digest to which a started container's tag was resolved, unless the tag moved before its creation. */

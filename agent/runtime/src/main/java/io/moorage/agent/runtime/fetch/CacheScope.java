@@ -1,9 +1,9 @@
 package io.moorage.agent.runtime.fetch;
 
-import io.moorage.api.tenancy.HostGrants;
 import io.moorage.agent.runtime.HostUser;
 import io.moorage.api.Role;
 import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.api.tenancy.HostGrants;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +31,7 @@ record CacheScope(String owner, List<String> users) {
 
     /** Returns the scope of the tasks that may download from the same local addresses. */
     CacheScope limitedTo(Optional<HostGrants> grants) {
-        return new CacheScope(owner + grants.map(given -> " " + given.localUrls()).orElse(""), users);
+        return new CacheScope(
+                owner + grants.map(given -> " " + given.localUrls()).orElse(""), users);
     }
 }

@@ -160,7 +160,9 @@ final class Downloader {
         var path = NOT_IN_URI.matcher(url.target()).replaceAll(match -> escape(match.group()));
         var host = limits.isEmpty() ? url.host() : limits.get().resolve(url)[0].getHostAddress();
         var server = new FetchUrl(url.scheme(), "", host, url.port(), "/");
-        var connection = URI.create("ftp://" + login + server.hostAndPort() + path).toURL().openConnection();
+        var connection = URI.create("ftp://" + login + server.hostAndPort() + path)
+                .toURL()
+                .openConnection();
         connection.setConnectTimeout(Math.toIntExact(stall.toMillis()));
         connection.setReadTimeout(Math.toIntExact(stall.toMillis()));
         try (var in = connection.getInputStream()) {

@@ -1,8 +1,8 @@
 package io.moorage.agent.runtime.fetch;
 
-import io.moorage.api.tenancy.HostGrants;
 import io.moorage.agent.runtime.HostUser;
 import io.moorage.api.FetchUri;
+import io.moorage.api.tenancy.HostGrants;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,13 +1,12 @@
 package io.moorage.agent.runtime.fetch;
 
-import java.util.stream.Stream;
-import io.moorage.api.tenancy.HostGrants;
 import io.moorage.agent.runtime.HostUser;
 import io.moorage.api.ContainerId;
 import io.moorage.api.FetchUri;
 import io.moorage.api.Role;
 import io.moorage.api.TaskFiles;
 import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.api.tenancy.HostGrants;
 import io.moorage.trust.model.ModelTransport;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
@@ -21,6 +20,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Fetches files, as Mesos' fetcher does. Blocks; an interrupt ends it, on a virtual thread also while it reads from a socket. */
 public final class Fetcher {

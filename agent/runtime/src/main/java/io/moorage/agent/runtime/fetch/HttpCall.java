@@ -1,15 +1,14 @@
 package io.moorage.agent.runtime.fetch;
 
 import io.moorage.api.RelayMark;
-import org.apache.hc.core5.http.HttpException;
-import org.apache.hc.client5.http.SystemDefaultDnsResolver;
-import java.net.UnknownHostException;
-import java.net.InetAddress;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.ProxySelector;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.hc.client5.http.SystemDefaultDnsResolver;
 import org.apache.hc.client5.http.auth.UsernamePasswordCredentials;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.config.RequestConfig;
@@ -26,6 +25,7 @@ import org.apache.hc.client5.http.protocol.HttpClientContext;
 import org.apache.hc.client5.http.routing.HttpRoutePlanner;
 import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
 import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.HttpException;
 import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
@@ -45,7 +45,12 @@ final class HttpCall implements AutoCloseable {
     private final CloseableHttpClient client;
     private boolean proxied;
 
-    HttpCall(FetchUrl url, Optional<FetchUrl> proxy, Duration stall, DownloadGuard guard, Optional<LocalAddresses> limits) {
+    HttpCall(
+            FetchUrl url,
+            Optional<FetchUrl> proxy,
+            Duration stall,
+            DownloadGuard guard,
+            Optional<LocalAddresses> limits) {
         this.limits = limits;
         this.url = url;
         this.proxy = proxy;
@@ -55,7 +60,9 @@ final class HttpCall implements AutoCloseable {
                     @Override
                     public InetAddress[] resolve(String host) throws UnknownHostException {
                         // A proxy is the operator's choice, so it may be on loopback.
-                        return limits.isEmpty() || proxied ? guard.resolve(host) : limits.get().resolve(url);
+                        return limits.isEmpty() || proxied
+                                ? guard.resolve(host)
+                                : limits.get().resolve(url);
                     }
                 })
                 .setDetachedSocketFactory(socksProxy -> guard.socket())

@@ -1,7 +1,7 @@
 package io.moorage.agent.runtime.fetch;
 
-import io.moorage.trust.files.TaskFile;
 import io.moorage.agent.runtime.HostUser;
+import io.moorage.trust.files.TaskFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

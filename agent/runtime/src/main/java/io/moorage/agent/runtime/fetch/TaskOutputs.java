@@ -1,9 +1,9 @@
 package io.moorage.agent.runtime.fetch;
 
-import io.moorage.agent.runtime.TaskFileAccess;
 import io.moorage.agent.runtime.HostUser;
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.ImageUserFiles;
+import io.moorage.agent.runtime.TaskFileAccess;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.StatusReason;
 import io.moorage.api.TaskFiles;

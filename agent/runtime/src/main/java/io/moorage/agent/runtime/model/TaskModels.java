@@ -52,7 +52,10 @@ public final class TaskModels {
      * @param defaultHub the agent's {@code HF_ENDPOINT}
      */
     public record Sources(
-            Function<ContainerId, ModelTransport> transports, Optional<String> defaultHub, TaskSecrets.Source secrets, Retries.Pause pause) {}
+            Function<ContainerId, ModelTransport> transports,
+            Optional<String> defaultHub,
+            TaskSecrets.Source secrets,
+            Retries.Pause pause) {}
 
     /** A running download. Its result is the cause of a failure, and is empty after a success or a kill. */
     private record Attempt(TaskModel model, DownloadProgress progress, CompletableFuture<Optional<String>> result) {}
@@ -155,7 +158,8 @@ public final class TaskModels {
         return Optional.empty();
     }
 
-    private void download(String id, Attempt attempt, Optional<String> credentials, ModelTransport transport) throws InterruptedException {
+    private void download(String id, Attempt attempt, Optional<String> credentials, ModelTransport transport)
+            throws InterruptedException {
         var source = attempt.model().source();
         var failure = Optional.<String>empty();
         try {

@@ -1,7 +1,7 @@
 package io.moorage.agent.runtime.python;
 
-import io.moorage.trust.files.TaskFile;
 import io.moorage.agent.runtime.HostUser;
+import io.moorage.trust.files.TaskFile;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;

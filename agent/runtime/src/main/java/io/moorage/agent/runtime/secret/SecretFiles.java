@@ -1,7 +1,7 @@
 package io.moorage.agent.runtime.secret;
 
-import io.moorage.agent.runtime.TaskFileAccess;
 import io.moorage.agent.runtime.HostUser;
+import io.moorage.agent.runtime.TaskFileAccess;
 import io.moorage.api.Blob;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerInfo;

@@ -1,12 +1,12 @@
 package io.moorage.agent.runtime.secret;
 
-import io.moorage.agent.runtime.TaskFileAccess;
-import java.nio.charset.StandardCharsets;
-import java.nio.channels.Channels;
 import io.moorage.agent.runtime.HostUser;
+import io.moorage.agent.runtime.TaskFileAccess;
 import io.moorage.api.Blob;
 import io.moorage.api.TaskToken;
 import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;

@@ -1,6 +1,5 @@
 package io.moorage.cli.volumes.named;
 
-import io.moorage.protocol.api.NamedVolumeApi.VolumeEvent;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Outage;
 import io.moorage.cli.command.Verb;
@@ -13,6 +12,7 @@ import io.moorage.protocol.api.NamedVolumeApi.NamedVolumeRow;
 import io.moorage.protocol.api.NamedVolumeApi.SnapshotRow;
 import io.moorage.protocol.api.NamedVolumeApi.VolumeCreateRequest;
 import io.moorage.protocol.api.NamedVolumeApi.VolumeDeleteRequest;
+import io.moorage.protocol.api.NamedVolumeApi.VolumeEvent;
 import io.moorage.protocol.api.NamedVolumeApi.VolumeMoveRequest;
 import io.moorage.protocol.api.NamedVolumeApi.VolumeRecoverRequest;
 import io.moorage.protocol.api.NamedVolumeApi.VolumeResizeRequest;
@@ -42,10 +42,12 @@ public record NamedVolumeCommands(Verb verb, NamedVolumeClient client, Optional<
 
     public void create(VolumeCreateRequest request) throws InterruptedException {
         client.change(NamedVolumeApi.CREATE_NAMED_VOLUME, request);
-        await("create", firstEvent(0, "RESTORE_FAILED"), NamedVolumeCommands::usable).ifPresent(volume -> {
-            verb.say("Created volume '%s' in role '%s'%s.".formatted(volume.name(), volume.role(), where(volume)));
-            VolumeNotes.warn(verb, volume);
-        });
+        await("create", firstEvent(0, "RESTORE_FAILED"), NamedVolumeCommands::usable)
+                .ifPresent(volume -> {
+                    verb.say("Created volume '%s' in role '%s'%s."
+                            .formatted(volume.name(), volume.role(), where(volume)));
+                    VolumeNotes.warn(verb, volume);
+                });
     }
 
     public void resize(long sizeMib) {
@@ -89,7 +91,10 @@ public record NamedVolumeCommands(Verb verb, NamedVolumeClient client, Optional<
                     .formatted(client.name(), where(result(client.read()).volume())));
             return;
         }
-        await("move", firstEvent(lastEvent(before), "MOVE_FAILED"), volume -> volume.move().isEmpty() && usable(volume))
+        await(
+                        "move",
+                        firstEvent(lastEvent(before), "MOVE_FAILED"),
+                        volume -> volume.move().isEmpty() && usable(volume))
                 .ifPresent(volume -> {
                     if (volume.agentId().equals(before.volume().agentId())) {
                         throw failure("move", "The move was canceled.");

@@ -1,14 +1,14 @@
 package io.moorage.cli.workload.compose;
 
-import io.moorage.protocol.api.SecretApi;
-import io.moorage.cli.client.ApiRequest;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.workdir.Git;
 import io.moorage.cli.workload.definition.DefinitionFile;
 import io.moorage.cli.workload.definition.FileTemplate;
 import io.moorage.codec.text.SourceMap;
+import io.moorage.protocol.api.SecretApi;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -70,9 +70,15 @@ public final class ComposeRun implements DefinitionFile.Translator {
             claim(translated);
             secrets = translated.secrets();
         } else {
-            translated.secrets().forEach(secret -> warn(
-                    "The definitions need the secret '%1$s'. Set it with 'moor secret set %1$s%2$s'."
-                            .formatted(secret.name(), secret.role().map(" --role "::concat).orElse(""))));
+            translated
+                    .secrets()
+                    .forEach(secret ->
+                            warn("The definitions need the secret '%1$s'. Set it with 'moor secret set %1$s%2$s'."
+                                    .formatted(
+                                            secret.name(),
+                                            secret.role()
+                                                    .map(" --role "::concat)
+                                                    .orElse(""))));
         }
         return Optional.of(translated.json());
     }

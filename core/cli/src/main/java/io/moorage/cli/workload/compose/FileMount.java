@@ -1,10 +1,10 @@
 package io.moorage.cli.workload.compose;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.secret.SecretStore;
-import java.nio.charset.StandardCharsets;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

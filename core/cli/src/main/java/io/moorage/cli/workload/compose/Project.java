@@ -170,7 +170,8 @@ final class Project {
         var dependencies = new Dependencies(services);
         var all = List.copyOf(services.values());
         new Volumes(root, name.toLowerCase(Locale.ROOT).replaceAll("^[_-]+|[^\\w-]", ""), services, hosts).translate();
-        all.forEach(service -> FileMount.all(root, service).forEach(file -> file.addTo(service, inputs.local(), secrets)));
+        all.forEach(
+                service -> FileMount.all(root, service).forEach(file -> file.addTo(service, inputs.local(), secrets)));
         hosts.stopWritersFirst();
         hosts.pin(stored, this::agents);
         hosts.warnOfMoves();

@@ -37,7 +37,10 @@ final class ProjectSecrets {
                 .flatMap(service -> service.json().findValuesAsText("secret").stream()
                         .filter(values::containsKey)
                         .map(name -> new Secret(
-                                service.json().optional("role").or(() -> service.stored().optional("role")).map(JsonNode::asText),
+                                service.json()
+                                        .optional("role")
+                                        .or(() -> service.stored().optional("role"))
+                                        .map(JsonNode::asText),
                                 name,
                                 values.getOrDefault(name, ""))))
                 .distinct()

@@ -128,9 +128,7 @@ record StoredProject(Map<String, JsonNode> apps, Function<String, JsonNode> defi
         } else if (!stored.path("source").asText().startsWith(SOURCE_PREFIX)) {
             stored.path("volumes").forEachEntry((path, volume) -> {
                 var name = firstVolume(volume);
-                if (!name.isEmpty()
-                        && !name.equals(
-                                firstVolume(volumes(service).path(path)))) {
+                if (!name.isEmpty() && !name.equals(firstVolume(volumes(service).path(path)))) {
                     throw FailedException.refused(
                             what,
                             "Its data at '%s' is in the volume '%s', which the file does not mount there."

@@ -246,7 +246,8 @@ public final class Handlers {
             case SetWeights c -> answer(parts, c.ticket(), setWeights.handle(view, c, now));
             case SetPriorities c -> answer(parts, c.ticket(), setPriorities.handle(view, c, now));
             case IssueToken c -> answer(parts, c.ticket(), issueToken.handle(view, c, now));
-            case Command.RevokePrincipal c -> answer(parts, c.ticket(), RevokeTokenHandler.revokeAll(view, c.principal(), now));
+            case Command.RevokePrincipal c ->
+                answer(parts, c.ticket(), RevokeTokenHandler.revokeAll(view, c.principal(), now));
             case RevokeToken c -> answer(parts, c.ticket(), revokeToken.handle(view, c, now));
             case Command.SetSecret c -> answer(parts, c.ticket(), SecretHandler.set(view, c));
             case Command.RotateSecretKey c -> answer(parts, c.ticket(), SecretHandler.rotate(c.keyId(), now));

@@ -1,7 +1,7 @@
 package io.moorage.engine.command.frameworks;
 
-import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.engine.change.DurableChange.FrameworkSubscribed;
 import io.moorage.engine.change.LiveChange.FrameworkConnected;
 import io.moorage.engine.change.LiveChange.RolesSuppressed;

@@ -1,12 +1,12 @@
 package io.moorage.engine.command.roles;
 
-import java.util.stream.Collectors;
-import java.util.function.LongSupplier;
-import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.api.Role;
+import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.engine.command.View;
 import java.util.Collection;
 import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
 /** The bound on roles of which operators decide anything. */
 final class DecidedRoles {

@@ -1,6 +1,5 @@
 package io.moorage.engine.command.scheduler;
 
-import io.moorage.api.tenancy.Requester;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.OfferId;
 import io.moorage.api.OperationState;
@@ -12,6 +11,7 @@ import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerCall.Accept;
 import io.moorage.api.scheduler.SchedulerCall.Convert;
 import io.moorage.api.scheduler.SchedulerCall.Launch;
+import io.moorage.api.tenancy.Requester;
 import io.moorage.engine.change.Claimant;
 import io.moorage.engine.change.MadeOffer;
 import io.moorage.engine.change.OfferEnd.Cause;
@@ -76,7 +76,11 @@ final class AcceptHandler {
         var use = new OfferUse(
                 view, draft, frameworkId, role, agent.get(), offered, devices, volumes, caller.faults(), now);
         var authorization = new LaunchAuthorization(view, draft, caller, role, stored.declaration(caller), now);
-        use.apply(authorization.filter(call.operations()), Requester.of(caller.confinedTo(), view.launchPolicy()), validation, alike);
+        use.apply(
+                authorization.filter(call.operations()),
+                Requester.of(caller.confinedTo(), view.launchPolicy()),
+                validation,
+                alike);
         Rescinds.holding(view, draft, agent.get(), use.destroyed(), offers);
         boolean used = !use.left().equals(offered);
         if (!used || !call.filters().refuse().isZero()) {

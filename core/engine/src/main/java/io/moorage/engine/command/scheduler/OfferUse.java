@@ -1,6 +1,5 @@
 package io.moorage.engine.command.scheduler;
 
-import io.moorage.api.tenancy.Requester;
 import io.moorage.api.AgentId;
 import io.moorage.api.Devices;
 import io.moorage.api.ExecutorInfo;
@@ -19,6 +18,7 @@ import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerCall.Convert;
 import io.moorage.api.scheduler.SchedulerCall.Launch;
 import io.moorage.api.scheduler.SchedulerCall.Operation;
+import io.moorage.api.tenancy.Requester;
 import io.moorage.engine.change.LiveChange;
 import io.moorage.engine.change.LiveChange.TasksLaunched;
 import io.moorage.engine.command.Outbox;

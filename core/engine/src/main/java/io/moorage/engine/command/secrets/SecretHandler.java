@@ -1,17 +1,17 @@
 package io.moorage.engine.command.secrets;
 
-import io.moorage.engine.change.StoredSecret;
-import java.util.Collection;
-import java.util.Map;
 import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.change.RotatedKey;
 import io.moorage.engine.change.SecretId;
+import io.moorage.engine.change.StoredSecret;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.command.Result;
 import io.moorage.engine.command.View;
 import io.moorage.engine.effect.RefusalCode;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
 
 /** Stores and removes encrypted secrets. */
@@ -56,7 +56,8 @@ public final class SecretHandler {
                 .filter(one -> SharedLimit.team(one.id().role()).equals(team))
                 .toList();
         var old = stored.get(secret.id());
-        long addedBytes = secret.ciphertext().length() - (old == null ? 0 : old.ciphertext().length());
+        long addedBytes = secret.ciphertext().length()
+                - (old == null ? 0 : old.ciphertext().length());
         boolean countFits = old != null
                 || (ofTeam.stream().filter(one -> one.id().role().equals(role)).count() < PER_ROLE_MAX
                         && new SharedLimit(COUNT_MAX, "secrets").admits(stored.size(), 1, ofTeam::size));

@@ -1,17 +1,17 @@
 package io.moorage.engine.command.tokens;
 
-import java.util.Comparator;
-import java.util.List;
-import io.moorage.engine.state.Decided;
-import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.change.DurableChange.TokenRevoked;
+import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.command.Command.RevokeToken;
 import io.moorage.engine.command.Handler;
 import io.moorage.engine.command.Result;
 import io.moorage.engine.command.View;
 import io.moorage.engine.effect.Effect.Note;
 import io.moorage.engine.effect.RefusalCode;
+import io.moorage.engine.state.Decided;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
 
 /** Lets nobody in by a token any more. */
 public final class RevokeTokenHandler implements Handler<RevokeToken> {

@@ -1,7 +1,5 @@
 package io.moorage.engine.command.scheduler;
 
-import io.moorage.link.ToAgent;
-import io.moorage.api.tenancy.HostGrants;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.CommandInfo;
@@ -12,6 +10,7 @@ import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskKey;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.tenancy.HostAccess;
+import io.moorage.api.tenancy.HostGrants;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.LaunchRules;
 import io.moorage.api.tenancy.RoleUser;
@@ -23,6 +22,7 @@ import io.moorage.engine.effect.Ticket;
 import io.moorage.engine.scene.FakeAgent;
 import io.moorage.engine.scene.FakeFramework;
 import io.moorage.engine.scene.Scene;
+import io.moorage.link.ToAgent;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

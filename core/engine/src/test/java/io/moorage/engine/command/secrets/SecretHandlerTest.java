@@ -21,7 +21,11 @@ class SecretHandlerTest {
     void shouldLeaveRoomForOtherTeamsWhenOneHasUsedAllBytes() {
         var full = secretIn("big/a", (int) SecretHandler.BYTES_MAX / 64);
         for (int i = 0; i < 64; i++) {
-            assertThat(set(i == 0 ? full : secretIn("big/" + i, full.ciphertext().length()), Optional.empty()))
+            assertThat(set(
+                            i == 0
+                                    ? full
+                                    : secretIn("big/" + i, full.ciphertext().length()),
+                            Optional.empty()))
                     .isInstanceOf(Effect.Confirm.class);
         }
 

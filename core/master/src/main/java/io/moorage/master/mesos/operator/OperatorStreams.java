@@ -1,17 +1,17 @@
 package io.moorage.master.mesos.operator;
 
-import io.moorage.master.identity.Caller;
-import io.moorage.master.server.SharedSlots;
-import io.moorage.api.tenancy.SharedLimit;
 import static io.moorage.wire.Message.newMessage;
 
+import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.engine.state.Sight;
 import io.moorage.master.history.Chronicle;
 import io.moorage.master.history.Happening;
+import io.moorage.master.identity.Caller;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.mesos.RecordStream;
 import io.moorage.master.mesos.RecordStream.Spoken;
 import io.moorage.master.server.SharedRendering;
+import io.moorage.master.server.SharedSlots;
 import io.moorage.wire.Encoding;
 import io.moorage.wire.Message;
 import io.vertx.core.Vertx;
@@ -101,7 +101,12 @@ public final class OperatorStreams {
      * @return whether there was room for it
      */
     synchronized boolean open(
-            Vertx vertx, HttpServerRequest request, Encoding encoding, Caller caller, Sight sight, SharedRendering state) {
+            Vertx vertx,
+            HttpServerRequest request,
+            Encoding encoding,
+            Caller caller,
+            Sight sight,
+            SharedRendering state) {
         var release = slots.acquire(caller);
         if (release.isEmpty()) {
             return false;

@@ -1,7 +1,5 @@
 package io.moorage.master.plugins.http;
 
-import io.moorage.master.server.HiddenValues;
-import io.moorage.master.identity.Caller;
 import io.moorage.api.Blob;
 import io.moorage.api.PluginId;
 import io.moorage.api.scheduler.IoCall;
@@ -9,11 +7,13 @@ import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.RequestId;
 import io.moorage.api.scheduler.Response;
+import io.moorage.master.identity.Caller;
 import io.moorage.master.plugins.PluginHost;
 import io.moorage.master.plugins.runtime.RequestWatcher;
 import io.moorage.master.plugins.runtime.ResponseStream;
 import io.moorage.master.server.Answers;
 import io.moorage.master.server.AuditLog;
+import io.moorage.master.server.HiddenValues;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

@@ -65,12 +65,10 @@ public final class PluginFeature implements Feature {
     @Override
     public void mount(Routes routes) {
         routes.claim(new PluginRequests(master, host, responses, changes));
-        routes.add(
-                AgentLinkApi.CONNECT_SCHEDULER_HOST,
-                context -> {
-                    boolean fromOwner = LocalOwner.sent(context.request());
-                    WebSockets.accept(context, "scheduler host", links.open(), socket -> links.accept(socket, fromOwner));
-                });
+        routes.add(AgentLinkApi.CONNECT_SCHEDULER_HOST, context -> {
+            boolean fromOwner = LocalOwner.sent(context.request());
+            WebSockets.accept(context, "scheduler host", links.open(), socket -> links.accept(socket, fromOwner));
+        });
         routes.handle(WorkloadApi.LIST_WORKLOAD_KINDS, new WorkloadKindsRoute(host, master.authority())::handle);
         routes.handle(
                 StatusApi.GET_ALLOCATOR,

@@ -1,6 +1,5 @@
 package io.moorage.master.plugins.http;
 
-import io.moorage.wire.HiddenVariables;
 import io.moorage.api.Blob;
 import io.moorage.api.PluginId;
 import io.moorage.api.scheduler.Request;
@@ -17,6 +16,7 @@ import io.moorage.master.server.MasterContext;
 import io.moorage.master.server.Routes;
 import io.moorage.protocol.Operation;
 import io.moorage.protocol.Permission;
+import io.moorage.wire.HiddenVariables;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;

@@ -1,10 +1,10 @@
 package io.moorage.master.plugins.http;
 
-import io.moorage.master.server.HiddenValues;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoEvent.CloseCause;
 import io.moorage.master.plugins.runtime.ResponseStream;
 import io.moorage.master.server.Connections;
+import io.moorage.master.server.HiddenValues;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
@@ -48,7 +48,12 @@ final class PluginStream implements ResponseStream {
     private boolean started;
     private boolean closed;
 
-    PluginStream(HttpServerRequest request, Context context, AtomicLong totalBytes, boolean hidesValues, Consumer<CloseCause> onClosed) {
+    PluginStream(
+            HttpServerRequest request,
+            Context context,
+            AtomicLong totalBytes,
+            boolean hidesValues,
+            Consumer<CloseCause> onClosed) {
         this.hidesValues = hidesValues;
         this.request = request;
         this.context = context;

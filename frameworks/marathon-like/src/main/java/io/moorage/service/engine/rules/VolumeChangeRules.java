@@ -75,7 +75,9 @@ public final class VolumeChangeRules {
     private static List<NamedMount> dropped(AppDefinition from, AppDefinition to) {
         return from.spec().mounts().stream()
                 .filter(mount -> to.spec().mounts().stream()
-                        .noneMatch(other -> other.forInstance(0).name().equals(mount.forInstance(0).name())))
+                        .noneMatch(other -> other.forInstance(0)
+                                .name()
+                                .equals(mount.forInstance(0).name())))
                 .toList();
     }
 
