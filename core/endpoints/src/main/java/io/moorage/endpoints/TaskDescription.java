@@ -53,6 +53,7 @@ public final class TaskDescription {
                         Optional.of(info.command())
                                 .filter(command -> !command.value().isEmpty())
                                 .map(ExecutorMessages::command))
+                .set("container", info.container().map(ContainerMessages::write))
                 .set("task_id", StatusMessages.id("TaskID", info.taskId()))
                 .set("agent_id", StatusMessages.id("AgentID", info.agentId()))
                 .set("resources", ResourceMessages.write(info.resources(), form))
@@ -107,7 +108,7 @@ public final class TaskDescription {
     private static Message.Builder settings(Message.Builder task, TaskInfo info) {
         return task.set("labels", LabelMessages.write(info.labels()))
                 .set("discovery", info.discovery().map(DiscoveryMessages::write))
-                .set("container", info.container().map(ContainerMessages::write))
+                .set("container", info.container().map(ContainerMessages::summary))
                 .set("health_check", info.healthCheck().map(TaskDescription::write))
                 .set("kill_policy", info.killGracePeriod().map(TaskDescription::killPolicy))
                 .set("limits", limits(info.limits()));
@@ -130,7 +131,7 @@ public final class TaskDescription {
     public static void describe(ClassicJson out, TaskInfo info) throws IOException {
         out.labels(info.labels());
         message(out, "discovery", info.discovery().map(DiscoveryMessages::write));
-        message(out, "container", info.container().map(ContainerMessages::write));
+        message(out, "container", info.container().map(ContainerMessages::summary));
         message(out, "health_check", info.healthCheck().map(TaskDescription::write));
     }
 

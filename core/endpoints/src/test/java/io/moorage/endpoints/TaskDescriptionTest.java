@@ -4,12 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.CommandInfo;
+import io.moorage.api.ContainerInfo;
+import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskLimits;
+import io.moorage.wire.HiddenVariables;
 import io.moorage.wire.Message;
+import io.moorage.wire.ResourceMessages;
 import io.moorage.wire.Schema;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -28,6 +33,27 @@ class TaskDescriptionTest {
         assertThat(limited.entries("limits").get("cpus").decimal("value")).contains(1.5);
         assertThat(limited.entries("limits").get("mem").decimal("value")).contains(Double.POSITIVE_INFINITY);
         assertThat(described(task).has("limits")).isFalse();
+    }
+
+    @Test
+    void shouldGiveTheValuesOfDockerVariablesOnlyToTheExecutor() {
+        var parameters = List.of(new ContainerInfo.Parameter("env", "A=b"));
+        var container =
+                new ContainerInfo("image", ContainerInfo.Network.HOST, List.of(), List.of(), parameters, false, false);
+        var command = CommandInfo.shell("run", Map.of());
+        var plain = TaskInfo.process(new TaskId("t"), "t", new AgentId("a"), Resources.of(1, 32, 0), command);
+        var task = plain.toBuilder().container(Optional.of(container)).build();
+        var form = new ResourceMessages.Form(Optional.empty(), true);
+
+        assertThat(parameter(TaskDescription.forExecutor(new FrameworkId("f"), task, form)))
+                .contains("A=b");
+        assertThat(parameter(described(task))).contains("A=" + HiddenVariables.PLACEHOLDER);
+    }
+
+    private static Optional<String> parameter(Message task) {
+        return task.message("container")
+                .flatMap(container -> container.message("docker"))
+                .flatMap(docker -> docker.messages("parameters").getFirst().text("value"));
     }
 
     private static Message described(TaskInfo task) {

@@ -36,6 +36,14 @@ public final class ContainerMessages {
                 : message.set("executor_pid", status.pid()).build();
     }
 
+    /** Describes a container for operators, without the values of its variables. */
+    public static Message summary(ContainerInfo container) {
+        return write(container.withParameters(container.parameters().stream()
+                .map(parameter -> new ContainerInfo.Parameter(
+                        parameter.key(), HiddenVariables.inDockerOption(parameter.key(), parameter.value())))
+                .toList()));
+    }
+
     /** Describes a container without its secrets. */
     public static Message write(ContainerInfo container) {
         var message = newMessage("ContainerInfo")
@@ -96,9 +104,7 @@ public final class ContainerMessages {
                         container.parameters().stream()
                                 .map(parameter -> newMessage("Parameter")
                                         .set("key", parameter.key())
-                                        .set(
-                                                "value",
-                                                HiddenVariables.inDockerOption(parameter.key(), parameter.value()))
+                                        .set("value", parameter.value())
                                         .build())
                                 .toList())
                 .set("force_pull_image", container.forcePullImage())

@@ -25,7 +25,7 @@ public final class ExecutorMessages {
                                 .map(ExecutorMessages::commandLine))
                 .set("executor_id", StatusMessages.id("ExecutorID", info.executorId()))
                 .set("framework_id", StatusMessages.id("FrameworkID", frameworkId))
-                .set("container", info.container().map(ContainerMessages::write))
+                .set("container", info.container().map(ContainerMessages::summary))
                 .set("resources", ResourceMessages.write(info.resources(), form))
                 .set("name", Optional.of(info.name()).filter(name -> !name.isEmpty()))
                 .set("source", Optional.of(info.source()).filter(source -> !source.isEmpty()))
@@ -37,6 +37,7 @@ public final class ExecutorMessages {
     public static Message write(FrameworkId frameworkId, ExecutorInfo info, ResourceMessages.Form form) {
         return summary(frameworkId, info, form)
                 .set("command", command(info.command()))
+                .set("container", info.container().map(ContainerMessages::write))
                 .set("data", Optional.of(info.data()).filter(data -> data.length() > 0))
                 .build();
     }
