@@ -9,6 +9,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
@@ -227,7 +228,7 @@ final class RoleBundles {
         try {
             return Optional.of(BundleManifest.decode(
                     store.read(keys.manifest(digest), 0, stored == null ? 0 : (int) stored.bytes())));
-        } catch (IllegalArgumentException damaged) {
+        } catch (IllegalArgumentException | NoSuchFileException damaged) {
             return Optional.empty();
         }
     }

@@ -11,7 +11,11 @@ import io.moorage.api.bundle.BundleManifest.Part;
 import io.moorage.api.bundle.StoredImage;
 import io.moorage.api.store.ObjectStore;
 import io.moorage.master.server.HttpException;
+import io.moorage.master.stores.EncryptedStore;
 import io.moorage.protocol.api.BundleApi;
+import io.moorage.trust.ClusterSecret;
+import io.moorage.trust.Keyring;
+import io.moorage.trust.RecoveryKey;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -55,6 +59,20 @@ class BundleCatalogTest {
         assertThat(catalog.create(account(new Role("other")), manifest(new Role("other"), 1, 2)))
                 .hasSize(2);
         assertThat(listed()).containsExactly(first.id());
+    }
+
+    @Test
+    void shouldAcceptUploadsBesideADamagedEncryptedManifest(@TempDir Path directory) throws IOException {
+        var keys = Keyring.ofStore(RecoveryKey.of(ClusterSecret.random()), directory);
+        var store = new EncryptedStore(new FakeStore(), keys, () -> true);
+        catalog = new BundleCatalog(() -> CONFIG, store, () -> inUse, () -> now);
+        var damaged = upload(TEAM, 1);
+        objects.replaceAll((key, content) -> key.contains("/manifests/") ? new byte[content.length] : content);
+
+        catalog = new BundleCatalog(() -> CONFIG, store, () -> inUse, () -> now);
+        var intact = upload(TEAM, 2);
+
+        assertThat(listed()).containsExactlyInAnyOrder(damaged.id(), intact.id());
     }
 
     @Test
