@@ -6,7 +6,8 @@ import java.util.regex.Pattern;
 
 /** Maps paths to the names in a flat directory. The name of a path starts with the names of its parents. */
 final class FileNames {
-    static final int LENGTH_MAX = 200;
+    /** The store adds a suffix to the name of an encrypted object. */
+    static final int LENGTH_MAX = 187;
 
     private static final Pattern ESCAPE = Pattern.compile("_(?:[_s]|x[0-9a-f]{4})");
 
