@@ -217,7 +217,7 @@ final class MasterFeatures {
         allocator = resources.allocator().map(zip -> new AllocatorHost(zip, data.unpacked(), loop));
         streams = new FrameworkStreams(loop);
         operators = new OperatorStreams(loop);
-        var stored = new StoredSettings(config.settings(), resources.ruleFlags(), resources.keys());
+        var stored = new StoredSettings(config.settings(), resources.ruleFlags(), resources.storeKeys());
         var activeRules = new ActiveRules(
                 config.identity(),
                 loop,
@@ -295,12 +295,8 @@ final class MasterFeatures {
                 config.dataDir(),
                 config.http().shown().cluster(),
                 () -> settings.get().alerts());
-        settingsFeature = new SettingsFeature(
-                context,
-                stored,
-                retention.archive().isPresent(),
-                membership::otherCapabilities,
-                secrets.exchange()::share);
+        settingsFeature =
+                new SettingsFeature(context, stored, retention.archive().isPresent(), membership::otherCapabilities);
         usage = new UsageHistory(data.usage(), clock);
         usageReports = new UsageReports(usage.store());
         agents.links().usage().observe((agentId, report) -> {

@@ -11,6 +11,8 @@ import io.moorage.master.server.HttpConfig;
 import io.moorage.testing.Await;
 import io.moorage.testing.LiveFiles;
 import io.moorage.testing.Ports;
+import io.moorage.trust.ClusterSecret;
+import io.moorage.trust.RecoveryKey;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -118,10 +120,24 @@ class ClusterSettingsTest {
                     ops.request("POST", "/moorage/v1/backup", "").build(), HttpResponse.BodyHandlers.ofFile(backup));
         }
 
-        DataRestore.restore(backup, data.resolve("new"), Instant.now());
+        var key = RecoveryKey.of(ClusterSecret.read(data.resolve("m/secret")));
+        FileRestore.restore(backup, key, data.resolve("new"), Instant.now());
 
         try (var master = start("new", Map.of("backup-keep", "1"))) {
             assertThat(values(Asker.basic(master, "ops"))).containsExactly("5", "90", "4GB");
+        }
+    }
+
+    @Test
+    void shouldKeepTheWebhookWhenTheSecretIsReplaced() throws IOException {
+        try (var master = start("m", Map.of())) {
+            set(Asker.basic(master, "ops"), "alert-webhook", "http://127.0.0.1:1/k4711");
+        }
+        Files.delete(data.resolve("m/secret"));
+
+        try (var master = start("m", Map.of())) {
+            var alerts = Asker.basic(master, "ops").json("/moorage/v1/alerts");
+            assertThat(alerts.getBoolean("enabled")).isTrue();
         }
     }
 
@@ -144,12 +160,12 @@ class ClusterSettingsTest {
             assertThat(set(ops, "history-days", "90", "alert-webhook", "http://127.0.0.1:1/k4711"))
                     .startsWith("200");
             var before = values(ops);
-            var key = leader.master.features.resources.keys().currentId();
+            var key = leader.master.features.resources.storeKeys().currentId();
             Await.eventually(
                     "all masters have the key of the webhook",
                     () -> masters.stream()
                             .allMatch(master ->
-                                    master.master.features.resources.keys().has(key)));
+                                    master.master.features.resources.storeKeys().has(key)));
 
             leader.close();
             masters.remove(leader);

@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,23 +34,17 @@ public final class SettingsFeature implements Feature {
     private final StoredSettings stored;
     private final boolean archived;
     private final Supplier<List<Set<String>>> otherMasters;
-    private final Consumer<String> shareKey;
 
     /** Only the loop uses this. */
     private long term = -1;
 
     /** @param otherMasters their capabilities */
     public SettingsFeature(
-            MasterContext master,
-            StoredSettings stored,
-            boolean archived,
-            Supplier<List<Set<String>>> otherMasters,
-            Consumer<String> shareKey) {
+            MasterContext master, StoredSettings stored, boolean archived, Supplier<List<Set<String>>> otherMasters) {
         this.master = master;
         this.stored = stored;
         this.archived = archived;
         this.otherMasters = otherMasters;
-        this.shareKey = shareKey;
         master.vertx().setPeriodic(RETRY_MILLIS, timer -> maintain());
     }
 
@@ -76,13 +69,12 @@ public final class SettingsFeature implements Feature {
         routes.handle(SettingsApi.CHANGE_SETTINGS, this::change);
     }
 
-    /** A full queue or another change may have dropped the flags, and masters without a cluster secret have their own keys. */
+    /** A full queue or another change may have dropped the flags. */
     private void maintain() {
         var published = master.loop().published();
         if (published.leads()) {
             var rules = published.state().decided().rules();
             published.epoch().ifPresent(epoch -> storeFlags(epoch, rules));
-            Setting.ALL.forEach(setting -> stored.keyId(setting, rules).ifPresent(shareKey));
         }
     }
 

@@ -27,7 +27,12 @@ public final class StoredSettings {
 
     private record Parsed(long version, int keyCount, Settings settings) {}
 
-    /** @param flags the valid values of this master's flags, by name */
+    /**
+     * Reads nothing yet.
+     *
+     * @param flags the valid values of this master's flags, by name
+     * @param keys those of the store, which every master and backup has, and which outlive a cluster secret
+     */
     public StoredSettings(Map<String, String> flags, FlagFiles edits, Keyring keys) {
         this.flags = Map.copyOf(flags);
         this.edits = edits;
@@ -73,11 +78,6 @@ public final class StoredSettings {
                 .map(flag ->
                         "The leader's flag --%s has no effect, because the setting has another value. Remove the flag."
                                 .formatted(setting.name()));
-    }
-
-    /** Returns the ID of the key that other masters need for a stored setting. */
-    Optional<String> keyId(Setting<?> setting, ClusterRules rules) {
-        return content(setting, rules).filter(any -> setting.isSecret()).map(text -> text.split(" ", 2)[0]);
     }
 
     RuleFile encode(Setting<?> setting, Optional<String> value, String source, String author, Instant at) {
