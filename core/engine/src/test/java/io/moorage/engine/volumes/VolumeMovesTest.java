@@ -117,7 +117,7 @@ class VolumeMovesTest extends VolumeScene {
     void shouldNotChooseAnAgentThatHasOnlyJustRegistered() {
         create(one, "data", 100);
         two.register();
-        assertThat(move("data")).contains("has not reported");
+        assertThat(move("data")).contains("not yet reported its volumes");
     }
 
     @Test

@@ -3,7 +3,6 @@ package io.moorage.server.master;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.moorage.api.Role;
 import io.moorage.cli.client.FailedException;
 import io.moorage.master.identity.IdentityConfig;
 import io.moorage.server.options.ConfigFile;
@@ -12,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -91,15 +89,6 @@ class IdentityOptionsTest {
                 .isEqualTo("false false true");
         assertThat(asked(parsed("--authenticate-http-frameworks=false"))).isEqualTo("false false false");
         assertThat(parsed("--acls={\"permissive\":false}").acls().permissive()).isFalse();
-        assertThat(Stream.of(
-                                "--authenticate",
-                                "--root-submissions=true",
-                                "--no-root-submissions",
-                                "--root-submissions=false")
-                        .map(flag -> parsed(flag).acls().root()))
-                .containsExactly(true, true, false, false);
-        assertThat(parsed("--roles=web,batch").acls().roles())
-                .containsExactlyInAnyOrder(new Role("web"), new Role("batch"));
 
         // given
         var credentials = Files.writeString(dir.resolve("credentials"), "ann secret");

@@ -87,10 +87,10 @@ record JobAccess(CronState state, Requester caller) {
     static Optional<String> volumeProblem(JsonNode job) {
         return job.at(VOLUMES)
                 .valueStream()
-                .filter(volume -> !volume.hasNonNull("hostPath") && !volume.hasNonNull("external"))
+                .filter(volume -> !volume.hasNonNull("hostPath") && !volume.hasNonNull("external") && !volume.hasNonNull("secret"))
                 .findFirst()
                 .map(volume ->
-                        "A cron job cannot have a persistent volume, or another without 'hostPath' or 'external'."
+                        "A cron job cannot have a persistent volume, or another without 'hostPath', 'external' or 'secret'."
                                 + " To keep a run's files, list them in 'outputs: {paths: [...]}', or use a hostPath.");
     }
 

@@ -121,7 +121,7 @@ class LogTimesTest {
                 Files.createLink(runs.resolve("stderr"), outside))) {
             assertThatThrownBy(() -> SparseFile.openUnshared(link))
                     .isInstanceOf(IOException.class)
-                    .hasMessageContaining("link");
+                    .hasMessageContaining(Files.isSymbolicLink(link) ? "not a regular file" : "link");
         }
     }
 }
