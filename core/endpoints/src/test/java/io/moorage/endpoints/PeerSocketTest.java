@@ -30,7 +30,7 @@ class PeerSocketTest {
         // given
         assumeTrue(
                 family == StandardProtocolFamily.INET
-                        || NetworkInterface.getByInetAddress(InetAddress.getByName("::1")) != null,
+                        || NetworkInterface.getByInetAddress(InetAddress.getAllByName("::1")[0]) != null,
                 "This host has no IPv6.");
         try (var server = new ServerSocket(0, 1, InetAddress.getByName(host));
                 var client = SocketChannel.open(family)) {

@@ -150,7 +150,7 @@ class RouteDecisionsTest {
                 case MASTER -> status == 403;
                 case MANAGE_PLUGINS, MANAGE_MASTERS, MANAGE_BACKUPS, MANAGE_RULES ->
                     status == (who.equals(nobody) ? 401 : 403);
-                case READ, METRICS, AGENT_METRICS, OWN_TOKEN -> (status == 401) == (who.equals(nobody));
+                case READ, METRICS, AGENT_METRICS, OWN_TOKEN -> (status == 401) == who.equals(nobody);
                 case PLUGIN ->
                     who.equals(nobody)
                             ? status == 401

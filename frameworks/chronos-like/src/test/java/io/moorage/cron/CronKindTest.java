@@ -93,9 +93,9 @@ class CronKindTest {
     @ValueSource(strings = {"'mode':'RW'", "'persistent':{'size':8}"})
     void shouldRejectAVolumeWithoutASourceOnChronosRoutes(String fields) {
         var job =
-                "{'name':'a','command':'true','schedule':'R//P1D','container':{'image':'i','volumes':[{'containerPath':'/d',%s}]}}";
+                "{'name':'a','command':'true','schedule':'R//P1D','container':{'image':'i','volumes':[{'containerPath':'/d',%s}]}}".formatted(fields);
 
-        var response = host().request("POST", "/v1/scheduler/iso8601", job.formatted(fields));
+        var response = host().request("POST", "/v1/scheduler/iso8601", job);
 
         assertThat(response.status()).isBetween(400, 422);
         assertThat(response.body().toUtf8()).contains("without 'hostPath'");

@@ -120,7 +120,7 @@ final class JobReplay {
                     .put("cpus", job.processors() / tasks(job))
                     .put("mem", Units.size(TASK_MEM_MIB))
                     // The limit counts from the launch, which precedes the start.
-                    .put("timeout", Units.seconds(job.limit() + 1))
+                    .put("timeout", Units.seconds((double) (job.limit() + 1)))
                     .put("forgetAfter", "1s");
             batch.submit("batch", definition);
         }

@@ -74,7 +74,7 @@ final class GpuReplay {
         var job = Workloads.job(id)
                 .put("array", 1)
                 .put("cpus", task.cpus() / 1000.0)
-                .put("mem", Units.size(task.mem()))
+                .put("mem", Units.size((double) task.mem()))
                 .put("gpus", task.gpus() / 1000.0);
         submitted.add(task);
         batch.submit("batch", job);

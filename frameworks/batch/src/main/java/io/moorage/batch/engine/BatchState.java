@@ -131,7 +131,7 @@ public final class BatchState {
         return live.size();
     }
 
-    /** Returns the number of live tasks of each {@link LiveTaskReserve#tenant} that has any. */
+    /** Returns the number of live tasks of each team that has any. */
     Map<String, Integer> liveByTenant() {
         return Collections.unmodifiableMap(liveByTenant);
     }

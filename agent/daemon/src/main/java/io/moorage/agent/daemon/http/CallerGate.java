@@ -1,5 +1,6 @@
 package io.moorage.agent.daemon.http;
 
+import io.moorage.endpoints.CallerProof;
 import io.moorage.endpoints.Refused;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;

@@ -1,6 +1,6 @@
 package io.moorage.agent.daemon.nested;
 
-import io.moorage.agent.daemon.http.CallerProof;
+import io.moorage.endpoints.CallerProof;
 import io.moorage.agent.daemon.nested.ContainerOperations.Request;
 import io.moorage.agent.daemon.nested.NestedContainers.Nested;
 import io.moorage.agent.daemon.session.Sessions;

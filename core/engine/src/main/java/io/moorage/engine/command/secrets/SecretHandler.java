@@ -56,7 +56,7 @@ public final class SecretHandler {
                 .filter(one -> SharedLimit.team(one.id().role()).equals(team))
                 .toList();
         var old = stored.get(secret.id());
-        long addedBytes = secret.ciphertext().length()
+        long addedBytes = (long) secret.ciphertext().length()
                 - (old == null ? 0 : old.ciphertext().length());
         boolean countFits = old != null
                 || (ofTeam.stream().filter(one -> one.id().role().equals(role)).count() < PER_ROLE_MAX

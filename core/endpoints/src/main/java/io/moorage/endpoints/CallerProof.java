@@ -1,6 +1,5 @@
-package io.moorage.agent.daemon.http;
+package io.moorage.endpoints;
 
-import io.moorage.endpoints.LocalOwner;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.Objects;
 
