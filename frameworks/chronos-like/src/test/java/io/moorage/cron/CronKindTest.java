@@ -93,7 +93,8 @@ class CronKindTest {
     @ValueSource(strings = {"'mode':'RW'", "'persistent':{'size':8}"})
     void shouldRejectAVolumeWithoutASourceOnChronosRoutes(String fields) {
         var job =
-                "{'name':'a','command':'true','schedule':'R//P1D','container':{'image':'i','volumes':[{'containerPath':'/d',%s}]}}".formatted(fields);
+                "{'name':'a','command':'true','schedule':'R//P1D','container':{'image':'i','volumes':[{'containerPath':'/d',%s}]}}"
+                        .formatted(fields);
 
         var response = host().request("POST", "/v1/scheduler/iso8601", job);
 

@@ -87,7 +87,9 @@ record JobAccess(CronState state, Requester caller) {
     static Optional<String> volumeProblem(JsonNode job) {
         return job.at(VOLUMES)
                 .valueStream()
-                .filter(volume -> !volume.hasNonNull("hostPath") && !volume.hasNonNull("external") && !volume.hasNonNull("secret"))
+                .filter(volume -> !volume.hasNonNull("hostPath")
+                        && !volume.hasNonNull("external")
+                        && !volume.hasNonNull("secret"))
                 .findFirst()
                 .map(volume ->
                         "A cron job cannot have a persistent volume, or another without 'hostPath', 'external' or 'secret'."

@@ -1,12 +1,12 @@
 package io.moorage.agent.daemon.nested;
 
-import io.moorage.endpoints.CallerProof;
 import io.moorage.agent.daemon.nested.ContainerOperations.Request;
 import io.moorage.agent.daemon.nested.NestedContainers.Nested;
 import io.moorage.agent.daemon.session.Sessions;
 import io.moorage.agent.engine.AgentImage;
 import io.moorage.api.ContainerId;
 import io.moorage.api.FrameworkId;
+import io.moorage.endpoints.CallerProof;
 import io.moorage.endpoints.OperatorCalls;
 import io.moorage.endpoints.OperatorCalls.Call;
 import io.moorage.endpoints.Refused;
