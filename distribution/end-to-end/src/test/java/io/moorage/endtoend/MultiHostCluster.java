@@ -40,6 +40,7 @@ final class MultiHostCluster {
     private final Thread stopAtExit = new Thread(this::stopQuietly);
     private final TestHost operator;
     private TestHost team;
+    private String adminFlag = " --admin";
     private String masterFlags = "";
     private String proxyFlags = "";
     private String agentFlags = "--resources 'cpus:4;mem:4096;disk:8192'";
@@ -100,6 +101,12 @@ final class MultiHostCluster {
         startProxy();
         addMasters();
         operator.await("moor agents", "node1", "node2");
+    }
+
+    /** Starts the cluster with the CLI of 0.5, in which a token without a role is an administrator's. */
+    void startWithRelease() throws IOException {
+        adminFlag = "";
+        start();
     }
 
     /** Starts only one master, with further flags, and the agents. That leaves more CPU time to heavy tasks. */
@@ -180,7 +187,7 @@ final class MultiHostCluster {
     }
 
     private void createTokens() {
-        operator.output("moor token create operator --admin --save");
+        operator.output("moor token create operator --save" + adminFlag);
         operator.output("moor cluster authority > authority.pem");
         team = signIn(team, "developer --role " + TEAM);
     }
@@ -194,7 +201,7 @@ final class MultiHostCluster {
     }
 
     void startProxy() throws IOException {
-        var gateway = signIn(client("proxy"), "proxy --admin");
+        var gateway = signIn(client("proxy"), "proxy" + adminFlag);
         if (proxyFlags.contains("--credential credential")) {
             operator.output("umask 077; moor token create edge --renewing ingress >../proxy/credential");
         }
@@ -251,7 +258,7 @@ final class MultiHostCluster {
     /** Returns a shell like {@link #team} for another role; for {@code *}, its token is not confined. */
     TestHost tenant(String role) throws IOException {
         var name = role.equals("*") ? "admin" : role;
-        return signIn(client(name), name + (role.equals("*") ? " --admin" : " --role " + role));
+        return signIn(client(name), name + (role.equals("*") ? adminFlag : " --role " + role));
     }
 
     /** Returns the process of a master or an agent. */

@@ -105,7 +105,7 @@ class RollingUpgradeTest {
     private void startRelease() throws Exception {
         cluster = new MultiHostCluster(directory);
         version = new InstalledVersion(directory);
-        cluster.start();
+        cluster.startWithRelease();
         for (var host : Stream.concat(cluster.masters().stream(), cluster.agents().stream())
                 .toList()) {
             assertThat(version.isRelease(cluster.server(host).pid())).isTrue();
