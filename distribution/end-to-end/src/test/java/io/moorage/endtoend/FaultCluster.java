@@ -42,6 +42,7 @@ final class FaultCluster {
     /** Starts the masters and the first agent, and returns an administrator's client. */
     FaultClient start() throws IOException, GeneralSecurityException {
         moor("cluster init --cluster-secret ~/secret");
+        Files.writeString(home.resolve("recovery.key"), moor("cluster recovery-key --cluster-secret ~/secret"));
         for (int master : FaultNetwork.MASTERS) {
             startMaster(master, " --masters " + ALL_MASTERS + timeoutFlags);
         }

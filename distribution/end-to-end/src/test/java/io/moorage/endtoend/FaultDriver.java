@@ -173,7 +173,7 @@ final class FaultDriver {
         for (int master : FaultNetwork.MASTERS) {
             cluster.wipe(master);
         }
-        cluster.moor("restore ~/backup --data ~/m0");
+        cluster.moor("restore ~/backup --data ~/m0 --recovery-key ~/recovery.key");
         history.add(new Restore(backupStart, history.now()));
         cluster.startMaster(0, "");
         FaultCluster.await(
