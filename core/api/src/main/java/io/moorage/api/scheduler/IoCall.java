@@ -167,7 +167,7 @@ public sealed interface IoCall {
 
     /**
      * Calls a node provider. The result is one {@link IoEvent.ProviderResponded} or {@link IoEvent.ProviderFailed}, unless the incarnation
-     * ends first. The call may still take effect after that. Only bundled and trusted plugins that run inside the master may send it.
+     * ends first. The call may still take effect after that. Only bundled plugins and trusted, installed ones may send it.
      *
      * @param id any text; the result repeats it
      */
@@ -181,8 +181,8 @@ public sealed interface IoCall {
     /**
      * Sends a request to a route below {@link SchedulerDescription#WORKLOADS_PATH}, for the request's caller. The master replaces
      * that caller's launch policy with the current one. The result is one {@link IoEvent.HttpResponded} or {@link IoEvent.HttpFailed},
-     * unless the incarnation ends first. The request may take effect despite a failure. Only bundled and trusted plugins that run inside
-     * the master may send it.
+     * unless the incarnation ends first. The request may take effect despite a failure. Only bundled plugins and trusted, installed ones
+     * may send it.
      *
      * @param id any text; the result repeats it
      */

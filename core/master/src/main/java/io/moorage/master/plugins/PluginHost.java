@@ -476,7 +476,8 @@ public final class PluginHost implements AutoCloseable {
 
     /** Calling a provider, which can start programs and read any role's secrets, or acting for a user needs the same trust as starting a process. */
     boolean isTrusted(PluginSource source) {
-        return source.place().equals(PluginSource.MASTER)
+        // A process that was started by hand chooses its own ID, and runs code that was never installed.
+        return !(source instanceof RemoteSource)
                 && (source.bundled() || config.trusted().contains(source.id()));
     }
 

@@ -119,7 +119,7 @@ final class PluginIo {
     private void callProvider(Incarnation incarnation, IoCall.CallProvider call) {
         if (!host.isTrusted(plugin.source())) {
             var message =
-                    "Plugin '%s' may not call node providers. Run it in the master's process, and start the masters with --trust %s."
+                    "Plugin '%s' may not call node providers. Install it, and start the masters with --trust %s."
                             .formatted(plugin.id().value(), plugin.id().value());
             deliver(incarnation, new IoEvent.ProviderFailed(call.id(), ProviderException.Kind.REJECTED, message));
         } else if (providerCalls.size() >= IoCall.CallProvider.IN_FLIGHT_MAX) {
@@ -133,7 +133,7 @@ final class PluginIo {
     private void callKind(Incarnation incarnation, IoCall.CallKind call) {
         if (!host.isTrusted(plugin.source())) {
             var message =
-                    "Plugin '%s' may not submit workloads. Run it in the master's process, and start the masters with --trust %s."
+                    "Plugin '%s' may not submit workloads. Install it, and start the masters with --trust %s."
                             .formatted(plugin.id().value(), plugin.id().value());
             deliver(incarnation, new IoEvent.HttpFailed(call.id(), IoEvent.FailureCause.NOT_ALLOWED, message));
         } else if (kindCalls.size() >= IoCall.SendHttp.IN_FLIGHT_MAX) {
