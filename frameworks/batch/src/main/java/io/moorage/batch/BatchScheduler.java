@@ -38,7 +38,8 @@ import java.util.stream.Stream;
 final class BatchScheduler extends BundledScheduler {
 
     private final BatchEngine engine;
-    private final BatchKind api;
+    private final Api routes;
+    private final BatchKind kind;
 
     BatchScheduler(Start start, FrameworkInfo framework) {
         super("batch");
@@ -47,13 +48,14 @@ final class BatchScheduler extends BundledScheduler {
                 framework,
                 HomeRegion.of(start),
                 start.archives());
-        api = new BatchKind(engine, new Api(engine));
+        routes = new Api(engine);
+        kind = new BatchKind(engine);
         engine.state().use(Packing.of(start));
         engine.state().use(volumeClaims());
         EarlierGangs.migrate(engine.state(), start);
         addParticipant(engine.state()
                 .notifier()
-                .start(start, (turn, id) -> api.listEntry(turn, id).map(ListEntry::placementObservation)));
+                .start(start, (turn, id) -> kind.listEntry(turn, id).map(ListEntry::placementObservation)));
         engine.state().runIn(start.incarnation().epoch().clusterId());
         logUnreadable(
                 engine.state().quarantine(),
@@ -67,7 +69,9 @@ final class BatchScheduler extends BundledScheduler {
 
     @Override
     protected Response answer(Turn turn, Request request) {
-        return api.handle(turn, request);
+        return KindRoutes.kindOf(request).isPresent()
+                ? KindRoutes.answer(kind, turn, request)
+                : routes.handle(turn, request);
     }
 
     @Override
@@ -112,7 +116,7 @@ final class BatchScheduler extends BundledScheduler {
 
     @Override
     public boolean acceptsWhenFull(Request request, Instant now) {
-        return KindRoutes.addsNothing(api, new Turn(now, 0), request);
+        return KindRoutes.addsNothing(kind, new Turn(now, 0), request);
     }
 
     @Override
@@ -123,7 +127,7 @@ final class BatchScheduler extends BundledScheduler {
     @Override
     protected Optional<Collection<String>> workloadsWithVolumes() {
         return Optional.of(Stream.concat(
-                        api.ids().stream(),
+                        kind.ids().stream(),
                         engine.state().stored().all(Requester.UNRESTRICTED).map(StoredDefinition::id))
                 .distinct()
                 .toList());

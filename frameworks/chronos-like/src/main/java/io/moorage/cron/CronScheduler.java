@@ -43,7 +43,7 @@ final class CronScheduler extends BundledScheduler {
 
     private final CronEngine engine;
     private final Api routes;
-    private final CronKind api;
+    private final CronKind kind;
     private final BatchChecks checks = new BatchChecks();
 
     CronScheduler(Start start, FrameworkInfo framework, Duration retryAfter, boolean rerunPreempted) {
@@ -55,12 +55,12 @@ final class CronScheduler extends BundledScheduler {
                 HomeRegion.of(start),
                 rerunPreempted);
         routes = new Api(engine, start.config());
-        api = new CronKind(engine, routes, checks, retryAfter);
+        kind = new CronKind(engine, checks, retryAfter);
         engine.state().use(Packing.of(start));
         engine.state().use(volumeClaims());
         addParticipant(engine.state()
                 .notifier()
-                .start(start, (turn, id) -> api.listEntry(turn, id).map(ListEntry::placementObservation)));
+                .start(start, (turn, id) -> kind.listEntry(turn, id).map(ListEntry::placementObservation)));
         Optional.ofNullable(start.config().get(IoCall.SendHttp.ALLOWED_CONFIG_KEY))
                 .map(patterns -> Stream.of(patterns.split(" ", -1)).flatMap(text -> UrlPattern.parse(text).stream()))
                 .ifPresent(patterns -> engine.state().allowHttp(patterns.toList()));
@@ -79,21 +79,23 @@ final class CronScheduler extends BundledScheduler {
     @Override
     protected void onIoEvent(Turn turn, IoEvent event) {
         engine.onIo(turn, event);
-        checks.on(turn, event, api::handle);
+        checks.on(turn, event, this::answer);
     }
 
     @Override
     protected boolean takeRequest(Turn turn, SchedulerEvent.Requested requested) {
         boolean toKind = KindRoutes.kindOf(requested.request()).isPresent();
         if (toKind) {
-            checks.handle(turn, requested, api::handle);
+            checks.handle(turn, requested, this::answer);
         }
         return toKind;
     }
 
     @Override
     protected Response answer(Turn turn, Request request) {
-        return api.handle(turn, request);
+        return KindRoutes.kindOf(request).isPresent()
+                ? KindRoutes.answer(kind, turn, request)
+                : routes.handle(turn, request);
     }
 
     @Override
@@ -141,7 +143,7 @@ final class CronScheduler extends BundledScheduler {
     @Override
     public boolean acceptsWhenFull(Request request, Instant now) {
         var turn = new Turn(now, 0);
-        return KindRoutes.addsNothing(api, turn, request) || routes.addsNothing(turn, request);
+        return KindRoutes.addsNothing(kind, turn, request) || routes.addsNothing(turn, request);
     }
 
     @Override
@@ -156,12 +158,12 @@ final class CronScheduler extends BundledScheduler {
 
     @Override
     protected Optional<Collection<String>> workloadsWithVolumes() {
-        return Optional.of(api.ids());
+        return Optional.of(kind.ids());
     }
 
     @Override
     protected List<VolumeUse> volumeUses(Turn turn, String id) {
-        return api.format()
+        return kind.format()
                 .filter(format -> format.origin(turn, id).isPresent())
                 .flatMap(format -> format.describe(turn, id))
                 .map(found -> VolumeUses.of(found.definition()))

@@ -53,7 +53,8 @@ import java.util.stream.Stream;
 final class ServiceScheduler extends BundledScheduler {
 
     private final ServiceEngine engine;
-    private final ServiceKind api;
+    private final Api routes;
+    private final ServiceKind services;
     private final Discovery discovery;
     private final AddressPublisher addresses;
     private final Autoscaler autoscaler;
@@ -85,9 +86,9 @@ final class ServiceScheduler extends BundledScheduler {
                 engine.state(), Optional.ofNullable(start.config().get("master_region")));
         autoscaler = new Autoscaler(engine, decisions);
         engine.state().listen(autoscaler);
-        var routes = new Api(engine, start.config());
-        api = new ServiceKind(engine, routes);
-        pods = new PodKind(engine, routes);
+        routes = new Api(engine, start.config());
+        services = new ServiceKind(engine);
+        pods = new PodKind(engine);
         addParticipant(engine.state()
                 .notifier()
                 .start(start, (turn, id) -> new AppObservation(engine, turn.now()).of(id)));
@@ -157,7 +158,7 @@ final class ServiceScheduler extends BundledScheduler {
     }
 
     private ServiceKind kind(Request request) {
-        return KindRoutes.kindOf(request).equals(Optional.of(PodKind.NAME)) ? pods : api;
+        return KindRoutes.kindOf(request).equals(Optional.of(PodKind.NAME)) ? pods : services;
     }
 
     private Response route(Turn turn, Request request) {
@@ -173,10 +174,10 @@ final class ServiceScheduler extends BundledScheduler {
                 && request.method().equals("POST")) {
             return new RebalanceRoutes(engine).vacate(turn, Call.of(request));
         }
-        return kind(request)
-                .handle(
-                        turn,
-                        defaultNetwork.map(network -> network.applyTo(request)).orElse(request));
+        var completed = defaultNetwork.map(network -> network.applyTo(request)).orElse(request);
+        return KindRoutes.kindOf(request).isPresent()
+                ? KindRoutes.answer(kind(request), turn, completed)
+                : routes.handle(turn, completed);
     }
 
     @Override

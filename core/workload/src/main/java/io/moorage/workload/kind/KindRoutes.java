@@ -148,7 +148,7 @@ public final class KindRoutes {
 
     /** Returns the notifier if these routes handle the field {@code notify} for the kind. */
     private Optional<Notifier> ownNotifier() {
-        return kind instanceof ForwardingKind ? Optional.empty() : kind.workloadNotifier();
+        return kind.storesNotifyField() ? Optional.empty() : kind.workloadNotifier();
     }
 
     private ObjectNode withNotify(String id, ObjectNode report) {

@@ -94,6 +94,17 @@ public interface WorkloadKind {
         return Optional.empty();
     }
 
+    /**
+     * Returns whether {@code notify} is a part of the definitions that the kind stores. The kind then reads and checks that field, and passes it to
+     * its {@link #workloadNotifier}.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    default boolean storesNotifyField() {
+        return false;
+    }
+
     /** Reads and validates the ID of a definition. By default, it is a DNS label in the field {@code id}. */
     default String readId(Cursor definition) {
         var id = definition.requiredText("id", 63);

@@ -8,6 +8,7 @@ import io.moorage.api.Internal;
 import io.moorage.api.bundle.BundleManifest;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.Dialect;
+import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Problems;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -196,5 +197,12 @@ public final class SharedFields {
         return !parent.hasNonNull(name) || parent.get(name).isArray()
                 ? Optional.of(parent.withArrayProperty(name))
                 : Optional.empty();
+    }
+
+    /** Returns a copy of every field but {@code kind}. They count as read, because the importer decides about unknown ones. */
+    public static ObjectNode takeAll(Cursor definition) {
+        var fields = JsonText.object();
+        definition.node().fieldNames().forEachRemaining(name -> fields.set(name, definition.get(name).deepCopy()));
+        return fields.without("kind");
     }
 }

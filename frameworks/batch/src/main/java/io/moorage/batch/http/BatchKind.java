@@ -1,5 +1,6 @@
 package io.moorage.batch.http;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.TaskState;
 import io.moorage.batch.engine.BatchEngine;
 import io.moorage.batch.engine.Job;
@@ -7,29 +8,34 @@ import io.moorage.batch.engine.LiveTask;
 import io.moorage.batch.engine.Outcome;
 import io.moorage.batch.model.JobWriter;
 import io.moorage.batch.model.Step;
+import io.moorage.framework.model.Result;
 import io.moorage.workload.Turn;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.kind.Change;
-import io.moorage.workload.kind.ForwardingKind;
 import io.moorage.workload.kind.KindFormat;
 import io.moorage.workload.kind.ListEntry;
 import io.moorage.workload.kind.Workload;
+import io.moorage.workload.kind.WorkloadKind;
 import io.moorage.workload.notify.Notifier;
+import io.moorage.workload.spec.SharedFields;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Serves jobs as the workload kind {@code batch}. A task counts as ready once it has succeeded. */
-public final class BatchKind extends ForwardingKind {
+public final class BatchKind implements WorkloadKind {
     private static final String TASKS = "tasks";
     private static final int TASKS_SHOWN_MAX = 100;
 
     private final BatchEngine engine;
 
-    public BatchKind(BatchEngine engine, Api api) {
-        super(api::handle);
+    public BatchKind(BatchEngine engine) {
         this.engine = engine;
+    }
+
+    @Override
+    public boolean storesNotifyField() {
+        return true;
     }
 
     @Override
@@ -113,18 +119,28 @@ public final class BatchKind extends ForwardingKind {
 
     @Override
     public Runnable prepare(Change change, Cursor definition) {
-        var job = fields(definition);
-        boolean corrects = engine.state().workflow(change.id()).isPresent();
-        var method = corrects ? "PUT" : "POST";
-        var path = corrects ? Api.PATH + "/" + change.id() : Api.PATH;
-        forward(change, method, path, Map.of("dryRun", true), job);
-        return () -> forward(change, method, path, Map.of(), job);
+        var job = SharedFields.takeAll(definition);
+        submit(change, job.deepCopy(), false);
+        return () -> submit(change, job, true);
+    }
+
+    /** Corrects the workflow that has the ID, or creates a job or workflow. Unless {@code keep} is set, it only validates. */
+    private void submit(Change change, JsonNode job, boolean keep) {
+        var commands = engine.commands();
+        if (engine.state().workflow(change.id()).isPresent()) {
+            commands.correct(change.turn(), change.id(), job, keep).orReject();
+        } else {
+            commands.create(change.turn(), job, keep).orReject();
+        }
     }
 
     @Override
     public void remove(Change change) {
-        boolean stored = engine.state().members(change.id()).isEmpty();
-        forwardDelete(change, Api.PATH + "/" + (stored ? StoredRoutes.SEGMENT + "/" : "") + change.id());
+        if (engine.state().members(change.id()).isEmpty()) {
+            engine.state().stored().remove(change.turn().caller(), change.id()).orReject();
+        } else {
+            Result.unless(engine.commands().remove(change.turn(), change.id()), change::id).orReject();
+        }
     }
 
     private static String component(Job job) {

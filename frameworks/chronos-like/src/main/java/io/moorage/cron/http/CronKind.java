@@ -1,5 +1,7 @@
 package io.moorage.cron.http;
 
+import io.moorage.cron.model.Counters;
+import io.moorage.framework.http.Routes;
 import io.moorage.api.TaskState;
 import io.moorage.cron.engine.CronEngine;
 import io.moorage.cron.engine.HistoryEntry;
@@ -8,12 +10,12 @@ import io.moorage.cron.engine.Job;
 import io.moorage.cron.model.JobName;
 import io.moorage.workload.Turn;
 import io.moorage.workload.json.Cursor;
-import io.moorage.workload.json.JsonText;
 import io.moorage.workload.kind.Change;
-import io.moorage.workload.kind.ForwardingKind;
 import io.moorage.workload.kind.KindFormat;
 import io.moorage.workload.kind.ListEntry;
+import io.moorage.workload.kind.RejectedException;
 import io.moorage.workload.kind.Workload;
+import io.moorage.workload.kind.WorkloadKind;
 import io.moorage.workload.notify.Notifier;
 import io.moorage.workload.spec.SharedFields;
 import java.time.Duration;
@@ -23,15 +25,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Serves jobs as the workload kind {@code cron}. A stored job is ready; its runs do not change that. */
-public final class CronKind extends ForwardingKind {
-    private static final String ROOT = "/v1/scheduler/";
+public final class CronKind implements WorkloadKind {
     private static final String RUNS = "runs";
 
     private final CronEngine engine;
     private final CronFormat format;
 
-    public CronKind(CronEngine engine, Api api, BatchChecks checks, Duration retryAfter) {
-        super(api::handle);
+    public CronKind(CronEngine engine, BatchChecks checks, Duration retryAfter) {
         this.engine = engine;
         format = new CronFormat(engine, checks, retryAfter);
     }
@@ -39,6 +39,11 @@ public final class CronKind extends ForwardingKind {
     @Override
     public Optional<KindFormat> format() {
         return Optional.of(format);
+    }
+
+    @Override
+    public boolean storesNotifyField() {
+        return true;
     }
 
     @Override
@@ -107,20 +112,28 @@ public final class CronKind extends ForwardingKind {
 
     @Override
     public Runnable prepare(Change change, Cursor definition) {
-        var job = SharedFields.toChronos(fields(definition));
+        var job = SharedFields.toChronos(SharedFields.takeAll(definition));
         SharedFields.validate(definition);
         JobAccess.volumeProblem(job).ifPresent(problem -> definition.invalidAt("container", "%s", problem));
         if (!definition.problems().all().isEmpty()) {
             return () -> {};
         }
-        forward(change, "POST", ROOT + "dry-run", Map.of(), JsonText.object().set("job", job));
-        return () -> forward(
-                change, "POST", ROOT + (job.path("parents").isEmpty() ? "iso8601" : "dependency"), Map.of(), job);
+        var turn = change.turn();
+        var given = Routes.inKind(() -> new DefinitionRoutes(engine).admit(turn, job));
+        engine.commands().preview(turn, given, Map.of()).orReject();
+        return () -> requireDone(engine.commands().put(turn, given, Counters.read(job)));
     }
 
     @Override
     public void remove(Change change) {
-        forwardDelete(change, ROOT + "job/" + change.id());
+        var access = new JobAccess(engine.state(), change.turn().caller());
+        requireDone(engine.commands().delete(change.turn(), Routes.inKind(() -> access.deletable(change.id()))));
+    }
+
+    private static void requireDone(Optional<String> rejection) {
+        if (rejection.isPresent()) {
+            throw new RejectedException(400, rejection.get());
+        }
     }
 
     private Workload summarize(Job job) {

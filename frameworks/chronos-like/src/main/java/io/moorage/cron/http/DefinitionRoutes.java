@@ -94,7 +94,7 @@ record DefinitionRoutes(CronEngine engine) {
         return pending;
     }
 
-    private JobDefinition admit(Turn turn, ObjectNode job) {
+    JobDefinition admit(Turn turn, ObjectNode job) {
         return new JobAccess(engine.state(), turn.caller()).admit(turn, job, () -> read(turn, job));
     }
 

@@ -194,11 +194,13 @@ record JobAccess(CronState state, Requester caller) {
                 .ifPresent(JobAccess::forbid);
     }
 
-    /** Deleting a job changes the triggers of its children. */
-    void checkDelete(JobName name) {
+    /** Reads the name of a job that the caller may delete. That changes the triggers of its children. */
+    JobName deletable(String text) {
+        var name = name(text);
         if (state.children(name).stream().anyMatch(child -> foreign(child.name()))) {
             forbid("A job of another role depends on job '%s'. Ask an operator to delete it.".formatted(name));
         }
+        return name;
     }
 
     private boolean foreign(JobName name) {

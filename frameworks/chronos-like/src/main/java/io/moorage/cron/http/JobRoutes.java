@@ -124,11 +124,7 @@ final class JobRoutes {
                         turn,
                         access.name(path.get(0)),
                         new RunInput(call.parameter("arguments").orElse(""), Map.of()));
-            case "DELETE" -> {
-                var name = access.name(path.get(0));
-                access.checkDelete(name);
-                yield ChronosAnswer.done(engine.commands().delete(turn, name));
-            }
+            case "DELETE" -> ChronosAnswer.done(engine.commands().delete(turn, access.deletable(path.get(0))));
             default -> throw wrongMethod("GET, PUT or DELETE");
         };
     }

@@ -12,6 +12,7 @@ import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppId;
 import io.moorage.service.model.AppLimits;
 import io.moorage.service.model.AppReader;
+import io.moorage.service.model.EveryAgent;
 import io.moorage.service.model.GroupUpdate;
 import io.moorage.service.model.Refusals;
 import io.moorage.workload.Turn;
@@ -47,9 +48,33 @@ public final class Commands {
 
     /** Changes an app, or makes it. {@code partial}: fields that are absent stay as they are. */
     public Result<Change> update(Turn turn, AppId id, JsonNode body, boolean partial, boolean force) {
-        var result = readUpdate(view(turn), id, body, partial).flatMap(given -> put(turn, given, force));
-        if (result instanceof Result.Ok<Change> && body.has("instances") && body.size() == (body.has("id") ? 2 : 1)) {
-            new Sleep(state).end(id); // A sleeping service already has the count that it wakes with.
+        var read = readUpdate(view(turn), id, body, partial);
+        return read.flatMap(given -> body.has("instances") && body.size() == (body.has("id") ? 2 : 1)
+                ? putAwake(turn, given, force)
+                : put(turn, given, force));
+    }
+
+    /** Sets the number of instances of an app or pod. */
+    public Result<Change> scale(Turn turn, AppId id, int count, boolean force) {
+        var app = view(turn).app(id).map(App::definition);
+        if (app.isEmpty()) {
+            return new Result.Refused<>(Refusals.noApp(id));
+        }
+        if (app.get().everyAgent()) {
+            return new Result.Refused<>(Refusals.invalidObject("/instances", EveryAgent.CANNOT_SCALE));
+        }
+        if (count > AppLimits.INSTANCES_MAX) {
+            return new Result.Refused<>(
+                    Refusals.invalidObject("/instances", "Must be at most %d.".formatted(AppLimits.INSTANCES_MAX)));
+        }
+        return putAwake(turn, app.get().withInstances(count), force);
+    }
+
+    /** A sleeping service already has the count that it wakes with, so storing that count would not wake it. */
+    private Result<Change> putAwake(Turn turn, AppDefinition scaled, boolean force) {
+        var result = put(turn, scaled, force);
+        if (result instanceof Result.Ok<Change>) {
+            new Sleep(state).end(scaled.id());
         }
         return result;
     }

@@ -1,8 +1,10 @@
 package io.moorage.service.http;
 
+import io.moorage.framework.http.Routes;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.DataLoss;
 import io.moorage.api.Role;
+import io.moorage.framework.model.Result;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.AppHistory;
@@ -17,21 +19,21 @@ import io.moorage.workload.format.bundled.BundledFields;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.kind.Change;
-import io.moorage.workload.kind.ForwardingKind;
 import io.moorage.workload.kind.KindFormat;
 import io.moorage.workload.kind.ListEntry;
+import io.moorage.workload.kind.RejectedException;
 import io.moorage.workload.kind.Workload;
+import io.moorage.workload.kind.WorkloadKind;
 import io.moorage.workload.notify.Notifier;
 import io.moorage.workload.spec.SharedFields;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Serves apps as the workload kind {@code service}. */
-public sealed class ServiceKind extends ForwardingKind permits PodKind {
+public sealed class ServiceKind implements WorkloadKind permits PodKind {
     private static final String INSTANCES = "instances";
     private static final int FAILED_AFTER_EXITS = 3;
     private static final int RESTART_NOTES_MAX = 10;
@@ -39,9 +41,13 @@ public sealed class ServiceKind extends ForwardingKind permits PodKind {
 
     final ServiceEngine engine;
 
-    public ServiceKind(ServiceEngine engine, Api api) {
-        super(api::handle);
+    public ServiceKind(ServiceEngine engine) {
         this.engine = engine;
+    }
+
+    @Override
+    public boolean storesNotifyField() {
+        return true;
     }
 
     @Override
@@ -126,16 +132,16 @@ public sealed class ServiceKind extends ForwardingKind permits PodKind {
         if (!definition.problems().all().isEmpty()) {
             return () -> {};
         }
-        var flags = Map.of("force", change.force(), "partialUpdate", isPartial(change));
-        forward(change, "POST", "/v2/dry-run", flags, app);
-        return () -> forward(change, "PUT", path(change), flags, app);
+        var id = id(change);
+        var commands = engine.commands();
+        require(commands.preview(change.turn(), id, app.deepCopy(), isPartial(change), change.force()));
+        return () -> require(commands.update(change.turn(), id, app, isPartial(change), change.force()));
     }
 
     @Override
     public Role roleOf(Change change, Cursor definition) {
-        var id = AppId.parse(change.id()).orElseThrow();
         return engine.commands()
-                .preview(change.turn(), id, app(change, definition), isPartial(change), change.force())
+                .preview(change.turn(), id(change), app(change, definition), isPartial(change), change.force())
                 .toOptional()
                 .map(app -> app.roles().role())
                 .orElse(change.role());
@@ -147,7 +153,7 @@ public sealed class ServiceKind extends ForwardingKind permits PodKind {
                 .filter(app -> isPartial(change))
                 .map(app -> AppWriter.write(app.definition()))
                 .orElseGet(JsonText::object);
-        return SharedFields.toMarathon(fields(definition).put("id", change.id()), stored);
+        return SharedFields.toMarathon(SharedFields.takeAll(definition).put("id", change.id()), stored);
     }
 
     private static boolean isPartial(Change change) {
@@ -156,12 +162,7 @@ public sealed class ServiceKind extends ForwardingKind permits PodKind {
 
     @Override
     public void scale(Change change, String component, int count) {
-        forward(
-                change,
-                "PATCH",
-                path(change),
-                Map.of("force", change.force()),
-                JsonText.object().put(INSTANCES, count));
+        require(engine.commands().scale(change.turn(), id(change), count, change.force()));
     }
 
     @Override
@@ -175,7 +176,7 @@ public sealed class ServiceKind extends ForwardingKind permits PodKind {
 
     @Override
     public void remove(Change change) {
-        forward(change, "DELETE", path(change), Map.of("wipe", change.purge()), JsonText.object());
+        require(engine.commands().delete(change.turn(), id(change), true, change.purge()));
     }
 
     private Workload summarize(App app, Instant now) {
@@ -215,8 +216,13 @@ public sealed class ServiceKind extends ForwardingKind permits PodKind {
         return AppId.parse(absolute(id)).flatMap(engine.state()::app).filter(this::serves);
     }
 
-    String path(Change change) {
-        return "/v2/apps" + absolute(change.id());
+    static AppId id(Change change) {
+        return Routes.inKind(() -> MarathonCall.appId(List.of(absolute(change.id()).substring(1))));
+    }
+
+    /** Returns the value, or rejects the request with the deployments that are in its way. */
+    static <T> T require(Result<T> result) {
+        return result.orElseThrow(refusal -> new RejectedException(MarathonAnswer.refused(refusal)));
     }
 
     static String absolute(String id) {
