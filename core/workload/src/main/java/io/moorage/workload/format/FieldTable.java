@@ -85,7 +85,17 @@ public final class FieldTable {
             problems.value("/" + MARKER, "This release reads only version %d of the format; got %s.", VERSION, version);
             return new Values(JsonText.object(), problems);
         }
-        return new Values(new Completion(problems).document(fields, definition), problems);
+        return read(fields, definition, problems);
+    }
+
+    /**
+     * Validates and completes an object that is no definition, such as an action's arguments.
+     *
+     * @since 0.6
+     */
+    @Experimental
+    public static Values read(List<Field> fields, JsonNode object, Problems problems) {
+        return new Values(new Completion(problems).document(fields, object), problems);
     }
 
     /** Reads a definition that is known to be valid, such as a stored one, or throws {@link IllegalArgumentException}. */
@@ -100,6 +110,16 @@ public final class FieldTable {
 
     /** Describes the fields, in the table's order. Fields that elements inherit are listed only once. */
     public List<Row> rows() {
+        return rows(fields);
+    }
+
+    /**
+     * Describes fields that belong to no table, such as an action's parameters.
+     *
+     * @since 0.6
+     */
+    @Experimental
+    public static List<Row> rows(List<Field> fields) {
         return rows("", fields).toList();
     }
 

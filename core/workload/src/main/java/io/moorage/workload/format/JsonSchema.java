@@ -33,7 +33,8 @@ public final class JsonSchema {
         return schema;
     }
 
-    private static ObjectNode object(List<Field> fields) {
+    /** Returns the schema of an object with these fields. */
+    public static ObjectNode object(List<Field> fields) {
         var schema = JsonText.object().put("type", "object").put("additionalProperties", false);
         var properties = schema.putObject("properties");
         for (var field : fields.stream().filter(Field::listed).toList()) {

@@ -40,7 +40,7 @@ record FormatRoutes(WorkloadKind kind, KindFormat format, Optional<Notifier> not
 
     Response submit(ObjectNode json) {
         var problems = new Problems(Dialect.NATIVE);
-        var definition = table(json).read(json, problems);
+        var definition = table(format, json).read(json, problems);
         requireValid(problems);
         var id = kind.readId(definition.cursor());
         var named = SpecReader.role(definition.cursor());
@@ -66,7 +66,7 @@ record FormatRoutes(WorkloadKind kind, KindFormat format, Optional<Notifier> not
                         .isEmpty();
         boolean dryRun = call.flag("dryRun", false);
         if (changed && !dryRun) {
-            prepared.action().run();
+            KindRoutes.track(kind, turn, id, false, prepared.action());
         }
         if (!dryRun) {
             turn.volumes().claims().submitted(id, submission);
@@ -148,7 +148,7 @@ record FormatRoutes(WorkloadKind kind, KindFormat format, Optional<Notifier> not
             return Answer.json(200, toJson(format.convert(turn, json)));
         }
         var problems = new Problems(Dialect.NATIVE);
-        var definition = table(json).read(json, problems);
+        var definition = table(format, json).read(json, problems);
         requireValid(problems);
         return Answer.json(200, toJson(new KindFormat.Described(definition.json())));
     }
@@ -156,15 +156,19 @@ record FormatRoutes(WorkloadKind kind, KindFormat format, Optional<Notifier> not
     Response fields() {
         var json = JsonText.object();
         for (var table : format.tables()) {
-            var rows = json.withObjectProperty("fields").putArray(table.kind());
-            table.rows()
-                    .forEach(row -> rows.addObject()
-                            .put("path", row.path())
-                            .put("type", row.type())
-                            .put("default", row.byDefault())
-                            .put("description", row.description()));
+            json.withObjectProperty("fields").putArray(table.kind()).addAll(toJson(table.rows()));
         }
         return Answer.json(200, json.set("schema", JsonSchema.of(format.tables())));
+    }
+
+    static List<ObjectNode> toJson(List<FieldTable.Row> rows) {
+        return rows.stream()
+                .map(row -> JsonText.object()
+                        .put("path", row.path())
+                        .put("type", row.type())
+                        .put("default", row.byDefault())
+                        .put("description", row.description()))
+                .toList();
     }
 
     /** Lists the caller's workloads that the folder in the parameter {@code source} owns. */
@@ -206,18 +210,26 @@ record FormatRoutes(WorkloadKind kind, KindFormat format, Optional<Notifier> not
     }
 
     private Optional<KindFormat.Described> describe(String id) {
+        return describe(kind, turn, id);
+    }
+
+    /** Returns the complete definition of a workload of a kind that has a format. */
+    static Optional<KindFormat.Described> describe(WorkloadKind kind, Turn turn, String id) {
+        var format = kind.format().orElseThrow();
         return format.describe(turn, id).map(found -> {
             var definition = found.definition().deepCopy();
-            notifier.flatMap(own -> own.spec(id)).ifPresent(spec -> NotifyField.write(definition, spec));
-            return completed(new KindFormat.Described(definition, found.converted(), found.lost()));
+            KindRoutes.ownNotifier(kind)
+                    .flatMap(own -> own.spec(id))
+                    .ifPresent(spec -> NotifyField.write(definition, spec));
+            return completed(format, new KindFormat.Described(definition, found.converted(), found.lost()));
         });
     }
 
     /** The older syntax may allow a value that the table rejects. */
-    private KindFormat.Described completed(KindFormat.Described found) {
+    private static KindFormat.Described completed(KindFormat format, KindFormat.Described found) {
         var problems = new Problems(Dialect.NATIVE);
         var definition =
-                table(found.definition()).read(found.definition(), problems).json();
+                table(format, found.definition()).read(found.definition(), problems).json();
         var lost = Stream.concat(
                 found.lost().stream(),
                 problems.all().stream()
@@ -228,14 +240,14 @@ record FormatRoutes(WorkloadKind kind, KindFormat format, Optional<Notifier> not
     }
 
     private ObjectNode complete(ObjectNode definition) {
-        return completed(new KindFormat.Described(definition)).definition();
+        return completed(format, new KindFormat.Described(definition)).definition();
     }
 
     private ObjectNode toJson(KindFormat.Described given) {
-        var described = completed(given);
+        var described = completed(format, given);
         var json = JsonText.object().put("converted", described.converted());
         described.lost().forEach(json.putArray("lost")::add);
-        json.set("definition", table(described.definition()).shorten(format.withoutDerived(described.definition())));
+        json.set("definition", table(format, described.definition()).shorten(format.withoutDerived(described.definition())));
         return json.set("complete", described.definition());
     }
 
@@ -267,7 +279,7 @@ record FormatRoutes(WorkloadKind kind, KindFormat format, Optional<Notifier> not
         }
     }
 
-    private FieldTable table(JsonNode definition) {
+    static FieldTable table(KindFormat format, JsonNode definition) {
         var tables = format.tables();
         return tables.stream()
                 .filter(table ->
@@ -276,7 +288,7 @@ record FormatRoutes(WorkloadKind kind, KindFormat format, Optional<Notifier> not
                 .orElse(tables.getFirst());
     }
 
-    private static Role role(KindFormat.Described described) {
+    static Role role(KindFormat.Described described) {
         return new Role(described.definition().path("role").asText(Role.DEFAULT.value()));
     }
 

@@ -32,6 +32,7 @@ import java.util.Optional;
 public final class KindRoutes {
     public static final int COUNT_MAX = 100_000;
     private static final int PREFIX_SEGMENTS = 3;
+    private static final List<String> VERB_VIEWS = List.of("actions", "versions", "diff");
 
     private final WorkloadKind kind;
     private final Turn turn;
@@ -62,7 +63,28 @@ public final class KindRoutes {
         }
     }
 
-    /** Returns whether a request is a dry run, or scales a component to at most its desired count. */
+    /**
+     * Returns whether a workload or an unlisted definition has this ID.
+     *
+     * @since 0.6
+     */
+    public static boolean exists(WorkloadKind kind, Turn turn, String id) {
+        return isUnlisted(kind, id) || kind.summary(turn, id).isPresent();
+    }
+
+    /** Submits a definition in any syntax for the caller of a change, or throws {@link RejectedException}. */
+    static void submit(WorkloadKind kind, Change change, ObjectNode definition) {
+        new KindRoutes(kind, change.turn(), change.call().request()).submit(definition);
+    }
+
+    static void track(WorkloadKind kind, Turn turn, String id, boolean scales, Runnable change) {
+        StoredVersions.track(kind, turn, id, scales, () -> {
+            change.run();
+            return id;
+        });
+    }
+
+    /** Returns whether a request is a dry run, kills or pauses, or scales a component to at most its desired count. */
     public static boolean addsNothing(WorkloadKind kind, Turn turn, Request request) {
         if (kindOf(request).isEmpty()) {
             return false;
@@ -70,6 +92,9 @@ public final class KindRoutes {
         var call = Call.of(request).from(PREFIX_SEGMENTS);
         if (call.rest().isEmpty()) {
             return call.parameter("dryRun").equals(Optional.of("true"));
+        }
+        if (call.parameter("action").isPresent()) {
+            return call.parameter("action").filter(List.of("kill", "pause")::contains).isPresent();
         }
         return call.body() instanceof Parsed.Document(ObjectNode body)
                 && body.path("count").isInt()
@@ -96,21 +121,20 @@ public final class KindRoutes {
         if (call.method().equals("GET") && call.parameter("view").equals(Optional.of("definition"))) {
             return formatRoutes().definition(id);
         }
-        if (call.method().equals("DELETE")
-                && kind.format()
-                        .filter(format -> format.unlistedIds().contains(id))
-                        .isPresent()) {
+        if (call.parameter("action").isPresent()
+                || call.parameter("view").filter(VERB_VIEWS::contains).isPresent()) {
+            return verb(id);
+        }
+        if (call.method().equals("DELETE") && isUnlisted(kind, id)) {
             remove(new Change(turn, id, formatRoutes().roleOf(id), call));
             turn.volumes().claims().removed(id);
+            kind.workloadHistory().ifPresent(history -> history.forget(id));
             return Answer.json(200, result(id));
         }
-        var workload = kind.find(turn, id)
-                .filter(this::visible)
-                .orElseThrow(() ->
-                        new RejectedException(404, "No %s with ID '%.200s' exists.".formatted(call.resource(), id)));
+        var workload = find(id);
         var change = new Change(turn, id, workload.role(), call);
         return switch (call.method()) {
-            case "GET", "HEAD" -> Answer.json(200, withNotify(id, workload.toJson(call.resource())));
+            case "GET", "HEAD" -> Answer.json(200, report(id, workload));
             // The JDK's HttpURLConnection cannot send PATCH.
             case "PATCH", "POST" ->
                 call.parameter("replace")
@@ -119,11 +143,48 @@ public final class KindRoutes {
             case "DELETE" -> {
                 remove(change);
                 turn.volumes().claims().removed(id);
-                ownNotifier().ifPresent(notifier -> notifier.forget(id));
+                ownNotifier(kind).ifPresent(notifier -> notifier.forget(id));
+                kind.workloadHistory().ifPresent(history -> history.forget(workload.id()));
                 yield Answer.json(200, result(id));
             }
             default -> Answer.message(405, "Use GET, PATCH, POST or DELETE.");
         };
+    }
+
+    private Workload find(String id) {
+        return kind.find(turn, id)
+                .filter(this::visible)
+                .orElseThrow(() ->
+                        new RejectedException(404, "No %s with ID '%.200s' exists.".formatted(call.resource(), id)));
+    }
+
+    private static boolean isUnlisted(WorkloadKind kind, String id) {
+        return kind.format().filter(format -> format.unlistedIds().contains(id)).isPresent();
+    }
+
+    /** Serves actions and versions. A kind may accept several spellings of an ID, so they get the reported one. */
+    private Response verb(String id) {
+        var workload = isUnlisted(kind, id) ? new Workload(id, formatRoutes().roleOf(id)) : find(id);
+        var change = new Change(turn, workload.id(), workload.role(), call);
+        var actions = new ActionRoutes(kind, workload.actions());
+        var action = call.parameter("action");
+        if (!call.method().equals(action.isPresent() ? "POST" : "GET")) {
+            return Answer.message(405, "Use POST with 'action', and GET with 'view'.");
+        }
+        if (action.isPresent()) {
+            return actions.run(change, action.get(), call.request().body().length() == 0 ? JsonText.object() : body());
+        }
+        return switch (call.parameter("view").orElseThrow()) {
+            case "versions" -> versionRoutes().list(change);
+            case "diff" -> versionRoutes().diff(change);
+            default -> actions.list(change);
+        };
+    }
+
+    private VersionRoutes versionRoutes() {
+        return VersionRoutes.of(kind)
+                .orElseThrow(
+                        () -> new RejectedException(422, "The kind '%s' keeps no versions.".formatted(call.resource())));
     }
 
     private void remove(Change change) {
@@ -143,26 +204,30 @@ public final class KindRoutes {
                         422,
                         "The kind '%s' does not support the format 'moorage: 1'. Remove that line."
                                 .formatted(call.resource())));
-        return new FormatRoutes(kind, format, ownNotifier(), turn, call);
+        return new FormatRoutes(kind, format, ownNotifier(kind), turn, call);
     }
 
     /** Returns the notifier if these routes handle the field {@code notify} for the kind. */
-    private Optional<Notifier> ownNotifier() {
+    static Optional<Notifier> ownNotifier(WorkloadKind kind) {
         return kind.storesNotifyField() ? Optional.empty() : kind.workloadNotifier();
     }
 
-    private ObjectNode withNotify(String id, ObjectNode report) {
-        ownNotifier().flatMap(notifier -> notifier.spec(id)).ifPresent(spec -> {
-            if (report.get("definition") instanceof ObjectNode stored) {
-                var definition = stored.deepCopy();
-                if (FieldTable.selects(definition)) {
-                    NotifyField.write(definition, spec);
-                } else {
-                    spec.write(definition);
-                }
-                report.set("definition", definition);
+    /** Returns a copy of a reported definition, with the field {@code notify} if these routes store it. */
+    static ObjectNode withNotify(WorkloadKind kind, String id, ObjectNode stored) {
+        var definition = stored.deepCopy();
+        ownNotifier(kind).flatMap(notifier -> notifier.spec(id)).ifPresent(spec -> {
+            if (FieldTable.selects(definition)) {
+                NotifyField.write(definition, spec);
+            } else {
+                spec.write(definition);
             }
         });
+        return definition;
+    }
+
+    private ObjectNode report(String id, Workload workload) {
+        var report = workload.toJson(call.resource());
+        workload.definition().ifPresent(stored -> report.set("definition", withNotify(kind, id, stored)));
         return report;
     }
 
@@ -196,7 +261,8 @@ public final class KindRoutes {
             case "rows" -> rows();
             case "fields" -> formatRoutes().fields();
             case "sources" -> formatRoutes().sources();
-            default -> Answer.message(400, "'view' must be 'ids', 'rows', 'fields' or 'sources'.");
+            case "actions" -> new ActionRoutes(kind, List.of()).declaration(call.resource());
+            default -> Answer.message(400, "'view' must be 'ids', 'rows', 'fields', 'sources' or 'actions'.");
         };
     }
 
@@ -259,14 +325,16 @@ public final class KindRoutes {
             json.put("role", role.value());
         }
         var change = new Change(turn, id, role, call);
-        var storeNotify = ownNotifier().map(notifier -> prepareNotify(notifier, change, definition));
+        var storeNotify = ownNotifier(kind).map(notifier -> prepareNotify(notifier, change, definition));
         var action = kind.prepare(change, definition);
         definition.rejectUnknown();
         requireValid();
         boolean dryRun = call.flag("dryRun", false);
         if (!dryRun) {
-            action.run();
-            storeNotify.ifPresent(Runnable::run);
+            track(kind, turn, id, false, () -> {
+                action.run();
+                storeNotify.ifPresent(Runnable::run);
+            });
         }
         var result = result(id).put("created", existing.isEmpty()).put("dryRun", dryRun);
         if (dryRun) {
@@ -317,7 +385,7 @@ public final class KindRoutes {
         int count = body.integer("count", 0, 0, COUNT_MAX);
         body.rejectUnknown();
         requireValid();
-        kind.scale(change, component, count);
+        track(kind, turn, change.id(), true, () -> kind.scale(change, component, count));
         turn.volumes().claims().changed(change.id());
         return Answer.json(200, result(change.id()).put("component", component).put("count", count));
     }

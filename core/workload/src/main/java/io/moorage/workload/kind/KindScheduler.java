@@ -29,18 +29,37 @@ import java.util.Optional;
 @Stable
 public abstract class KindScheduler extends TurnScheduler implements WorkloadKind {
     private final Optional<Notifier> notifier;
+    private final Optional<WorkloadHistory> history;
 
-    /** Creates a scheduler whose workloads do not have the field {@code notify}. */
+    /** Creates a scheduler whose workloads have neither the field {@code notify} nor versions. */
     public KindScheduler() {
         notifier = Optional.empty();
+        history = Optional.empty();
     }
 
-    /** Creates a scheduler whose workloads have the field {@code notify}. Their reports decide what is sent. */
+    /** Creates a scheduler whose workloads have versions and the field {@code notify}. Their reports decide what is sent. */
     @SuppressWarnings("this-escape") // The observer is first called in a turn.
     protected KindScheduler(Start start) {
         notifier = Optional.of(new Notifier());
         addParticipant(
                 notifier.get().start(start, (turn, id) -> listEntry(turn, id).map(ListEntry::observation)));
+        history = Optional.of(new WorkloadHistory(start, (turn, id) -> KindRoutes.exists(this, turn, id)));
+        addParticipant(history.get());
+    }
+
+    /**
+     * Sets the progress or the result of an action whose handler returned {@link Action.Result#running}. Call it in any later turn.
+     *
+     * @since 0.6
+     */
+    protected final void reportAction(Turn turn, String id, String action, Action.Result result) {
+        history.ifPresent(own -> own.report(turn, id, action, result));
+    }
+
+    @Experimental
+    @Override
+    public Optional<WorkloadHistory> workloadHistory() {
+        return history;
     }
 
     @Experimental

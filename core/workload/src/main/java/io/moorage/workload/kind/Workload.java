@@ -1,5 +1,6 @@
 package io.moorage.workload.kind;
 
+import java.util.function.BiConsumer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.AgentId;
@@ -41,6 +42,8 @@ public final class Workload {
     private final Set<AgentId> volumeAgents = new HashSet<>();
     private Optional<State> state = Optional.empty();
     private Optional<TaskId> failedTask = Optional.empty();
+    private List<Action> actions = List.of();
+    private Optional<BiConsumer<Change, TaskId>> replacement = Optional.empty();
     private long readyTotal;
     private long desiredTotal;
     private boolean complete = true;
@@ -175,6 +178,44 @@ public final class Workload {
         return this;
     }
 
+    /**
+     * Marks a workload that a user has paused.
+     *
+     * @since 0.6
+     */
+    public Workload paused() {
+        json.put("paused", true);
+        return this;
+    }
+
+    /**
+     * Adds the actions and the replacement of single tasks that a supervisor provides, unless the kind has its own.
+     *
+     * @since 0.6
+     */
+    @Experimental
+    public Workload supervised(List<Action> provided, BiConsumer<Change, TaskId> replace) {
+        actions = provided;
+        replacement = Optional.of(replace);
+        return this;
+    }
+
+    String id() {
+        return json.path("id").asText();
+    }
+
+    List<Action> actions() {
+        return actions;
+    }
+
+    Optional<BiConsumer<Change, TaskId>> replacement() {
+        return replacement;
+    }
+
+    Optional<ObjectNode> definition() {
+        return json.get("definition") instanceof ObjectNode object ? Optional.of(object) : Optional.empty();
+    }
+
     Role role() {
         return role;
     }
@@ -198,9 +239,9 @@ public final class Workload {
     }
 
     ListEntry toListEntry(Instant now) {
-        var entry = new ListEntry(json.path("id").asText(), role, readyTotal, desiredTotal)
+        var entry = new ListEntry(id(), role, readyTotal, desiredTotal)
                 .status(
-                        ListEntry.Status.valueOf(state().name()),
+                        json.has("paused") ? ListEntry.Status.PAUSED : ListEntry.Status.valueOf(state().name()),
                         json.path("message").asText());
         failedTask.ifPresent(entry::failedTask);
         if (json.has("revocable")) {

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The operations behind {@code moor run}, {@code ps}, {@code describe}, {@code logs}, {@code scale}, {@code explain} and
- * {@code rm} for one kind of workload. {@link KindRoutes} handles HTTP, unknown IDs, dry runs and the caller's role.
+ * The operations behind {@code moor run}, {@code ps}, {@code describe}, {@code logs}, {@code scale}, {@code explain},
+ * {@code rm} and the actions for one kind of workload. {@link KindRoutes} handles HTTP, unknown IDs, dry runs and the caller's role.
  * Methods run in the scheduler's turn, must not block and may throw {@link RejectedException}.
  *
  * <p>Name tasks {@code ID} or {@code ID.COMPONENT-N}, so that the task list finds their workload. To serve several
@@ -69,7 +69,40 @@ public interface WorkloadKind {
      * Stops a task of an existing workload, and starts another in its place. With {@link Change#force}, it gets no time to finish its work.
      */
     default void replace(Change change, TaskId task) {
-        throw new RejectedException(422, "This kind of workload cannot replace one task.");
+        find(change.turn(), change.id())
+                .flatMap(Workload::replacement)
+                .orElseThrow(() -> new RejectedException(422, "This kind of workload cannot replace one task."))
+                .accept(change, task);
+    }
+
+    /**
+     * Returns the kind's actions, including {@link Action#restart}, {@link Action#kill}, {@link Action#pause} and {@link Action#resume}.
+     * A kind whose reports come from a {@link io.moorage.workload.supervisor.GangSupervisor} has these four without declaring them.
+     *
+     * @since 0.6
+     */
+    default List<Action> actions() {
+        return List.of();
+    }
+
+    /**
+     * Returns the store of the runs of actions, and of versions if the kind has a {@link #format}.
+     *
+     * @since 0.6
+     */
+    @Experimental
+    default Optional<WorkloadHistory> workloadHistory() {
+        return Optional.empty();
+    }
+
+    /**
+     * Returns the versions that the kind stores itself. The library then keeps none.
+     *
+     * @since 0.6
+     */
+    @Experimental
+    default Optional<Versions> versions() {
+        return Optional.empty();
     }
 
     /** Stops an existing workload. It may stay visible as STOPPING until its tasks are terminal. */

@@ -1,5 +1,8 @@
 package io.moorage.workload.supervisor;
 
+import io.moorage.workload.kind.Change;
+import io.moorage.workload.kind.Action;
+import io.moorage.api.TaskId;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Offer;
 import io.moorage.api.Role;
@@ -49,11 +52,13 @@ import java.util.stream.Stream;
 /**
  * Keeps one task running for each member of each workload. All missing members start together, and if one fails to
  * start, the others are killed. The first member is the head: when its task terminates, the whole workload restarts. An
- * unreachable member is replaced unless it has volumes.
+ * unreachable member is replaced unless it has volumes. Its {@link #report}s give a kind {@code moor restart}, {@code kill},
+ * {@code pause} and {@code resume}.
  */
 @Stable
 public final class GangSupervisor {
     private static final int FAILED_AFTER = 3;
+    private static final String PAUSED = "No task is started or replaced until 'moor resume'.";
 
     private final Map<String, List<Member>> wanted = new HashMap<>();
     private final TreeSet<String> changed = new TreeSet<>();
@@ -62,6 +67,8 @@ public final class GangSupervisor {
     private final WakeTimer timer = new WakeTimer();
     private final Function<MemberTask, Map<String, String>> variables;
     private final MemberTasks tasks;
+    private final Pauses pauses;
+    private final List<Action> actions = actions();
     private final PersistentVolumes volumes;
     private final GangPlacer placer;
     private final OfferDemand demand;
@@ -78,6 +85,7 @@ public final class GangSupervisor {
             FrameworkInfo framework, StateStore store, Function<MemberTask, Map<String, String>> variables) {
         this.variables = variables;
         tasks = new MemberTasks(store, changed::add);
+        pauses = new Pauses(store);
         volumes = new PersistentVolumes(framework.name(), store, roles);
         placer = new GangPlacer(this::launch, volumes);
         demand = new OfferDemand(framework, roles);
@@ -131,14 +139,62 @@ public final class GangSupervisor {
         changed.add(id);
     }
 
-    /** Kills all of a workload's tasks, and starts its members again when all are terminal. */
+    /** Kills all of a workload's tasks, and starts its members again when all are terminal. A pause defers this. */
     public void restart(Turn turn, String id) {
-        tasks.stopAll(turn, id);
+        if (pauses.has(id)) {
+            pauses.deferRestart(id);
+        } else {
+            tasks.stopAll(turn, id);
+        }
+    }
+
+    private List<Action> actions() {
+        return List.of(
+                Action.restart((change, arguments) -> {
+                            restart(change.turn(), change.id());
+                            return Action.Result.done("Restarting %s.".formatted(change.id()));
+                        })
+                        .unavailableWhen((turn, id) -> obstacle(id, pauses.has(id), "it is paused. Resume it first")),
+                Action.kill((change, arguments) -> {
+                            tasks.stopAll(change.turn(), change.id());
+                            return Action.Result.done("Stopping the tasks of %s; they are replaced%s."
+                                    .formatted(change.id(), pauses.has(change.id()) ? " after 'moor resume'" : ""));
+                        })
+                        .unavailableWhen((turn, id) -> obstacle(id, false, "")),
+                Action.pause((change, arguments) -> {
+                            pauses.begin(change.id());
+                            changed.add(change.id());
+                            return Action.Result.done("Paused %s. %s".formatted(change.id(), PAUSED));
+                        })
+                        .unavailableWhen((turn, id) -> obstacle(id, pauses.has(id), "it is already paused")),
+                Action.resume((change, arguments) -> {
+                            if (pauses.end(change.id())) {
+                                restart(change.turn(), change.id());
+                            }
+                            changed.add(change.id());
+                            return Action.Result.done("Resumed %s.".formatted(change.id()));
+                        })
+                        .unavailableWhen((turn, id) -> obstacle(id, !pauses.has(id), "it is not paused")));
+    }
+
+    private Optional<String> obstacle(String id, boolean applies, String reason) {
+        return wanted.containsKey(id)
+                ? Optional.of(reason).filter(any -> applies)
+                : Optional.of("it has no members to run");
+    }
+
+    private void replace(Change change, TaskId taskId) {
+        if (tasks.tracker().of(change.id()).stream().noneMatch(task -> task.taskId().equals(taskId))) {
+            throw new RejectedException(
+                    404, "'%s' has no active task '%s'.".formatted(change.id(), taskId.value()));
+        }
+        tasks.stop(change.turn(), change.id(), task -> task.taskId().equals(taskId));
     }
 
     /** Stops a workload. Unless they are purged, its volumes remain for a later workload with this ID. */
     public void remove(Turn turn, String id, boolean purge) {
         Optional.ofNullable(wanted.remove(id)).ifPresent(old -> roles.remove(role(old)));
+        pauses.end(id);
         tasks.stopAll(turn, id);
         volumes.withPrefix(id + "/").stream().map(VolumeBinding::key).forEach(purge ? volumes::destroy : volumes::keep);
     }
@@ -157,7 +213,7 @@ public final class GangSupervisor {
 
     /** Starts a report with the workload's tasks, its last failure and the reason why it is waiting. */
     public Workload report(String id, Role role) {
-        var report = new Workload(id, role);
+        var report = new Workload(id, role).supervised(actions, this::replace);
         var live = tasks.tracker().of(id);
         boolean complete = live.stream()
                         .filter(task -> task.state() == TaskState.TASK_RUNNING)
@@ -171,7 +227,7 @@ public final class GangSupervisor {
                 .state(last.backoff().failures() < FAILED_AFTER ? Workload.State.STARTING : Workload.State.FAILED));
         placer.explain(id)
                 .ifPresent(work -> report.waiting(work).message(work.sentences().getFirst()));
-        return report;
+        return pauses.has(id) ? report.paused().message("Paused. " + PAUSED) : report;
     }
 
     /** Responds to a request of {@link io.moorage.workload.TurnScheduler#answerVolumes}. */
@@ -210,7 +266,7 @@ public final class GangSupervisor {
     }
 
     private void plan(Turn turn, String id) {
-        var members = wanted.getOrDefault(id, List.of());
+        var members = pauses.has(id) ? List.<Member>of() : wanted.getOrDefault(id, List.of());
         if (!members.isEmpty()) {
             stopSurplus(turn, id, members);
         }

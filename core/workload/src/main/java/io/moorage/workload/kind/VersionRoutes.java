@@ -1,0 +1,119 @@
+package io.moorage.workload.kind;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.scheduler.Response;
+import io.moorage.workload.format.Field;
+import io.moorage.workload.format.FieldTable;
+import io.moorage.workload.http.Answer;
+import io.moorage.workload.json.Cursor;
+import io.moorage.workload.json.JsonText;
+import io.moorage.workload.kind.Versions.Version;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The requests of {@link KindRoutes} for a workload's versions. Values appear only inside whole definitions, where the master finds
+ * those that it hides from read-only callers.
+ */
+record VersionRoutes(WorkloadKind kind, Versions versions) {
+    private static final int CHANGES_MAX = 100;
+
+    static Optional<VersionRoutes> of(WorkloadKind kind) {
+        return kind.versions().or(() -> StoredVersions.of(kind)).map(versions -> new VersionRoutes(kind, versions));
+    }
+
+    Response list(Change change) {
+        var all = versions.list(change.turn(), change.id());
+        var json = JsonText.object().put("kind", change.call().resource()).put("id", change.id());
+        versions.rollbackTarget(change.turn(), change.id()).ifPresent(name -> json.put("rollbackVersion", name));
+        var list = json.putArray("versions");
+        for (int i = 0; i < all.size(); i++) {
+            var version = all.get(i);
+            var entry = list.addObject().put("version", version.name());
+            version.at().ifPresent(at -> entry.put("at", at.toString()));
+            version.author().ifPresent(author -> entry.put("author", author));
+            version.outcome().ifPresent(outcome -> entry.put("outcome", outcome));
+            version.failure().ifPresent(failure -> entry.put("failure", failure));
+            changes(all.get(Math.min(i + 1, all.size() - 1)), version).forEach(entry.putArray("changed")::add);
+            if (change.call().flag("definitions", true)) {
+                entry.set("definition", shortened(version.definition()));
+            }
+        }
+        return Answer.json(200, json);
+    }
+
+    Response diff(Change change) {
+        var all = versions.list(change.turn(), change.id());
+        var from = find(change, all, change.call().parameter("from").orElse("1"));
+        var to = find(change, all, change.call().parameter("to").orElse("0"));
+        var json = JsonText.object().put("from", from.name()).put("to", to.name());
+        changes(from, to).forEach(json.putArray("changed")::add);
+        json.set("before", from.definition());
+        return Answer.json(200, json.set("after", to.definition()));
+    }
+
+    Action rollback() {
+        return Action.of("rollback", "Return to an earlier version.", (change, arguments) -> {
+                    var name = arguments
+                            .optionalText("to")
+                            .or(() -> versions.rollbackTarget(change.turn(), change.id()))
+                            .orElseThrow(() -> new RejectedException(
+                                    409,
+                                    "Cannot roll back '%1$s': it has no earlier configuration that has worked. Correct the definition, or name a version from 'moor history %1$s'."
+                                            .formatted(change.id())));
+                    var version = find(change, versions.list(change.turn(), change.id()), name);
+                    versions.rollBack(change, version);
+                    return Action.Result.done(
+                            "Rolling %s back to version %s.".formatted(change.id(), version.name()));
+                })
+                .withParameters(Field.text(
+                        "to",
+                        Cursor.NAME_LENGTH_MAX,
+                        "A version's name, or the number of versions after it. By default, the previous configuration."));
+    }
+
+    private static Version find(Change change, List<Version> all, String name) {
+        return IntStream.range(0, all.size())
+                .filter(i -> name.equals(Integer.toString(i))
+                        || name.equals(all.get(i).name()))
+                .mapToObj(all::get)
+                .findFirst()
+                .orElseThrow(() -> new RejectedException(
+                        404,
+                        "'%1$s' has no version '%2$.60s'. List its versions with 'moor history %1$s'."
+                                .formatted(change.id(), name)));
+    }
+
+    private ObjectNode shortened(ObjectNode definition) {
+        return kind.format()
+                .filter(any -> FieldTable.selects(definition))
+                .map(format -> FormatRoutes.table(format, definition).shorten(format.withoutDerived(definition)))
+                .orElse(definition);
+    }
+
+    private static Stream<String> changes(Version before, Version after) {
+        return paths("", before.definition(), after.definition()).limit(CHANGES_MAX);
+    }
+
+    private static Stream<String> paths(String path, JsonNode before, JsonNode after) {
+        if (before.isObject() && after.isObject()) {
+            return Stream.concat(after.propertyStream(), before.propertyStream())
+                    .map(Map.Entry::getKey)
+                    .distinct()
+                    .flatMap(name ->
+                            paths(path.isEmpty() ? name : path + "." + name, before.path(name), after.path(name)));
+        }
+        return before.equals(VersionRoutes::compare, after) ? Stream.empty() : Stream.of(path);
+    }
+
+    /** A stored number may be read back as another type. */
+    private static int compare(JsonNode one, JsonNode other) {
+        return one.isNumber() && other.isNumber()
+                ? Double.compare(one.asDouble(), other.asDouble())
+                : one.equals(other) ? 0 : 1;
+    }
+}
