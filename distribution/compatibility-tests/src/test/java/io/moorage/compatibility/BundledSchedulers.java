@@ -1,5 +1,8 @@
 package io.moorage.compatibility;
 
+import java.util.stream.Stream;
+import io.moorage.testkit.cluster.RunningTask;
+import io.moorage.testkit.SimTask;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -140,6 +143,13 @@ final class BundledSchedulers {
                         .forEach(task -> tasks.put(task.info().taskId().value(), task.state())));
         pods.tasks().forEach(task -> tasks.put(task.id(), TaskState.TASK_RUNNING));
         return tasks;
+    }
+
+    /** Returns every task that was launched, or a pod's running tasks. */
+    Stream<TaskInfo> launched() {
+        return Stream.concat(
+                hosts.values().stream().flatMap(host -> host.tasks().stream()).map(SimTask::info),
+                pods.tasks().stream().map(RunningTask::info));
     }
 
     private static void pass(SchedulerHost host, TaskInfo task) {

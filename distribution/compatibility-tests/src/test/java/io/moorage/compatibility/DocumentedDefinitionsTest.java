@@ -39,14 +39,18 @@ class DocumentedDefinitionsTest {
         return found;
     }
 
-    static Stream<Arguments> released() throws IOException {
+    static List<DocumentedFile> releasedFiles() throws IOException {
         var files = DocumentedFile.find(
                 Archives.read(Release.FOURTH.fixture("definitions.zip")),
                 page -> page.endsWith("engines.md")
                         ? "kind: engine\nid: a\ntemplate: hadoop\nversion: 3.4.2"
                         : "id: /a\ncmd: serve\ncontainer: {docker: {image: a}}\nportDefinitions: [{name: http}]");
         assertThat(files).hasSizeGreaterThan(60);
-        return files.stream().flatMap(file -> Stream.of(Arguments.of(file, false), Arguments.of(file, true)));
+        return files;
+    }
+
+    static Stream<Arguments> released() throws IOException {
+        return releasedFiles().stream().flatMap(file -> Stream.of(Arguments.of(file, false), Arguments.of(file, true)));
     }
 
     @ParameterizedTest
