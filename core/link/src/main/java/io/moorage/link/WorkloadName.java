@@ -5,35 +5,45 @@ import io.moorage.api.TaskInfo;
 import java.util.regex.Pattern;
 
 /**
- * The workload of a task, derived from the conventions by which schedulers name their tasks.
+ * The workload of a task, derived from the naming that its scheduler has declared.
  *
  * @param id such as {@code /shop/web}; for the step of a workflow, {@code WORKFLOW--STEP}
  * @param part the container of a pod or the component of a gang; otherwise empty
  */
 public record WorkloadName(String id, String part) {
-    /** Stands for the plugin ID of a framework that uses the Mesos API. */
-    public static final String EXTERNAL = "mesos";
-
     private static final int LENGTH_MAX = 256;
     private static final Pattern MEMBER = Pattern.compile("(.+)\\.([^.]+)-\\d+");
 
-    /** Returns the workload of a task of the given plugin. */
-    public static WorkloadName of(String plugin, TaskInfo task) {
-        return of(plugin, task.taskId().value(), task.name(), !task.group().isEmpty());
+    /** Returns the workload of a task. */
+    public static WorkloadName of(PluginTraits scheduler, TaskInfo task) {
+        return of(scheduler, task.taskId().value(), task.name(), !task.group().isEmpty());
     }
 
-    /** Returns the workload of an executor of the given plugin. */
-    public static WorkloadName of(String plugin, ExecutorInfo executor) {
-        return new WorkloadName(of(plugin, executor.executorId().value(), executor.name(), false).id, "(executor)");
+    /** Returns the workload of an executor. */
+    public static WorkloadName of(PluginTraits scheduler, ExecutorInfo executor) {
+        return new WorkloadName(of(scheduler, executor.executorId().value(), executor.name(), false).id, "(executor)");
     }
 
-    private static WorkloadName of(String plugin, String id, String fullName, boolean grouped) {
+    /** Returns the ID that a task's workload was submitted with, which for a step is that of its workflow. */
+    public static String submitted(PluginTraits scheduler, TaskInfo task) {
+        if (scheduler.naming() != PluginTraits.Naming.STEPS) {
+            return of(scheduler, task).id;
+        }
+        // The master drops the environment of an ended task, which leaves only its name.
+        var environment = task.command().environment();
+        int separator = task.name().lastIndexOf("--");
+        return environment.isEmpty() && separator > 0
+                ? task.name().substring(0, separator)
+                : environment.getOrDefault("MOORAGE_WORKFLOW", task.name());
+    }
+
+    private static WorkloadName of(PluginTraits scheduler, String id, String fullName, boolean grouped) {
         var name = shortened(fullName);
-        return switch (plugin) {
-            case "service" -> new WorkloadName(appId(id), grouped ? name : "");
-            case "cron", "batch" -> new WorkloadName(name, "");
-            case EXTERNAL -> new WorkloadName(withoutSerialNumber(name), "");
-            default -> {
+        return switch (scheduler.naming()) {
+            case INSTANCES -> new WorkloadName(appId(id), grouped ? name : "");
+            case NAMES, STEPS -> new WorkloadName(name, "");
+            case NUMBERED -> new WorkloadName(withoutSerialNumber(name), "");
+            case MEMBERS -> {
                 var member = name.contains(".") ? MEMBER.matcher(name) : null;
                 yield member != null && member.matches()
                         ? new WorkloadName(member.group(1), member.group(2))

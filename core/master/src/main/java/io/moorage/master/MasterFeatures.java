@@ -274,7 +274,7 @@ final class MasterFeatures {
                 this::checkReady);
         automaticCertificates = new AutomaticCertificates(
                 context,
-                new NamedCertificates(plugins.host(), plugins.responses()::ask),
+                new NamedCertificates(context.loop(), plugins.host(), plugins.responses()::ask),
                 secrets,
                 () -> settings.get().acme());
         providerZips = config.providerZips(data);
@@ -459,7 +459,7 @@ final class MasterFeatures {
         var storeBackups = new StoreBackupRoutes(backups, storeThreads);
         var certificates = new CertificateRoutes(
                 context,
-                new NamedCertificates(plugins.host(), plugins.responses()::ask),
+                new NamedCertificates(context.loop(), plugins.host(), plugins.responses()::ask),
                 secrets.resolver(),
                 automaticCertificates);
         var disks = new MasterDisks(context, config.dataDir());

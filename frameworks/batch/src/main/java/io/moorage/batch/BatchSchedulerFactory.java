@@ -1,5 +1,6 @@
 package io.moorage.batch;
 
+import io.moorage.api.scheduler.PluginLabels;
 import io.moorage.api.Devices;
 import io.moorage.api.FrameworkCapability;
 import io.moorage.api.FrameworkProfile;
@@ -25,6 +26,8 @@ public final class BatchSchedulerFactory implements SchedulerFactory {
                         List.of(Api.PATH),
                         Set.of(FrameworkCapability.GPU_RESOURCES, FrameworkCapability.REGION_AWARE))
                 .withKinds("batch")
+                .withLabel(PluginLabels.NAMING, "steps")
+                .withLabel(PluginLabels.NOUN, "Batch job")
                 .withLabel(SharingLabels.FINITE, "true")
                 .withLabel(FrameworkProfile.SHORT_TASKS, "true")
                 .withLabel(Devices.LABEL, "true")

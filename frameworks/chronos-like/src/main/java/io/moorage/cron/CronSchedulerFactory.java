@@ -1,5 +1,6 @@
 package io.moorage.cron;
 
+import io.moorage.api.scheduler.PluginLabels;
 import io.moorage.api.Devices;
 import io.moorage.api.FrameworkCapability;
 import io.moorage.api.demand.SharingLabels;
@@ -53,6 +54,10 @@ public final class CronSchedulerFactory implements SchedulerFactory, Configurabl
                         Api.PATH_PREFIXES,
                         Set.of(FrameworkCapability.GPU_RESOURCES, FrameworkCapability.REGION_AWARE))
                 .withKinds("cron")
+                .withLabel(PluginLabels.NAMING, "names")
+                .withLabel(PluginLabels.NOUN, "Cron job")
+                .withLabel(PluginLabels.RUNS_IN, "batch")
+                .withLabel(PluginLabels.JSON_METRICS, "/v1/scheduler/metrics")
                 .withLabel(Devices.LABEL, "true")
                 .withLabel(SharingLabels.FINITE, "true")
                 .withLabel(MachineLabels.INTERRUPTIBLE, "true")

@@ -1,5 +1,6 @@
 package io.moorage.engines;
 
+import io.moorage.api.scheduler.PluginLabels;
 import io.moorage.api.Devices;
 import io.moorage.api.FrameworkCapability;
 import io.moorage.api.machine.MachineLabels;
@@ -25,6 +26,8 @@ public final class EnginesSchedulerFactory implements SchedulerFactory {
                         List.of(PATH),
                         Set.of(FrameworkCapability.GPU_RESOURCES, FrameworkCapability.REGION_AWARE))
                 .withKinds("engine")
+                .withLabel(PluginLabels.NAMING, "members")
+                .withLabel(PluginLabels.TASK_ROUTES, PATH + "/records " + PATH + "/moorage-flink.jar")
                 .withLabel(ClusterAgent.LABEL, "true")
                 .withLabel(Devices.LABEL, "true")
                 .withLabel(MachineLabels.INTERRUPTIBLE, "true")

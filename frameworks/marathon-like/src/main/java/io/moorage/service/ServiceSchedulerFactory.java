@@ -1,5 +1,6 @@
 package io.moorage.service;
 
+import io.moorage.api.scheduler.PluginLabels;
 import io.moorage.api.Blob;
 import io.moorage.api.Devices;
 import io.moorage.api.FrameworkCapability;
@@ -68,6 +69,9 @@ public final class ServiceSchedulerFactory implements SchedulerFactory, Configur
                         Api.PATH_PREFIXES,
                         Set.of(FrameworkCapability.GPU_RESOURCES, FrameworkCapability.REGION_AWARE))
                 .withKinds("service", PodKind.NAME)
+                .withLabel(PluginLabels.NAMING, "instances")
+                .withLabel(PluginLabels.ALWAYS_ON, "true")
+                .withLabel(PluginLabels.CATALOG, "/v2/discovery")
                 .withLabel(Devices.LABEL, "true")
                 .withLabel(ClusterAgent.LABEL, "true")
                 .withLabel(ServiceAddresses.LABEL, "true")

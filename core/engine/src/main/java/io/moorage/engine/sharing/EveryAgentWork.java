@@ -8,7 +8,6 @@ import io.moorage.api.machine.MachineTemplate;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.engine.allocation.QuotaBounds;
 import io.moorage.engine.command.View;
-import io.moorage.engine.state.DecidedFramework;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.LiveFramework;
 import io.moorage.engine.state.LiveTask;
@@ -52,9 +51,8 @@ final class EveryAgentWork {
                 && task.auxiliary()
                 && Optional.ofNullable(
                                 view.decided().frameworks().get(task.key().frameworkId()))
-                        .flatMap(DecidedFramework::plugin)
-                        .map(plugin ->
-                                WorkloadName.of(plugin.value(), task.info()).id())
+                        .filter(framework -> framework.plugin().isPresent())
+                        .map(framework -> WorkloadName.of(framework.traits(), task.info()).id())
                         .filter(id -> own.stream()
                                 .anyMatch(workload -> workload.key.id().equals(id)))
                         .isPresent();

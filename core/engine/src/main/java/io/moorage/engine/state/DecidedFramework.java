@@ -1,5 +1,6 @@
 package io.moorage.engine.state;
 
+import io.moorage.link.PluginTraits;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.OperationId;
@@ -65,5 +66,10 @@ public record DecidedFramework(
     /** Returns whether this is a plugin that separates the workloads of tenants. */
     public boolean servesTenants() {
         return plugin.isPresent() && Tenancy.declaredBy(info);
+    }
+
+    /** Returns what its plugin has declared about its workloads and routes. */
+    public PluginTraits traits() {
+        return PluginTraits.of(plugin, info);
     }
 }

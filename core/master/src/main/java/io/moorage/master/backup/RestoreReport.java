@@ -54,10 +54,10 @@ public final class RestoreReport {
         return new BackupApi.RestoreReport(status(state), details);
     }
 
-    /** Services keep running and cron skips its past slots. A batch job repeats whatever it started after the backup. */
+    /** Services keep running and schedules skip their past slots. Finite work repeats whatever it started after the backup. */
     private static List<RepeatedWork> repeatedWork(List<WorkloadRow> workloads) {
         return workloads.stream()
-                .filter(row -> row.kind().equals("batch") && !FINISHED.contains(row.status()))
+                .filter(row -> row.traits().finite() && row.traits().runsIn().isEmpty() && !FINISHED.contains(row.status()))
                 .map(row -> new RepeatedWork(
                         row.kind(),
                         row.id(),

@@ -210,7 +210,7 @@ public final class AutomaticCertificates implements Feature, AutoCloseable {
     }
 
     private boolean seesRoutes(Caller caller) {
-        return master.authority().mayUse(caller, NamedCertificates.PLUGIN, true);
+        return named.isOpenTo(caller, master.authority());
     }
 
     private boolean active() {

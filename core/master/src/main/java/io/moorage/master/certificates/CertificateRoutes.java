@@ -123,7 +123,7 @@ public final class CertificateRoutes implements Feature, ValueCheck {
 
     private List<Use> uses(Caller caller) throws IOException {
         var authority = master.authority();
-        return authority.mayUse(caller, NamedCertificates.PLUGIN, true)
+        return named.isOpenTo(caller, authority)
                 ? named.list(authority.requester(caller))
                 : List.of();
     }

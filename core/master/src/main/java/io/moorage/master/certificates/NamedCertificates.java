@@ -1,8 +1,12 @@
 package io.moorage.master.certificates;
 
+import io.moorage.master.identity.Authority;
+import io.moorage.master.identity.Caller;
+import io.moorage.master.loop.MasterLoop;
+import java.util.Optional;
+import io.moorage.master.identity.PluginDeclarations;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
-import io.moorage.api.PluginId;
 import io.moorage.api.Role;
 import io.moorage.api.SecretRules;
 import io.moorage.api.scheduler.Request;
@@ -22,11 +26,9 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 
-/** Reads from the service framework which secrets its apps name as certificates, and which host names have none. */
+/** Reads from the catalog of services which secrets workloads name as certificates, and which host names have none. */
 public record NamedCertificates(
-        PluginHost plugins, BiFunction<PluginHost.Answerer, Request, CompletableFuture<Response>> send) {
-    static final PluginId PLUGIN = new PluginId("service");
-
+        MasterLoop loop, PluginHost plugins, BiFunction<PluginHost.Answerer, Request, CompletableFuture<Response>> send) {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /** @param granted whether the launch policy still allows the host name for the app's role */
@@ -63,6 +65,15 @@ public record NamedCertificates(
                 .toList();
     }
 
+    /** Returns whether the caller may read the catalog. */
+    boolean isOpenTo(Caller caller, Authority authority) {
+        return catalog().stream().allMatch(declared -> authority.mayUse(caller, declared.plugin(), true));
+    }
+
+    private Optional<PluginDeclarations.Declared> catalog() {
+        return PluginDeclarations.of(loop.published().state().decided()).catalog();
+    }
+
     private static AutomaticHost.Claim claim(JsonNode json) {
         return new AutomaticHost.Claim(
                 json.path("app").asText(),
@@ -71,9 +82,11 @@ public record NamedCertificates(
     }
 
     private JsonNode get(String resource, Requester caller) throws IOException {
-        var answerer =
-                plugins.answerer(PLUGIN).orElseThrow(() -> new IOException("The service framework is not running."));
-        var request = new Request("GET", "/v2/discovery/" + resource, Map.of(), Map.of(), Blob.EMPTY, caller);
+        var catalog = catalog().orElseThrow(() -> new IOException("No plugin serves the catalog of services."));
+        var answerer = plugins.answerer(catalog.plugin())
+                .orElseThrow(() -> new IOException("The service framework is not running."));
+        var path = catalog.traits().catalog().orElseThrow() + "/" + resource;
+        var request = new Request("GET", path, Map.of(), Map.of(), Blob.EMPTY, caller);
         Response response;
         try {
             response = send.apply(answerer, request)

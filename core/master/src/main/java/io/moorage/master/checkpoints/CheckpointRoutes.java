@@ -1,6 +1,6 @@
 package io.moorage.master.checkpoints;
 
-import io.moorage.api.PluginId;
+import io.moorage.master.identity.PluginDeclarations;
 import io.moorage.api.Role;
 import io.moorage.api.TokenScope;
 import io.moorage.master.identity.Caller;
@@ -67,7 +67,9 @@ public final class CheckpointRoutes implements Feature {
                 ? caller.roles().contains(role)
                 : authority.requester(caller).owns(role)
                         && authority.sight(caller).role(role)
-                        && authority.mayUse(caller, new PluginId("engines"), false);
+                        && PluginDeclarations.of(master.loop().published().state().decided()).plugins().stream()
+                                .filter(declared -> !declared.traits().taskRoutes().isEmpty())
+                                .allMatch(declared -> authority.mayUse(caller, declared.plugin(), false));
         if (!allowed || !master.gate().mayChange(caller)) {
             throw new HttpException(
                     403,

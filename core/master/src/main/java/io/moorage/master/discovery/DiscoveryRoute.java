@@ -2,7 +2,6 @@ package io.moorage.master.discovery;
 
 import io.moorage.api.ContainerStatus;
 import io.moorage.api.DiscoveryInfo;
-import io.moorage.api.PluginId;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.engine.state.LiveAgent;
@@ -15,7 +14,6 @@ import io.moorage.master.server.Routes;
 import io.moorage.protocol.api.DiscoveryApi;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.LongStream;
 
 /**
@@ -25,9 +23,6 @@ import java.util.stream.LongStream;
  * @param hostname the advertised name, used while this master is the only one
  */
 public record DiscoveryRoute(Peers peers, String hostname) implements Feature {
-    /** This plugin has its own catalog, because only it knows whether an instance is ready or about to stop. */
-    private static final Optional<PluginId> SERVICES = Optional.of(new PluginId("service"));
-
     private static final int PORTS_MAX = 64;
 
     @Override
@@ -45,8 +40,9 @@ public record DiscoveryRoute(Peers peers, String hostname) implements Feature {
             agents.add(new DiscoveryApi.DiscoveredAgent(agent.id().value(), info.ip(), info.port()));
             for (var task : agent.tasks().values()) {
                 var framework = state.decided().frameworks().get(task.key().frameworkId());
+                // Only the catalog's plugin knows whether its instances are ready or about to stop.
                 if (framework != null
-                        && !framework.plugin().equals(SERVICES)
+                        && framework.traits().catalog().isEmpty()
                         && discoverable(task)
                         && !state.decided().killIntents().containsKey(task.key())) {
                     tasks.add(task(task, agent, framework.info().name()));

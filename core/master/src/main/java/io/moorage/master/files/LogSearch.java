@@ -40,6 +40,7 @@ final class LogSearch {
     record Query(LinePattern pattern, String stream, Optional<Instant> since, int matchesMax, long bytesMax) {}
 
     private final Query query;
+    private final Set<String> indexedKinds;
     private final Source source;
     private final BooleanSupplier outOfTime;
     private final List<LogApi.LogMatch> matches = new ArrayList<>();
@@ -48,8 +49,10 @@ final class LogSearch {
     private long bytes;
     private boolean advanced;
 
-    LogSearch(Query query, Source source, BooleanSupplier outOfTime) {
+    /** @param indexedKinds the kinds whose tasks may keep a log for each index */
+    LogSearch(Query query, Set<String> indexedKinds, Source source, BooleanSupplier outOfTime) {
         this.query = query;
+        this.indexedKinds = indexedKinds;
         this.source = source;
         this.outOfTime = outOfTime;
     }
@@ -127,7 +130,7 @@ final class LogSearch {
 
     private SortedSet<String> logs(TaskRun run) throws IOException {
         var logs = new TreeSet<>(List.of("stdout", "stderr"));
-        if (run.workload().kind().equals("batch")) {
+        if (indexedKinds.contains(run.workload().kind())) {
             var listing = source.list(run, INDEXES);
             listing.entries().stream()
                     .filter(file -> file.size() > 0)

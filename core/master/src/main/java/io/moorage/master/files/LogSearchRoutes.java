@@ -1,5 +1,6 @@
 package io.moorage.master.files;
 
+import io.moorage.master.identity.PluginDeclarations;
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.TaskId;
@@ -67,10 +68,11 @@ public final class LogSearchRoutes implements Feature {
         long deadline = System.nanoTime() + DURATION_MAX.toNanos();
         var query = query(call);
         var cursor = text(call, "cursor").map(LogCursor::parse).orElse(LogCursor.START);
-        var runs = tasks(call, query.since());
+        var plugins = PluginDeclarations.of(call.published().state().decided());
+        var runs = tasks(call, plugins, query.since());
         var response = call.context().response();
         var search = new LogSearch(
-                query, new CallerFiles(call.caller()), () -> System.nanoTime() - deadline > 0 || response.closed());
+                query, plugins.withSteps(), new CallerFiles(call.caller()), () -> System.nanoTime() - deadline > 0 || response.closed());
         if (runs.isEmpty()) {
             search.warn("The task history has no task to search.");
         } else if (runs.size() > TASKS_MAX) {
@@ -79,7 +81,7 @@ public final class LogSearchRoutes implements Feature {
         return search.run(runs.stream().limit(TASKS_MAX).toList(), cursor);
     }
 
-    private List<TaskRun> tasks(Call<?, ?> call, Optional<Instant> since) {
+    private List<TaskRun> tasks(Call<?, ?> call, PluginDeclarations plugins, Optional<Instant> since) {
         var sight = call.sight();
         var filter = new TaskFilter(
                 text(call, "workload"),
@@ -89,7 +91,8 @@ public final class LogSearchRoutes implements Feature {
                 false,
                 true,
                 since,
-                text(call, "kind").equals(Optional.of("cron")));
+                plugins.withSteps(),
+                text(call, "kind").flatMap(plugins::runsOf));
         try {
             return history.latest(filter, TASKS_MAX + 1);
         } catch (IOException e) {

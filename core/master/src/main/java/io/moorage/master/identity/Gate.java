@@ -155,7 +155,7 @@ public final class Gate {
                 && permission != Permission.PLUGIN
                 && permission != Permission.OWN_TOKEN
                 && (permission.scheme() == Permission.Scheme.NATIVE || permission == Permission.MESOS_FRAMEWORK);
-        var outOfScope = caller.scope().flatMap(scope -> ScopedRequests.denial(scope, context.request()));
+        var outOfScope = caller.scope().flatMap(scope -> ScopedRequests.denial(scope, context.request(), loop.published().state().decided()));
         if (outOfScope.isPresent()) {
             json(context, 403, outOfScope.get());
         } else if (!allowedByMesos) {

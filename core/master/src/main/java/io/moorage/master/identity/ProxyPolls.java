@@ -30,11 +30,14 @@ public final class ProxyPolls {
 
     void observe(HttpServerRequest request, Caller caller, Decided decided) {
         var uri = request.uri();
-        if (uri.startsWith("/v2/discovery?") && uri.contains("&proxy=")) {
+        boolean unregisters = request.method().equals(HttpMethod.DELETE);
+        if (!unregisters && !uri.contains("&proxy=")) {
+            return;
+        }
+        var rest = PluginDeclarations.of(decided).belowCatalog(uri).orElse("");
+        if (rest.startsWith("?") && !unregisters) {
             caller.token().map(decided.tokens()::get).ifPresent(this::polled);
-        } else if (uri.startsWith("/v2/discovery/proxies/")
-                && caller.scope().isEmpty()
-                && request.method().equals(HttpMethod.DELETE)) {
+        } else if (rest.startsWith("/proxies/") && caller.scope().isEmpty() && unregisters) {
             caller.principal().ifPresent(this::unregistered);
         }
     }

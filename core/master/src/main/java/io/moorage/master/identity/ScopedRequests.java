@@ -1,5 +1,7 @@
 package io.moorage.master.identity;
 
+import io.moorage.engine.state.Decided;
+import java.util.function.Supplier;
 import io.moorage.api.TokenScope;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.Optional;
@@ -11,35 +13,39 @@ final class ScopedRequests {
     private static final String SEGMENT = "/[\\w-][\\w.-]*";
 
     private static final Pattern INGRESS = anyOf(
-            "GET /v2/discovery",
-            "(PUT|DELETE) /v2/discovery/proxies" + SEGMENT,
-            "PUT /v2/discovery/proxies" + SEGMENT + "/load",
             "GET /moorage/v1/(masters|discovery|certificates)",
             "POST /moorage/v1/certificates/key",
             "GET /moorage/v1/acme/challenges");
+
+    /** The method, and the path below that of the catalog. */
+    private static final Pattern INGRESS_AT_CATALOG =
+            anyOf("GET ", "(PUT|DELETE) /proxies" + SEGMENT, "PUT /proxies" + SEGMENT + "/load");
 
     private static final Pattern MONITORING = anyOf(
             "GET /metrics(/snapshot)?",
             "GET /moorage/v1/metrics/tasks",
             "GET /moorage/v1/(masters|access)",
             "GET /moorage/v1/agents" + SEGMENT + "/metrics",
-            "GET /(v2|moorage/v1)/discovery/prometheus");
+            "GET /moorage/v1/discovery/prometheus");
 
     private static final Pattern ENGINE = anyOf(
-            "(GET|POST) /moorage/v1/engines/records",
-            "GET /moorage/v1/engines/moorage-flink[.]jar",
             "(GET|PUT|DELETE) /moorage/v1/store/checkpoints(" + SEGMENT + "){1,2}");
 
     private ScopedRequests() {}
 
     /** Returns why the scope does not allow the request; empty if it does. */
-    static Optional<String> denial(TokenScope scope, HttpServerRequest request) {
-        var line = request.method().name() + " " + request.path();
+    static Optional<String> denial(TokenScope scope, HttpServerRequest request, Decided decided) {
+        var method = request.method().name();
+        var line = method + " " + request.path();
+        Supplier<String> atCatalog = () -> PluginDeclarations.of(decided)
+                .belowCatalog(request.path())
+                .map(rest -> method + " " + rest)
+                .orElse("");
         boolean allowed = switch (scope) {
             case READ, WRITE -> true;
-            case INGRESS -> INGRESS.matcher(line).matches();
-            case MONITORING -> MONITORING.matcher(line).matches();
-            case ENGINE -> ENGINE.matcher(line).matches();
+            case INGRESS -> INGRESS.matcher(line).matches() || INGRESS_AT_CATALOG.matcher(atCatalog.get()).matches();
+            case MONITORING -> MONITORING.matcher(line).matches() || atCatalog.get().equals("GET /prometheus");
+            case ENGINE -> ENGINE.matcher(line).matches() || PluginDeclarations.of(decided).isOfTasks(request.path());
         };
         return allowed
                 ? Optional.empty()

@@ -13,7 +13,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,12 +20,12 @@ import java.util.stream.Stream;
 final class AlertSelection {
     private AlertSelection() {}
 
-    /** Returns the problems, and which subjects cannot be checked now. {@code kinds} are those that a plugin serves. */
+    /** Returns the problems, and which subjects cannot be checked now. {@code pluginsLoaded} is false while kinds may be missing. */
     static Findings of(
             List<Problem> problems,
             ClusterState state,
             WorkloadIndex.Result workloads,
-            Set<String> kinds,
+            boolean pluginsLoaded,
             Instant now) {
         var unknown = new HashSet<List<String>>();
         var roles = new HashMap<Subject, Role>();
@@ -60,7 +59,7 @@ final class AlertSelection {
                                 && !state.live().awaited().isEmpty()))
                 .forEach(row -> unknown.add(List.of(workload, row.id())));
         var listed = workloads.rows().stream().map(WorkloadRow::id).collect(Collectors.toSet());
-        boolean incomplete = !workloads.unavailable().isEmpty() || !kinds.contains("service");
+        boolean incomplete = !workloads.unavailable().isEmpty() || !pluginsLoaded;
         return new Findings(
                 found,
                 alert -> unknown.contains(List.of(alert.subjectType(), alert.subject()))

@@ -1,5 +1,6 @@
 package io.moorage.master.lists;
 
+import io.moorage.link.PluginTraits;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
 import io.moorage.api.scheduler.Request;
@@ -18,7 +19,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Reads all rows of a workload kind in small requests, between which its scheduler can do other work. Blocks. */
-record KindReader(String kind, Function<Request, Response> plugin) {
+record KindReader(String kind, PluginTraits traits, Function<Request, Response> plugin) {
     static final int ROWS_PER_REQUEST = 250;
 
     List<WorkloadRow> read() throws IOException {
@@ -70,7 +71,7 @@ record KindReader(String kind, Function<Request, Response> plugin) {
     }
 
     private void addRows(JsonNode body, Consumer<WorkloadRow> rows) {
-        body.path("workloads").forEach(json -> rows.accept(WorkloadRow.read(kind, json)));
+        body.path("workloads").forEach(json -> rows.accept(WorkloadRow.read(kind, traits, json)));
     }
 
     private JsonNode get(Map<String, List<String>> query) throws IOException {

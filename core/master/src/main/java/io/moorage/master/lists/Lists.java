@@ -26,7 +26,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 
 /**
  * Builds the documents of the list routes on worker threads. Each method throws {@link IllegalArgumentException} for an
@@ -134,9 +133,7 @@ public final class Lists {
         var state = sources.loop.published().state();
         boolean knowsIngresses = IngressProblems.isConclusive(sources.proxyPolls);
         var read = new Read(Caller.OWNER, new Viewer(state, Sight.ALL), Map.of());
-        var kinds = sources.plugins.listings().stream()
-                .flatMap(plugin -> plugin.description().kinds().stream())
-                .collect(Collectors.toSet());
+        boolean pluginsLoaded = sources.plugins.missing().isEmpty();
         return sources.workloads
                 .readForAlerts(read.caller)
                 .compose(found -> vertx.executeBlocking(
@@ -144,7 +141,7 @@ public final class Lists {
                                 findProblems(read, found, explainer(read)::explained),
                                 state,
                                 found,
-                                kinds,
+                                pluginsLoaded,
                                 Instant.now()),
                         false))
                 .map(findings -> knowsIngresses

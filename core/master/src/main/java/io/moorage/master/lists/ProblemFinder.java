@@ -282,8 +282,8 @@ final class ProblemFinder {
                     row.subject(),
                     row.title() + title,
                     explain.apply(row).message());
-            // Node pools belong to the operator. Other workloads have 'notify' for anything less than an outage.
-            problems.add(outage || row.kind().equals("pool") ? problem.alertedAs(OUTAGE) : problem.notAlerted());
+            // Workloads that do not belong to the operator have 'notify' for anything less than an outage.
+            problems.add(outage || row.traits().privileged() ? problem.alertedAs(OUTAGE) : problem.notAlerted());
         }
         return this;
     }

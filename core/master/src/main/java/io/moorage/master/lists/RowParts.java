@@ -20,6 +20,7 @@ final class RowParts {
     WorkloadRow share(WorkloadRow row) {
         return new WorkloadRow(
                 row.kind(),
+                row.traits(),
                 row.id(),
                 one(row.role()),
                 row.status(),

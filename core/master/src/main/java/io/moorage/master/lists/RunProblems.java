@@ -32,7 +32,7 @@ record RunProblems(WorkloadRow row, Instant now) {
             return Optional.empty();
         }
         var problem = failure(idle ? explain.apply(row).message() : "The last run failed, and another is under way.");
-        if (row.kind().equals("pool")) {
+        if (row.traits().privileged()) {
             return Optional.of(problem.alertedAs(ProblemFinder.OUTAGE));
         }
         return Optional.of(alerted() && !isOlder(row.changedAt(), ALERTED_FOR) ? problem : problem.notAlerted());

@@ -24,6 +24,7 @@ record TaskRow(
         String hostname,
         String kind,
         String workload,
+        boolean mayBeStep,
         String status,
         @Nullable Instant updatedAt) {
     private static final int MESSAGE_LENGTH_MAX = 300;
@@ -54,7 +55,7 @@ record TaskRow(
             .filter(
                     "workload",
                     id -> row -> row.workload.equals(id)
-                            || (row.kind.equals("batch") && row.task.name().equals(id)))
+                            || (row.mayBeStep && row.task.name().equals(id)))
             .equal("agent", row -> row.task.agentId().value())
             .equal("framework", TaskRow::frameworkId)
             .choice("phase", row -> row.task.state().terminal() ? "ended" : "active", List.of("active", "ended"))

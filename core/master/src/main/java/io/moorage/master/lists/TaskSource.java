@@ -1,5 +1,7 @@
 package io.moorage.master.lists;
 
+import io.moorage.link.PluginTraits.Naming;
+import io.moorage.link.PluginTraits;
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.PluginId;
@@ -29,23 +31,28 @@ final class TaskSource {
     private final Chronicle history;
     private final Map<FrameworkId, Owner> owners = new HashMap<>();
 
-    /** A framework. The plugin and kind are empty unless it serves a workload kind. */
-    private record Owner(String name, String plugin, String kind) {}
+    /** A framework. It has no kinds unless it is a plugin that serves some. */
+    private record Owner(String name, List<String> kinds, PluginTraits traits) {
+        static final Owner UNKNOWN = new Owner("", List.of(), PluginTraits.NONE);
+
+        String kind(TaskInfo task) {
+            if (kinds.isEmpty()) {
+                return "";
+            }
+            return traits.naming() == Naming.INSTANCES && !task.group().isEmpty() ? kinds.getLast() : kinds.getFirst();
+        }
+
+        String workload(TaskInfo task) {
+            return kinds.isEmpty() ? "" : WorkloadName.submitted(traits, task);
+        }
+    }
 
     TaskSource(ClusterState state, Chronicle history, List<PluginListing> plugins) {
         this.state = state;
         this.history = history;
-        var kinds = new HashMap<PluginId, String>();
-        plugins.forEach(plugin -> plugin.description().kinds().forEach(kind -> kinds.putIfAbsent(plugin.id(), kind)));
-        state.decided().frameworks().forEach((id, framework) -> {
-            var plugin = framework.plugin().filter(kinds::containsKey);
-            owners.put(
-                    id,
-                    new Owner(
-                            framework.info().name(),
-                            plugin.map(PluginId::value).orElse(""),
-                            plugin.map(kinds::get).orElse("")));
-        });
+        var kinds = new HashMap<PluginId, List<String>>();
+        plugins.forEach(plugin -> kinds.put(plugin.id(), plugin.description().kinds()));
+        state.decided().frameworks().forEach((id, framework) -> owners.put(id, new Owner(framework.info().name(), framework.plugin().map(kinds::get).orElse(List.of()), framework.traits())));
     }
 
     ClusterState state() {
@@ -137,55 +144,35 @@ final class TaskSource {
     }
 
     private TaskRow row(TaskStory task, String hostname) {
-        var owner = owners.getOrDefault(task.key().frameworkId(), new Owner("", "", ""));
+        var owner = owners.getOrDefault(task.key().frameworkId(), Owner.UNKNOWN);
         return new TaskRow(
                 task,
                 owner.name,
                 hostname,
-                kind(owner, task.info()),
-                workload(owner, task.info()),
+                owner.kind(task.info()),
+                owner.workload(task.info()),
+                owner.traits.naming() == Naming.STEPS,
                 TaskRow.status(task, state.decided().killIntents().containsKey(task.key())),
                 TaskRow.latest(task).map(TaskStatus::timestamp).orElse(null));
     }
 
     /** Returns the kind and the ID of a task's workload. */
     List<String> kindAndWorkload(LiveTask task) {
-        var owner = owners.getOrDefault(task.key().frameworkId(), new Owner("", "", ""));
-        return List.of(kind(owner, task.info()), workload(owner, task.info()));
+        var owner = owners.getOrDefault(task.key().frameworkId(), Owner.UNKNOWN);
+        return List.of(owner.kind(task.info()), owner.workload(task.info()));
     }
 
     /** Returns the kind and the ID of each workload that a demand may belong to. Its ID may name a part: {@code ID/PART} or {@code WORKFLOW--STEP}. */
     List<List<String>> kindsAndWorkloads(FrameworkId frameworkId, String demandId) {
-        var owner = owners.getOrDefault(frameworkId, new Owner("", "", ""));
-        if (owner.plugin.equals("service")) {
-            return List.of(List.of("service", demandId), List.of("pod", demandId));
-        }
-        int end = owner.plugin.equals("batch") ? demandId.lastIndexOf("--") : demandId.indexOf('/');
-        var own = List.of(owner.kind, demandId);
-        return end > 0 ? List.of(own, List.of(owner.kind, demandId.substring(0, end))) : List.of(own);
-    }
-
-    private static String kind(Owner owner, TaskInfo task) {
-        if (owner.plugin.equals("service")) {
-            return task.group().isEmpty() ? "service" : "pod";
-        }
-        return owner.kind;
-    }
-
-    private static String workload(Owner owner, TaskInfo task) {
-        return switch (owner.plugin) {
-            case "" -> "";
-            case "batch" -> submission(task);
-            default -> WorkloadName.of(owner.plugin, task).id();
+        var owner = owners.getOrDefault(frameworkId, Owner.UNKNOWN);
+        int end = switch (owner.traits.naming()) {
+            case INSTANCES -> -1;
+            case STEPS -> demandId.lastIndexOf("--");
+            case MEMBERS, NAMES, NUMBERED -> demandId.indexOf('/');
         };
-    }
-
-    /** The history drops the environment, which leaves only the name of a step's task: {@code WORKFLOW--STEP}. */
-    private static String submission(TaskInfo task) {
-        var environment = task.command().environment();
-        int separator = task.name().lastIndexOf("--");
-        return environment.isEmpty() && separator > 0
-                ? task.name().substring(0, separator)
-                : environment.getOrDefault("MOORAGE_WORKFLOW", task.name());
+        var ids = end > 0 ? List.of(demandId, demandId.substring(0, end)) : List.of(demandId);
+        return owner.kinds.stream()
+                .flatMap(kind -> ids.stream().map(id -> List.of(kind, id)))
+                .toList();
     }
 }

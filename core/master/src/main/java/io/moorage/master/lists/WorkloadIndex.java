@@ -1,5 +1,6 @@
 package io.moorage.master.lists;
 
+import io.moorage.link.PluginTraits;
 import io.moorage.api.PluginId;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
@@ -16,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,9 +33,6 @@ public final class WorkloadIndex {
     private static final Logger LOG = LoggerFactory.getLogger(WorkloadIndex.class);
     private static final Duration LIFETIME_PER_ROW = Duration.ofSeconds(2).dividedBy(5_000);
     private static final long WAIT_SECONDS = 3;
-
-    /** The kinds whose alerts depend on every row. */
-    private static final Set<String> LONG_RUNNING_KINDS = Set.of("service", "pod", "pool");
 
     private final Vertx vertx;
     private final PluginHost plugins;
@@ -74,10 +71,10 @@ public final class WorkloadIndex {
     /** Reads the rows that alerts need. Only troubled jobs are kept, because there can be very many. The future never fails. */
     Future<Result> readForAlerts(Caller caller) {
         var all = load(
-                kinds(caller).filter(LONG_RUNNING_KINDS::contains),
+                kinds(caller).filter(this::alertsOnEveryRow),
                 kind -> byKind.computeIfAbsent(kind, this::newCache));
         var troubled = load(
-                kinds(caller).filter(kind -> !LONG_RUNNING_KINDS.contains(kind)),
+                kinds(caller).filter(kind -> !alertsOnEveryRow(kind)),
                 kind -> alertedByKind.computeIfAbsent(kind, this::newAlertCache));
         return all.compose(reads -> troubled.map(selections -> {
             selections.forEach((kind, selection) -> reads.put(kind, selection.map(KindReader.Selection::rows)));
@@ -147,25 +144,39 @@ public final class WorkloadIndex {
         return result;
     }
 
+    private boolean alertsOnEveryRow(String kind) {
+        var traits = traits(kind);
+        return traits.alwaysOn() || traits.privileged();
+    }
+
+    private PluginTraits traits(String kind) {
+        return plugins.listings().stream()
+                .filter(plugin -> plugin.description().kinds().contains(kind) && serves(plugin.id(), kind))
+                .map(plugin -> PluginTraits.ofPlugin(plugin.description().framework()))
+                .findFirst()
+                .orElse(PluginTraits.NONE);
+    }
+
     private KindReader reader(String kind) {
         return new KindReader(
                 kind,
+                traits(kind),
                 request -> send.apply(plugins.answerer(request.path()).orElseThrow(), request)
                         .join());
     }
 
     private SnapshotCache<List<WorkloadRow>> newCache(String kind) {
-        return new SnapshotCache<>(vertx, reader(kind)::read, rows -> LIFETIME_PER_ROW.multipliedBy(rows.size()));
+        return new SnapshotCache<>(vertx, () -> reader(kind).read(), rows -> LIFETIME_PER_ROW.multipliedBy(rows.size()));
     }
 
     private SnapshotCache<WorkloadCensus> newCensusCache(String kind) {
-        return new SnapshotCache<>(vertx, reader(kind)::count, census -> LIFETIME_PER_ROW.multipliedBy(census.size()));
+        return new SnapshotCache<>(vertx, () -> reader(kind).count(), census -> LIFETIME_PER_ROW.multipliedBy(census.size()));
     }
 
     private SnapshotCache<KindReader.Selection> newAlertCache(String kind) {
         return new SnapshotCache<>(
                 vertx,
-                () -> reader(kind).select(row -> new RunProblems(row, Instant.now()).mayAlert()),
+                () -> reader(kind).select(row -> row.isDownService() || new RunProblems(row, Instant.now()).mayAlert()),
                 found -> LIFETIME_PER_ROW.multipliedBy(found.total()));
     }
 }

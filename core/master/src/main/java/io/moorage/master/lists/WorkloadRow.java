@@ -1,5 +1,6 @@
 package io.moorage.master.lists;
 
+import io.moorage.link.PluginTraits;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 /** A workload as its plugin reported it; see {@link ListEntry}. */
 public record WorkloadRow(
         String kind,
+        PluginTraits traits,
         String id,
         Role role,
         String status,
@@ -30,6 +32,7 @@ public record WorkloadRow(
         JsonNode obstacles) {
     private static final int EVENTS_MAX = 5;
     private static final List<String> OBSTACLES = List.of("waiting", "unreachable", "alternativeFix");
+    private static final List<String> BROKEN = List.of("crashing", "stuck", "unhealthy");
     private static final List<String> STATUSES =
             Stream.of(ListEntry.Status.values()).map(ListEntry.Status::label).toList();
 
@@ -60,11 +63,12 @@ public record WorkloadRow(
     public record Event(Instant at, boolean warning, String text) {}
 
     /** Also reads the plain summaries of a plugin that serves its kind without {@code KindRoutes}. */
-    static WorkloadRow read(String kind, JsonNode json) {
+    static WorkloadRow read(String kind, PluginTraits traits, JsonNode json) {
         int status = STATUSES.indexOf(
                 json.path(json.has("status") ? "status" : "state").asText().toLowerCase(Locale.ROOT));
         return new WorkloadRow(
                 kind,
+                traits,
                 json.path("id").asText(),
                 new Role(json.path("role").asText(Role.DEFAULT.value())),
                 status < 0 ? ListEntry.Status.RUNNING.label() : STATUSES.get(status),
@@ -91,7 +95,7 @@ public record WorkloadRow(
     }
 
     WorkloadRow withMessage(String text) {
-        return new WorkloadRow(kind, id, role, status, text, ready, desired, resources, details, events, obstacles);
+        return new WorkloadRow(kind, traits, id, role, status, text, ready, desired, resources, details, events, obstacles);
     }
 
     private static JsonNode objectOrEmpty(JsonNode json) {
@@ -108,8 +112,11 @@ public record WorkloadRow(
         return details.path("phase").asText().equals("stopped");
     }
 
+    /** Returns whether it should serve and has no ready task. Only a workload that is always on is down while it waits or starts. */
     boolean isDownService() {
-        return (kind.equals("service") || kind.equals("pod")) && ready == 0 && desired > 0;
+        return ready == 0
+                && desired > 0
+                && (traits.alwaysOn() || (!traits.finite() && !traits.privileged() && BROKEN.contains(status)));
     }
 
     Optional<String> dataLoss() {
@@ -126,11 +133,9 @@ public record WorkloadRow(
 
     /** Returns the start of a sentence, such as {@code Service '/web'}. */
     String title() {
-        var noun = switch (kind) {
-            case "cron" -> "Cron job";
-            case "batch" -> details.has("steps") ? "Workflow" : "Batch job";
-            default -> Character.toUpperCase(kind.charAt(0)) + kind.substring(1);
-        };
+        var noun = traits.naming() == PluginTraits.Naming.STEPS && details.has("steps")
+                ? "Workflow"
+                : traits.noun().orElseGet(() -> Character.toUpperCase(kind.charAt(0)) + kind.substring(1));
         return noun + " '" + id + "'";
     }
 

@@ -1,5 +1,7 @@
 package io.moorage.master.metrics;
 
+import io.moorage.master.loop.MasterLoop;
+import io.moorage.master.identity.PluginDeclarations;
 import io.moorage.master.plugins.PluginHost;
 import io.moorage.master.server.Feature;
 import io.moorage.master.server.Routes;
@@ -8,9 +10,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Reroutes the metrics requests of Marathon's and Chronos' clients. Access is checked at the target path. */
-record MetricsAliases(PluginHost plugins) implements Feature {
+record MetricsAliases(MasterLoop loop, PluginHost plugins) implements Feature {
     private static final String PROMETHEUS = "/metrics/prometheus";
-    private static final String CHRONOS = "/v1/scheduler/metrics";
 
     @Override
     public void mount(Routes routes) {
@@ -26,8 +27,11 @@ record MetricsAliases(PluginHost plugins) implements Feature {
         var accept =
                 String.join(",", context.request().headers().getAll("accept")).toLowerCase(Locale.ROOT);
         boolean onlyJson = accept.contains("application/json") && !accept.contains("text") && !accept.contains("*/*");
-        return (onlyJson || accept.isBlank()) && context.get(PROMETHEUS) == null && !plugins.isUnclaimed(CHRONOS)
-                ? Optional.of(CHRONOS)
+        return (onlyJson || accept.isBlank()) && context.get(PROMETHEUS) == null
+                ? PluginDeclarations.of(loop.published().state().decided()).plugins().stream()
+                        .flatMap(declared -> declared.traits().jsonMetrics().stream())
+                        .filter(path -> !plugins.isUnclaimed(path))
+                        .findFirst()
                 : Optional.empty();
     }
 }

@@ -49,7 +49,7 @@ public record MetricsRoutes(
                         .returns(),
                 this::handle);
         new TaskMetricsRoute(master.vertx(), agents).mount(routes);
-        new MetricsAliases(plugins.host()).mount(routes);
+        new MetricsAliases(master.loop(), plugins.host()).mount(routes);
         new AgentMetricsRoutes(master.visible(), agents).mount(routes);
     }
 

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,10 +52,6 @@ public final class AuditLog implements AutoCloseable {
     private static final String ASKED = "audit.asked";
     private static final String MESSAGE = "audit.message";
     private static final Set<HttpMethod> READING = Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
-    /** Proxies report their requests, and engines renew their leases, so often that they would push out all other lines. */
-    private static final Pattern FREQUENT =
-            Pattern.compile("/v2/discovery/proxies/[\\w-]+/load|/moorage/v1/engines/records");
-
     private static final Logger LOG = LoggerFactory.getLogger(AuditLog.class);
 
     private final InstantSource clock;
@@ -89,8 +84,7 @@ public final class AuditLog implements AutoCloseable {
     }
 
     public void oweIfChanging(RoutingContext context) {
-        if (!READING.contains(context.request().method())
-                && !FREQUENT.matcher(String.valueOf(context.request().path())).matches()) {
+        if (!READING.contains(context.request().method())) {
             owe(context);
         }
     }

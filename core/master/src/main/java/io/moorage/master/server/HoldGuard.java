@@ -1,31 +1,28 @@
 package io.moorage.master.server;
 
+import io.moorage.master.identity.PluginDeclarations;
 import io.moorage.engine.state.RestoreHold;
 import io.moorage.master.loop.MasterLoop;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /** Rejects changes that the engine cannot reject itself while a restored cluster is on hold. */
 public final class HoldGuard {
     private static final Set<HttpMethod> READS = Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
 
-    /** A proxy's registration changes no workload, and without it the proxy cannot start. */
-    private static final Pattern PROXY_REGISTRATION = Pattern.compile("/v2/discovery/proxies/[\\w-]+(/load)?");
-
     private HoldGuard() {}
 
-    /** Responds with 423 and returns true if the request would change a workload before edits are allowed. */
+    /**
+     * Responds with 423 and returns true if the request would change a workload before edits are allowed. A proxy's registration
+     * changes none, and without it the proxy cannot start.
+     */
     public static boolean rejectsEdit(RoutingContext context, MasterLoop loop) {
+        var decided = loop.published().state().decided();
         return !READS.contains(context.request().method())
-                && !PROXY_REGISTRATION.matcher(context.request().path()).matches()
-                && loop.published()
-                        .state()
-                        .decided()
-                        .hold()
-                        .flatMap(RestoreHold::editsAllowedAt)
-                        .isEmpty()
+                && decided.held()
+                && decided.hold().flatMap(RestoreHold::editsAllowedAt).isEmpty()
+                && !PluginDeclarations.of(decided).isOfProxy(context.request().path())
                 && rejects(context, loop);
     }
 

@@ -1,5 +1,6 @@
 package io.moorage.master.taskhistory;
 
+import io.moorage.master.identity.PluginDeclarations;
 import io.moorage.api.Role;
 import io.moorage.engine.state.Sight;
 import io.moorage.master.server.Call;
@@ -79,7 +80,8 @@ public final class HistoryRoutes implements Feature {
                                 .orElse(true),
                 flag(call, "failed"),
                 flag(call, "running"),
-                since(call));
+                since(call),
+                PluginDeclarations.of(call.published().state().decided()).withSteps());
         int limit = limit(call);
         var page = read(db -> new HistoryReader(db).tasks(filter, limit, text(call, "cursor")));
         return new TaskRunPage(

@@ -1,5 +1,6 @@
 package io.moorage.master.taskhistory;
 
+import java.util.Set;
 import io.moorage.master.usage.UsageKey;
 import io.moorage.master.usage.UsageOwner;
 import java.time.Instant;
@@ -15,7 +16,8 @@ import java.util.regex.Pattern;
  * @param task an ID, its short form, or the start of either
  * @param owners selects by the role and the framework's user
  * @param running whether to include tasks that have not ended
- * @param scheduledRuns whether the workload is a cron job that includes the batch jobs of its runs, named {@code JOB-TAG}
+ * @param withSteps the kinds whose workloads include their steps
+ * @param runsIn the kind of the workloads that are included as runs, named {@code ID-TAG}
  */
 public record TaskFilter(
         Optional<String> workload,
@@ -25,7 +27,8 @@ public record TaskFilter(
         boolean failed,
         boolean running,
         Optional<Instant> since,
-        boolean scheduledRuns) {
+        Set<String> withSteps,
+        Optional<String> runsIn) {
     /** The short form of {@code APP.instance-UUID.CONTAINER.NUMBER} is {@code APP.UUID}, with a cut UUID, and for pods the container. */
     private static final Pattern SHORT_FORM = Pattern.compile("(.+)\\.([0-9a-f][-0-9a-f]*)");
 
@@ -39,8 +42,9 @@ public record TaskFilter(
             Predicate<UsageOwner> owners,
             boolean failed,
             boolean running,
-            Optional<Instant> since) {
-        this(workload, task, kind, owners, failed, running, since, false);
+            Optional<Instant> since,
+            Set<String> withSteps) {
+        this(workload, task, kind, owners, failed, running, since, withSteps, Optional.empty());
     }
 
     /** Returns the SQL condition without that on owners, and adds its values. */
@@ -49,19 +53,18 @@ public record TaskFilter(
         // A unary plus keeps SQLite from preferring the index of that column.
         var ended = task.isPresent() ? "+ended" : "ended";
         task.ifPresent(id -> all.add(taskCondition(id, values)));
-        if (scheduledRuns && workload.isPresent()) {
-            all.add("(family = ? AND workload = ? AND kind = 'cron' OR family GLOB ? AND kind = 'batch')");
+        if (runsIn.isPresent() && kind.isPresent() && workload.isPresent()) {
+            all.add("(family = ? AND workload = ? AND kind = ? OR family GLOB ? AND kind = ?)");
             var id = workload.get();
-            values.addAll(List.of(
-                    UsageKey.workflowOf(id), id, id.replaceAll("[*?\\[]", "[$0]") + "-" + "[0-9a-f]".repeat(8)));
+            var runs = id.replaceAll("[*?\\[]", "[$0]") + "-" + "[0-9a-f]".repeat(8);
+            values.addAll(List.of(UsageKey.workflowOf(id), id, kind.get(), runs, runsIn.get()));
         } else {
             workload.map(TaskFilter::withoutSlash).ifPresent(id -> {
                 var family = UsageKey.workflowOf(id);
-                all.add(
-                        family.equals(id)
-                                ? "family = ? AND (workload = ? OR kind = 'batch')"
-                                : "family = ? AND workload = ?");
+                var kinds = family.equals(id) ? withSteps : Set.<String>of();
+                all.add("family = ? AND (workload = ?" + " OR kind = ?".repeat(kinds.size()) + ")");
                 values.addAll(List.of(family, id));
+                values.addAll(kinds);
             });
             kind.ifPresent(id -> {
                 all.add("kind = ?");

@@ -1,5 +1,6 @@
 package io.moorage.master.usage;
 
+import io.moorage.link.PluginTraits;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.PluginId;
 import io.moorage.api.Role;
@@ -21,12 +22,12 @@ public record UsageKey(UsageOwner owner, String kind, String workload, String pa
     static final String OTHERS = "(other)";
 
     public static UsageKey of(ClusterState state, FrameworkId framework, Role role, TaskInfo task) {
-        return named(state, framework, role, kind -> WorkloadName.of(kind, task));
+        return named(state, framework, role, traits -> WorkloadName.of(traits, task));
     }
 
     /** Returns the account of an executor's own resources. */
     public static UsageKey of(ClusterState state, RunningExecutor executor) {
-        return named(state, executor.frameworkId(), executor.role(), kind -> WorkloadName.of(kind, executor.info()));
+        return named(state, executor.frameworkId(), executor.role(), traits -> WorkloadName.of(traits, executor.info()));
     }
 
     /** Returns the account of a named volume, which has the kind {@code volume}. */
@@ -36,13 +37,13 @@ public record UsageKey(UsageOwner owner, String kind, String workload, String pa
     }
 
     private static UsageKey named(
-            ClusterState state, FrameworkId id, Role role, Function<String, WorkloadName> nameInKind) {
+            ClusterState state, FrameworkId id, Role role, Function<PluginTraits, WorkloadName> naming) {
         var framework = state.decided().frameworks().get(id);
         if (framework == null) {
             return others(new UsageOwner(role.value(), "", List.of()));
         }
-        var kind = framework.plugin().map(PluginId::value).orElse(WorkloadName.EXTERNAL);
-        var name = nameInKind.apply(kind);
+        var kind = framework.plugin().map(PluginId::value).orElse("mesos");
+        var name = naming.apply(framework.traits());
         var workload = framework.plugin().isPresent()
                 ? name.id()
                 : WorkloadName.shortened(framework.info().name()) + "/" + name.id();

@@ -1,5 +1,6 @@
 package io.moorage.master.files;
 
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -199,6 +200,7 @@ class LogSearchTest {
     private LogApi.LogMatches search(String regex, int matches, long bytes, boolean late, LogCursor from) {
         return new LogSearch(
                         new LogSearch.Query(new LinePattern(regex, false), "", since, matches, bytes),
+ Set.of("batch"),
                         new FakeSource(),
                         () -> late)
                 .run(runs, from);

@@ -15,7 +15,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +35,9 @@ class AlertSelectionTest {
         "service, unschedulable, 0, 2, d, 1, false",
         "service, suspended, 0, 0, '', 9, false",
         "service, crashing, 1, 2, '', 9, false",
+        "redis, crashing, 0, 2, '', 1, true",
+        "redis, crashing, 1, 2, '', 9, false",
+        "redis, starting, 0, 2, '', 9, false",
         "batch, failed, 0, 2, '', 9, false"
     })
     void shouldSendOnlyAServiceThatIsCompletelyDown(
@@ -51,7 +53,7 @@ class AlertSelectionTest {
         if (!deployment.isEmpty()) {
             json.putObject("details").put("deployment", deployment);
         }
-        var findings = select(new WorkloadIndex.Result(List.of(WorkloadRow.read(kind, json)), List.of()), "service");
+        var findings = select(new WorkloadIndex.Result(List.of(Rows.read(kind, json)), List.of()), true);
         assertThat(findings.problems())
                 .hasSize(sent ? 1 : 0)
                 .allMatch(problem -> problem.critical() && problem.key().equals("outage"));
@@ -81,7 +83,7 @@ class AlertSelectionTest {
                         status,
                         details,
                         NOW.minus(Duration.ofMinutes(ageMinutes)).toEpochMilli());
-        var row = WorkloadRow.read(kind, ((Parsed.Document) JsonText.parse(text.replace('\'', '"'))).node());
+        var row = Rows.read(kind, ((Parsed.Document) JsonText.parse(text.replace('\'', '"'))).node());
         var rows = new WorkloadIndex.Result(List.of(row), List.of());
 
         assertThat(new ProblemFinder()
@@ -98,13 +100,13 @@ class AlertSelectionTest {
 
     @Test
     void shouldNotEndAnOutageWhileThePluginIsMissing() {
-        assertThat(select(new WorkloadIndex.Result(List.of(), List.of("service")), "service")
+        assertThat(select(new WorkloadIndex.Result(List.of(), List.of("service")), true)
                         .unknown())
                 .accepts(OPEN);
-        assertThat(select(new WorkloadIndex.Result(List.of(), List.of()), "batch")
+        assertThat(select(new WorkloadIndex.Result(List.of(), List.of()), false)
                         .unknown())
                 .accepts(OPEN);
-        assertThat(select(new WorkloadIndex.Result(List.of(), List.of()), "service")
+        assertThat(select(new WorkloadIndex.Result(List.of(), List.of()), true)
                         .unknown())
                 .rejects(OPEN);
     }
@@ -138,12 +140,12 @@ class AlertSelectionTest {
         return new Problem(false, "storage", Subject.CLUSTER, title, "").alertKey();
     }
 
-    private static Findings select(WorkloadIndex.Result rows, String servedKind) {
+    private static Findings select(WorkloadIndex.Result rows, boolean pluginsLoaded) {
         return AlertSelection.of(
                 new ProblemFinder().workloads(rows, row -> row, NOW).problems(),
                 ClusterState.EMPTY,
                 rows,
-                Set.of(servedKind),
+                pluginsLoaded,
                 NOW);
     }
 }

@@ -1,5 +1,6 @@
 package io.moorage.master.lists;
 
+import io.moorage.link.PluginTraits;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,7 +23,7 @@ class KindReaderTest {
                 .mapToObj(i -> "w" + i)
                 .toList();
         var sizes = new ArrayList<Integer>();
-        var reader = new KindReader("crew", request -> {
+        var reader = new KindReader("crew", PluginTraits.NONE, request -> {
             var json = JsonText.object();
             var wanted = request.query().getOrDefault("id", List.of());
             sizes.add(wanted.size());
@@ -40,7 +41,7 @@ class KindReaderTest {
         var row = "{\"id\":\"%s\",\"resources\":{\"cpus\":1},\"details\":{\"z\":\"same\",\"a\":%d}}";
         var body = Blob.utf8("{\"workloads\":[%s,%s]}".formatted(row.formatted("a", 1), row.formatted("b", 2)));
 
-        var rows = new KindReader("crew", request -> new Response(200, Map.of(), body)).read();
+        var rows = new KindReader("crew", PluginTraits.NONE, request -> new Response(200, Map.of(), body)).read();
 
         assertThat(rows.get(1).details()).hasToString("{\"z\":\"same\",\"a\":2}");
         assertThat(rows.get(1).details().get("z"))
@@ -56,7 +57,7 @@ class KindReaderTest {
                 .forEach(i -> list.addObject().put("id", "w" + i));
         list.addObject().put("id", "last").put("role", "shop");
 
-        var census = new KindReader("crew", request -> Answer.json(200, json)).count();
+        var census = new KindReader("crew", PluginTraits.NONE, request -> Answer.json(200, json)).count();
         var tenant = new WorkloadCensus();
         tenant.addAll(census, new Role("shop")::equals);
 
@@ -70,10 +71,10 @@ class KindReaderTest {
     void shouldAcceptPlainSummariesAndRejectErrors() throws IOException {
         var body = Blob.utf8("{\"workloads\":[{\"id\":\"a\",\"state\":\"FAILED\"}]}");
 
-        assertThat(new KindReader("crew", request -> new Response(200, Map.of(), body)).read())
+        assertThat(new KindReader("crew", PluginTraits.NONE, request -> new Response(200, Map.of(), body)).read())
                 .extracting(WorkloadRow::status)
                 .containsExactly("failed");
-        assertThatThrownBy(new KindReader("crew", request -> new Response(500, Map.of(), body))::read)
+        assertThatThrownBy(new KindReader("crew", PluginTraits.NONE, request -> new Response(500, Map.of(), body))::read)
                 .hasMessageContaining("status 500");
     }
 }

@@ -64,7 +64,7 @@ class ProblemFinderTest {
                 .put("status", status)
                 .put("ready", ready)
                 .put("desired", 2);
-        var rows = new WorkloadIndex.Result(List.of(WorkloadRow.read(kind, json)), List.of());
+        var rows = new WorkloadIndex.Result(List.of(Rows.read(kind, json)), List.of());
 
         assertThat(new ProblemFinder().workloads(rows, row -> row, NOW).problems())
                 .map(Problem::critical)
@@ -76,6 +76,6 @@ class ProblemFinderTest {
         json.putArray("events")
                 .addObject()
                 .put("atMillis", NOW.minus(Duration.ofHours(ageHours)).toEpochMilli());
-        return WorkloadRow.read(kind, json);
+        return Rows.read(kind, json);
     }
 }

@@ -1,5 +1,6 @@
 package io.moorage.master.metrics;
 
+import io.moorage.link.PluginTraits;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Role;
@@ -33,6 +34,6 @@ class WorkloadMetricsTest {
     private static WorkloadRow row(String id, String status, String lastResult) {
         var details = JsonText.object().put("lastResult", lastResult);
         return new WorkloadRow(
-                "cron", id, Role.DEFAULT, status, "", 0, 0, JsonText.object(), details, List.of(), JsonText.object());
+                "cron", PluginTraits.NONE, id, Role.DEFAULT, status, "", 0, 0, JsonText.object(), details, List.of(), JsonText.object());
     }
 }

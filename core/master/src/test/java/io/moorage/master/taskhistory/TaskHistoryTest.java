@@ -60,7 +60,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The history of a production engine's turns. */
 class TaskHistoryTest {
     private static final TaskFilter ALL = new TaskFilter(
-            Optional.empty(), Optional.empty(), Optional.empty(), owner -> true, false, true, Optional.empty());
+            Optional.empty(), Optional.empty(), Optional.empty(), owner -> true, false, true, Optional.empty(), Set.of());
 
     @TempDir
     private Path directory;
@@ -237,8 +237,7 @@ class TaskHistoryTest {
                         Optional.empty(),
                         owner -> true,
                         false,
-                        false,
-                        Optional.empty())))
+                        false, Optional.empty(), Set.of())))
                 .map(TaskRun::id)
                 .isEqualTo(Stream.ofNullable(expected).toList());
     }
@@ -258,23 +257,21 @@ class TaskHistoryTest {
                 owner -> true,
                 false,
                 false,
-                Optional.of(Scene.BEGIN.plusSeconds(1)));
+                Optional.of(Scene.BEGIN.plusSeconds(1)), Set.of("batch"));
         var failedStep = new TaskFilter(
                 Optional.of("ci--test"),
                 Optional.empty(),
                 Optional.empty(),
                 owner -> true,
                 true,
-                false,
-                Optional.empty());
+                false, Optional.empty(), Set.of("batch"));
         var otherRole = new TaskFilter(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 owner -> owner.role().equals("other"),
                 false,
-                true,
-                Optional.empty());
+                true, Optional.empty(), Set.of());
 
         assertThat(list(workflow))
                 .map(TaskRun::id)

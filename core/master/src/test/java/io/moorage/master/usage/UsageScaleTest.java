@@ -1,5 +1,6 @@
 package io.moorage.master.usage;
 
+import java.util.Set;
 import static io.moorage.master.usage.UsageFixture.MIDNIGHT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
@@ -75,12 +76,12 @@ class UsageScaleTest {
         print("one file", DAYS);
         var now = Instant.ofEpochMilli(MIDNIGHT + DAYS * DAY);
         var report = new UsageReports(store)
-                .hours(new UsageParameters(Map.of("from", List.of("30d"))), Sight.ALL, now)
+                .hours(new UsageParameters(Map.of("from", List.of("30d")), Set.of()), Sight.ALL, now)
                 .json()
                 .get();
         print("report of 30 days", 1);
         var series = new UsageSeries(
-                        new UsageParameters(Map.of("from", List.of("30d"), "workload", List.of("job7"))),
+                        new UsageParameters(Map.of("from", List.of("30d"), "workload", List.of("job7")), Set.of()),
                         Sight.ALL,
                         now)
                 .read(store);

@@ -1,5 +1,6 @@
 package io.moorage.agent.daemon.metrics;
 
+import io.moorage.link.PluginTraits;
 import io.moorage.agent.engine.AgentImage;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.FrameworkInfo;
@@ -25,7 +26,6 @@ final class TaskMetrics {
     /** Short tasks would create many series with a single sample. */
     static final Duration AGE_MIN = Duration.ofSeconds(10);
 
-    private static final Map<String, String> PLUGIN_BY_FRAMEWORK = Map.of("marathon", "service", "chronos", "cron");
     private static final double BYTES_PER_MIB = 1024 * 1024;
 
     private static final List<Statistic> STATISTICS = List.of(
@@ -103,16 +103,17 @@ final class TaskMetrics {
             "framework_id", container.frameworkId().value(),
             "framework", frameworkName(container.terms()),
             "workload",
-                    WorkloadName.of(pluginId(container.terms()), container.task())
+                    WorkloadName.of(traits(container.terms()), container.task())
                             .id(),
             "role", container.terms().role().map(Role::value).orElse("")
         };
     }
 
     /** Agents do not receive plugin IDs. Only frameworks on the Mesos API are sent TASK_STARTING. */
-    private static String pluginId(LaunchTerms terms) {
-        var name = frameworkName(terms);
-        return terms.startingState() ? WorkloadName.EXTERNAL : PLUGIN_BY_FRAMEWORK.getOrDefault(name, name);
+    private static PluginTraits traits(LaunchTerms terms) {
+        return terms.startingState()
+                ? PluginTraits.EXTERNAL
+                : terms.framework().map(PluginTraits::ofPlugin).orElse(PluginTraits.NONE);
     }
 
     private static void addRequests(Scrape scrape, TaskInfo task, String[] labels) {

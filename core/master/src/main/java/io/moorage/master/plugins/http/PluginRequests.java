@@ -1,5 +1,7 @@
 package io.moorage.master.plugins.http;
 
+import io.moorage.master.server.AuditLog;
+import io.moorage.master.identity.PluginDeclarations;
 import io.moorage.api.Blob;
 import io.moorage.api.PluginId;
 import io.moorage.api.scheduler.Request;
@@ -63,6 +65,9 @@ record PluginRequests(MasterContext master, PluginHost plugins, PendingResponses
             PluginFrame.sandbox(context);
         }
         master.audit().oweIfChanging(context);
+        if (!Gate.reads(context) && PluginDeclarations.of(master.loop().published().state().decided()).isFrequent(uri.rawPath())) {
+            AuditLog.omit(context);
+        }
         if (!master.loop().published().leads()) {
             Answers.later(context, "This master is not the leader.");
         } else if (!HoldGuard.rejectsEdit(context, master.loop())) {

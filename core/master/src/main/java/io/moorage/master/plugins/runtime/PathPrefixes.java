@@ -1,5 +1,6 @@
 package io.moorage.master.plugins.runtime;
 
+import io.moorage.link.PluginTraits;
 import io.moorage.api.PluginId;
 import io.moorage.api.scheduler.SchedulerDescription;
 import java.util.List;
@@ -82,7 +83,12 @@ public final class PathPrefixes {
                 return Optional.of("The plugin claims path '%s', which is reserved for the master.".formatted(prefix));
             }
         }
-        return Optional.empty();
+        var traits = new PluginTraits(description.framework().profile().labels());
+        return Stream.of(traits.catalog().stream(), traits.jsonMetrics().stream(), traits.taskRoutes().stream())
+                .flatMap(paths -> paths)
+                .filter(path -> prefixes.stream().noneMatch(prefix -> matches(prefix, path)))
+                .findFirst()
+                .map(path -> "The plugin's labels name path '%s', which it does not serve.".formatted(path));
     }
 
     private static boolean itsOwn(PluginId id, String prefix) {

@@ -1,5 +1,6 @@
 package io.moorage.master.usage.report;
 
+import java.util.Set;
 import io.moorage.api.Role;
 import io.moorage.engine.state.Sight;
 import io.moorage.master.usage.Usage;
@@ -11,10 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The accounts that a request selects. A role includes its sub-roles, and a workflow its steps. */
-record UsageFilter(Optional<Role> role, Optional<String> kind, Optional<String> workload) {
+record UsageFilter(Optional<Role> role, Optional<String> kind, Optional<String> workload, Set<String> withSteps) {
     static UsageFilter of(UsageParameters parameters) {
         return new UsageFilter(
-                parameters.take("role").map(Role::new), parameters.take("kind"), parameters.take("workload"));
+                parameters.take("role").map(Role::new), parameters.take("kind"), parameters.take("workload"), parameters.withSteps());
     }
 
     boolean matches(UsageKey key) {
@@ -22,7 +23,7 @@ record UsageFilter(Optional<Role> role, Optional<String> kind, Optional<String> 
                         .orElse(true)
                 && kind.map(key.kind()::equals).orElse(true)
                 && workload.map(name -> name.equals(key.workload())
-                                || (key.kind().equals("batch") && name.equals(UsageKey.workflowOf(key.workload()))))
+                                || (withSteps.contains(key.kind()) && name.equals(UsageKey.workflowOf(key.workload()))))
                         .orElse(true);
     }
 

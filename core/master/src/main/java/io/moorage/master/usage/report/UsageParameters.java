@@ -1,5 +1,6 @@
 package io.moorage.master.usage.report;
 
+import java.util.Set;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -9,8 +10,11 @@ import java.util.TreeMap;
 /** The query parameters of a request. Reading one consumes it; an invalid one throws IllegalArgumentException. */
 public final class UsageParameters {
     private final Map<String, List<String>> unread;
+    private final Set<String> withSteps;
 
-    public UsageParameters(Map<String, List<String>> parameters) {
+    /** @param withSteps the kinds whose workloads include their steps */
+    public UsageParameters(Map<String, List<String>> parameters, Set<String> withSteps) {
+        this.withSteps = withSteps;
         unread = new TreeMap<>(parameters);
     }
 
@@ -34,5 +38,9 @@ public final class UsageParameters {
 
     Map<String, List<String>> unread() {
         return unread;
+    }
+
+    Set<String> withSteps() {
+        return withSteps;
     }
 }

@@ -1,5 +1,6 @@
 package io.moorage.master.usage.report;
 
+import io.moorage.master.identity.PluginDeclarations;
 import io.moorage.engine.state.Sight;
 import io.moorage.master.server.Answers;
 import io.moorage.master.server.Feature;
@@ -114,8 +115,8 @@ public final class UsageReportRoutes implements Feature {
                 .onFailure(context::fail);
     }
 
-    private static UsageParameters parameters(RoutingContext context) {
+    private UsageParameters parameters(RoutingContext context) {
         var query = context.queryParams();
-        return new UsageParameters(query.names().stream().collect(Collectors.toMap(name -> name, query::getAll)));
+        return new UsageParameters(query.names().stream().collect(Collectors.toMap(name -> name, query::getAll)), PluginDeclarations.of(master.loop().published().state().decided()).withSteps());
     }
 }

@@ -2,7 +2,6 @@ package io.moorage.master.volumes.named;
 
 import io.moorage.api.AgentId;
 import io.moorage.engine.state.ClusterState;
-import io.moorage.engine.state.DecidedFramework;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.LiveTask;
 import io.moorage.engine.state.SightApplier;
@@ -64,8 +63,8 @@ public record DrainPlanRoute(VolumeViews views) implements Feature {
         }
         return state.decided()
                 .framework(task.key().frameworkId())
-                .flatMap(DecidedFramework::plugin)
-                .map(plugin -> plugin.value().equals("service") ? "replaced" : "asked")
+                .filter(framework -> framework.plugin().isPresent())
+                .map(framework -> framework.traits().alwaysOn() ? "replaced" : "asked")
                 .orElse("killed");
     }
 }

@@ -1,5 +1,6 @@
 package io.moorage.master.plugins.runtime;
 
+import io.moorage.api.scheduler.PluginLabels;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.FrameworkInfo;
@@ -58,5 +59,17 @@ class PathPrefixesTest {
         assertThat(problem("x", "/")).isPresent();
         assertThat(problem("x", "x")).isPresent();
         assertThat(problem("x", "/x/")).isPresent();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {PluginLabels.CATALOG, PluginLabels.TASK_ROUTES, PluginLabels.JSON_METRICS})
+    void shouldRejectALabelThatNamesAPathOfAnother(String label) {
+        var framework = new FrameworkInfo("x", "", List.of(Role.DEFAULT), Duration.ofHours(1), Set.of(), "", "");
+        var description = new SchedulerDescription(framework, List.of("/own"));
+
+        assertThat(PathPrefixes.problem(new PluginId("x"), description.withLabel(label, "/own/a")))
+                .isEmpty();
+        assertThat(PathPrefixes.problem(new PluginId("x"), description.withLabel(label, "/moorage/v1/secrets")))
+                .contains("The plugin's labels name path '/moorage/v1/secrets', which it does not serve.");
     }
 }

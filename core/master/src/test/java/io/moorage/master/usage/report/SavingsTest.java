@@ -1,5 +1,6 @@
 package io.moorage.master.usage.report;
 
+import java.util.Set;
 import static io.moorage.master.usage.UsageFixture.MIDNIGHT;
 import static io.moorage.master.usage.UsageFixture.key;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -147,7 +148,7 @@ class SavingsTest {
     }
 
     private static UsageParameters parameters(String query) {
-        return new UsageParameters(new QueryStringDecoder("?from=3d&" + query).parameters());
+        return new UsageParameters(new QueryStringDecoder("?from=3d&" + query).parameters(), Set.of());
     }
 
     private static List<Double> cpus(JsonNode report, String... sizes) {

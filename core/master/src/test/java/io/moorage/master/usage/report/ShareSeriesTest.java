@@ -91,7 +91,7 @@ class ShareSeriesTest {
     }
 
     private ShareHistory read(String query, Sight sight, Set<String> excluded) {
-        var parameters = new UsageParameters(new QueryStringDecoder("?from=3d&" + query).parameters());
+        var parameters = new UsageParameters(new QueryStringDecoder("?from=3d&" + query).parameters(), Set.of());
         return new ShareSeries(parameters, sight, excluded, NOW).read(store);
     }
 }

@@ -1,5 +1,6 @@
 package io.moorage.master.usage.report;
 
+import java.util.Set;
 import static io.moorage.master.usage.UsageFixture.MIDNIGHT;
 import static io.moorage.master.usage.UsageFixture.key;
 import static io.moorage.master.usage.UsageFixture.usage;
@@ -186,6 +187,6 @@ class UsageReportsTest {
         Stream.of(query.split("&", -1))
                 .map(pair -> pair.split("=", 2))
                 .forEach(pair -> values.put(pair[0], List.of(pair[1])));
-        return new UsageParameters(values);
+        return new UsageParameters(values, Set.of("batch"));
     }
 }
