@@ -18,8 +18,6 @@ final class StoredPluginLabels {
                     PluginLabels.NAMING, "names",
                     PluginLabels.RUNS_IN, "batch",
  PluginLabels.JSON_METRICS, "/v1/scheduler/metrics",
- PluginLabels.JSON_METRICS, "/v1/scheduler/metrics",
- PluginLabels.JSON_METRICS, "/v1/scheduler/metrics",
                     SharingLabels.FINITE, "true"),
             "batch",
             Map.of(PluginLabels.NAMING, "steps", SharingLabels.FINITE, "true"),

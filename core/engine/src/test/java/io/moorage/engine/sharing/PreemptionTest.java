@@ -1,5 +1,6 @@
 package io.moorage.engine.sharing;
 
+import io.moorage.api.scheduler.PluginLabels;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.DrainConfig;
@@ -202,7 +203,7 @@ class PreemptionTest {
         var task = "logs_shipper.instance-925d02aa-ff6d-48c8-a860-3ad8fa4792af._app.1";
         priority(BATCH, -10, true);
         priority(new Role("logs"), -20, true);
-        var logs = new FakeFramework(scene, "service").in("logs").subscribe();
+        var logs = new FakeFramework(scene, "service").in("logs").labelled(PluginLabels.NAMING, "instances").subscribe();
         fill(NewTask.named("t1"), NewTask.named("t2"), NewTask.named("t3"));
         scene.advance(Duration.ofSeconds(1));
         batch = logs;

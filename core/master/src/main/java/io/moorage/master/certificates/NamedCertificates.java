@@ -67,7 +67,7 @@ public record NamedCertificates(
 
     /** Returns whether the caller may read the catalog. */
     boolean isOpenTo(Caller caller, Authority authority) {
-        return catalog().stream().allMatch(declared -> authority.mayUse(caller, declared.plugin(), true));
+        return catalog().stream().anyMatch(declared -> authority.mayUse(caller, declared.plugin(), true));
     }
 
     private Optional<PluginDeclarations.Declared> catalog() {

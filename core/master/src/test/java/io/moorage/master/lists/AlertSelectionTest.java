@@ -91,7 +91,7 @@ class AlertSelectionTest {
                                 .map(Problem::type)
                                 .collect(Collectors.joining()))
                 .isEqualTo(listed);
-        assertThat(select(rows, "service").problems().stream()
+        assertThat(select(rows, true).problems().stream()
                         .map(Findings.Finding::type)
                         .collect(Collectors.joining()))
                 .isEqualTo(sent);
