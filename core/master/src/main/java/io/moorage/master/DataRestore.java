@@ -35,11 +35,11 @@ public final class DataRestore {
 
     /** Restores a backup into a missing or empty directory. After a failure the directory is still empty. */
     public static Restored restore(Path file, Path directory, Instant now) throws IOException, InterruptedException {
-        return restore(file, directory, now, List.of());
+        return restore(file, directory, now, Optional.empty());
     }
 
-    /** The same, with the markers of tokens that have ended since the backup. */
-    static Restored restore(Path file, Path directory, Instant now, List<IssuedToken> ended)
+    /** The same, with the markers of tokens that have ended since the backup, if all are known. */
+    static Restored restore(Path file, Path directory, Instant now, Optional<List<IssuedToken>> ended)
             throws IOException, InterruptedException {
         var manifest = BackupFile.verify(file);
         manifest.checkSupported();
@@ -50,8 +50,9 @@ public final class DataRestore {
         try (var data = DataDirectory.open(staging)) {
             try (var registry = open(data.registry(), id, new DecidedImage(new CborChangeCodec()))) {
                 BackupFile.extract(file, registry::append, data.plugins());
-                for (var command :
-                        BackupCommands.ending(ended, new CborChangeCodec()).toList()) {
+                for (var command : ended.stream()
+                        .flatMap(markers -> BackupCommands.ending(markers, new CborChangeCodec()))
+                        .toList()) {
                     registry.append(command);
                 }
             }

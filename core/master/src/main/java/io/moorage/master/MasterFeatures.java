@@ -526,7 +526,7 @@ final class MasterFeatures {
                         issuer,
                         Clock.systemUTC()),
                 new ProgramRoute(
-                        resources.trust().map(MasterTrust::secret), ProgramFiles.ofThisProcess(), Clock.systemUTC()),
+                        resources.trust().map(MasterTrust::secret), ProgramFiles.ofThisProcess(), loop::committed, Clock.systemUTC()),
                 new AccessRoute(loop, authority, context.gate()),
                 new RightsRoute(plugins.host()),
                 new MembershipRoutes(membership, loop, secrets.exchange(), stores::lossesWith),

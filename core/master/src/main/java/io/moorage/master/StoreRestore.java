@@ -132,17 +132,18 @@ public final class StoreRestore {
         return Optional.empty();
     }
 
-    private List<IssuedToken> endedTokens() throws IOException {
+    private Optional<List<IssuedToken>> endedTokens() throws IOException {
         var revocations = new StoredRevocations(repository);
         var markers = new ArrayList<IssuedToken>();
         for (var key : revocations.keys()) {
             try {
                 markers.addAll(revocations.read(key));
             } catch (DamagedBackupException e) {
-                skip("A list of revoked tokens is damaged, so check 'moor token list' afterwards.", e);
+                skip("A list of revoked tokens is damaged, so confirming the restore revokes every token.", e);
+                return Optional.empty();
             }
         }
-        return markers;
+        return Optional.of(markers);
     }
 
     private void restoreFiles(List<BackupIndex.Entry> entries, Path data) throws IOException {

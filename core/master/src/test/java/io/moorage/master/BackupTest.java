@@ -28,6 +28,7 @@ class BackupTest {
     @TempDir
     private static Path source;
 
+    private static String annsToken = "";
     private static byte[] backup;
 
     @TempDir
@@ -40,7 +41,8 @@ class BackupTest {
             for (var limit : List.of("\"readOnly\":true", "\"roles\":[\"red\"]")) {
                 var issued = ops.ask(
                         "POST", "/moorage/v1/tokens", "{\"principal\":\"ann\",\"ttlSeconds\":600,%s}".formatted(limit));
-                LIMITED_STATUSES.add(Asker.bearer(master, new JsonObject(issued.body()).getString("token"))
+                annsToken = new JsonObject(issued.body()).getString("token");
+                LIMITED_STATUSES.add(Asker.bearer(master, annsToken)
                         .ask("POST", "/moorage/v1/backup", "")
                         .statusCode());
             }
@@ -86,6 +88,30 @@ class BackupTest {
             assertThat(ops.ask("POST", "/board/things", "{}").statusCode()).isEqualTo(200);
             assertThat(ops.ask("DELETE", "/moorage/v1/plugins/board", "").statusCode())
                     .isEqualTo(423);
+        }
+    }
+
+    @Test
+    void shouldEndTheTokensOfABackupWhoseLaterRevocationsAreUnknown() throws Exception {
+        // given a restore without the old store
+        restore(backup, dir.resolve("data"));
+        try (var master = Asker.start(dir.resolve("data"), Acls.NONE, "ops")) {
+            var ops = Asker.basic(master, "ops");
+            var ann = Asker.bearer(master, annsToken);
+            var issued = ops.ask(
+                    "POST", "/moorage/v1/tokens", "{\"principal\":\"bob\",\"ttlSeconds\":600,\"admin\":true}");
+            var bob = Asker.bearer(master, new JsonObject(issued.body()).getString("token"));
+            var report = new JsonObject(bob.ask("POST", "/moorage/v1/restore/report", "").body());
+            assertThat(report.getJsonArray("suspendedTokens")).containsExactly("ann");
+            assertThat(ann.ask("GET", "/moorage/v1/state", "").statusCode()).isEqualTo(401);
+
+            // when
+            var confirmed = bob.ask("POST", "/moorage/v1/restore/confirm?code=" + report.getString("code"), "");
+
+            // then
+            assertThat(confirmed.statusCode()).isEqualTo(200);
+            assertThat(ann.ask("GET", "/moorage/v1/state", "").statusCode()).isEqualTo(401);
+            assertThat(bob.json("/moorage/v1/tokens").getJsonArray("tokens")).hasSize(1);
         }
     }
 

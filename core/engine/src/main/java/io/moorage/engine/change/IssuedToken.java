@@ -35,6 +35,10 @@ public record IssuedToken(
     private static final String REVOKED_PREFIX = "revoked.";
     private static final String USED_PREFIX = "used.";
 
+    /** The record by which a cluster on hold knows that it has the revocations that are newer than its backup. */
+    public static final IssuedToken REVOCATIONS_READ =
+            new IssuedToken("restore.checked", "restore", List.of(), true, Instant.EPOCH, NEVER);
+
     public IssuedToken {
         roles = List.copyOf(roles);
         renews = renews == null ? Optional.empty() : renews;
@@ -104,6 +108,6 @@ public record IssuedToken(
 
     /** Whether this record is no token, and so is neither listed nor revocable. */
     public boolean isMarker() {
-        return marksLogin() || ends().isPresent();
+        return marksLogin() || ends().isPresent() || id.equals(REVOCATIONS_READ.id);
     }
 }

@@ -26,6 +26,7 @@ public final class BackupCommands {
                 .map(RestoreHold::hash)
                 .toList();
         var changes = new ArrayList<>(DecidedImage.changesOf(state.decided()));
+        changes.remove(new DurableChange.TokenIssued(IssuedToken.REVOCATIONS_READ));
         changes.replaceAll(change -> change instanceof DurableChange.VolumeSet set
                 ? new DurableChange.VolumeSet(RestoredRecords.unconfirmed(set.volume(), now))
                 : change);
@@ -35,15 +36,12 @@ public final class BackupCommands {
         return encode(changes, codec);
     }
 
-    /** Returns the commands that repeat the revocations that are newer than a backup. */
+    /** Returns the commands that repeat all revocations that are newer than a backup. */
     public static Stream<byte[]> ending(List<IssuedToken> markers, ChangeCodec codec) {
-        return markers.isEmpty()
-                ? Stream.empty()
-                : encode(
-                        markers.stream()
-                                .flatMap(marker -> EndedTokens.changes(marker).stream())
-                                .toList(),
-                        codec);
+        var changes = new ArrayList<DurableChange>();
+        markers.forEach(marker -> changes.addAll(EndedTokens.changes(marker)));
+        changes.add(new DurableChange.TokenIssued(IssuedToken.REVOCATIONS_READ));
+        return encode(changes, codec);
     }
 
     private static Stream<byte[]> encode(List<DurableChange> changes, ChangeCodec codec) {

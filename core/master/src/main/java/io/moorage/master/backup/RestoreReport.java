@@ -1,5 +1,8 @@
 package io.moorage.master.backup;
 
+import io.moorage.engine.change.IssuedToken;
+import java.util.Optional;
+import io.moorage.engine.command.tokens.RestoredTokens;
 import io.moorage.api.AgentId;
 import io.moorage.api.ClusterLineage;
 import io.moorage.api.PluginId;
@@ -87,6 +90,13 @@ public final class RestoreReport {
                 volumes.destroyed(),
                 RestoredNamedVolumes.of(state),
                 repeatedWork(workloads.rows()),
+                Optional.of(state.decided())
+                        .filter(RestoredTokens::areSuspended)
+                        .map(decided -> RestoredTokens.suspended(decided).stream()
+                                .map(IssuedToken::principal)
+                                .distinct()
+                                .sorted()
+                                .toList()),
                 unavailable.distinct().toList());
     }
 

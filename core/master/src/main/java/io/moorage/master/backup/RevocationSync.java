@@ -1,5 +1,6 @@
 package io.moorage.master.backup;
 
+import io.moorage.engine.command.tokens.RestoredTokens;
 import io.moorage.api.Epoch;
 import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.command.Command;
@@ -32,6 +33,7 @@ final class RevocationSync implements AutoCloseable {
     private final PeriodicWork worker;
     private List<String> keys = List.of();
     private volatile Optional<Epoch> loadedIn = Optional.empty();
+    private boolean complete;
     private int pause;
     private boolean failing;
 
@@ -76,9 +78,13 @@ final class RevocationSync implements AutoCloseable {
             loadedIn = Optional.of(epoch);
         }
         stored.values().removeIf(marker -> !marker.expiresAt().isAfter(now));
-        stored.values().stream()
+        var missing = stored.values().stream()
                 .filter(marker -> !decided.tokens().containsKey(marker.id()))
-                .forEach(marker -> loop.offer(epoch, new Command.IssueToken(Ticket.NONE, marker)));
+                .toList();
+        missing.forEach(marker -> loop.offer(epoch, new Command.IssueToken(Ticket.NONE, marker)));
+        if (missing.isEmpty() && complete && RestoredTokens.areSuspended(decided)) {
+            loop.offer(epoch, new Command.IssueToken(Ticket.NONE, IssuedToken.REVOCATIONS_READ));
+        }
         // A cluster on hold may be a trial, which must not change the store.
         if (!decided.held() && !markers.stream().map(IssuedToken::id).allMatch(stored::containsKey)) {
             var all = new TreeMap<>(stored);
@@ -91,7 +97,8 @@ final class RevocationSync implements AutoCloseable {
     private void load() throws IOException {
         stored.clear();
         var intact = new ArrayList<String>();
-        for (var key : store.keys()) {
+        var all = store.keys();
+        for (var key : all) {
             try {
                 store.read(key).forEach(marker -> stored.put(marker.id(), marker));
                 intact.add(key);
@@ -100,6 +107,9 @@ final class RevocationSync implements AutoCloseable {
             }
         }
         keys = intact;
+        // A store without this cluster's revocations and backups is not its old one.
+        complete = intact.equals(all)
+                && !(all.isEmpty() && store.repository().names().isEmpty());
     }
 
     /** Reads the store again, because the cluster has accepted another one. */

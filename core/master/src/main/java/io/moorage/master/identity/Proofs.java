@@ -1,5 +1,6 @@
 package io.moorage.master.identity;
 
+import io.moorage.engine.command.tokens.RestoredTokens;
 import io.moorage.api.TokenScope;
 import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.state.Decided;
@@ -160,7 +161,7 @@ final class Proofs {
     }
 
     private Optional<Found> known(Decided decided, String id) {
-        return Optional.ofNullable(decided.tokens().get(id))
+        return RestoredTokens.usable(decided, id)
                 .filter(token -> token.expiresAt().isAfter(clock.instant()))
                 .flatMap(token ->
                         token.sessionOf().isPresent() ? ofSession(decided, token) : Optional.of(Caller.of(token)))
@@ -169,7 +170,7 @@ final class Proofs {
 
     private static Optional<Caller> ofSession(Decided decided, IssuedToken session) {
         return session.sessionOf()
-                .map(decided.tokens()::get)
+                .flatMap(id -> RestoredTokens.usable(decided, id))
                 .flatMap(IssuedToken::renews)
                 .map(scope -> Caller.renewed(session.principal(), session.roles(), session.id(), scope, true));
     }

@@ -1,5 +1,10 @@
 package io.moorage.master.providers;
 
+import io.moorage.master.agents.Enrolment;
+import io.moorage.engine.command.tokens.JoinHandler;
+import io.moorage.engine.command.tokens.EndedTokens;
+import io.moorage.engine.state.Decided;
+import java.util.function.Supplier;
 import io.moorage.master.server.Answers;
 import io.moorage.master.server.Feature;
 import io.moorage.master.server.Routes;
@@ -34,10 +39,17 @@ public final class ProgramRoute implements Feature {
 
     private final Optional<ClusterSecret> secret;
     private final ProgramFiles files;
+    private final Supplier<Optional<Decided>> committed;
     private final InstantSource clock;
     private final Semaphore downloads = new Semaphore(DOWNLOADS_MAX);
 
-    public ProgramRoute(Optional<ClusterSecret> secret, ProgramFiles files, InstantSource clock) {
+    /** @param committed returns this master's registry, once it has caught up */
+    public ProgramRoute(
+            Optional<ClusterSecret> secret,
+            ProgramFiles files,
+            Supplier<Optional<Decided>> committed,
+            InstantSource clock) {
+        this.committed = committed;
         this.secret = secret;
         this.files = files;
         this.clock = clock;
@@ -54,9 +66,16 @@ public final class ProgramRoute implements Feature {
 
     void handle(RoutingContext context) {
         var token = Objects.toString(context.request().getHeader(SetupApi.JOIN_TOKEN_HEADER), "");
-        var checked = JoinToken.check(secret.orElseThrow(), token, clock.instant());
+        var now = clock.instant();
+        var checked = JoinToken.check(secret.orElseThrow(), token, now);
+        var decided = committed.get();
         if (checked.token().isEmpty()) {
             Answers.refuse(context, 403, checked.problem());
+        } else if (decided.isEmpty()) {
+            Answers.later(context, "This master has not read its registry yet.");
+        } else if (EndedTokens.isRevoked(
+                decided.get(), Enrolment.recordOf(checked.token().get(), now))) {
+            Answers.refuse(context, 403, JoinHandler.REVOKED);
         } else if (!files.isRelease()) {
             Answers.refuse(
                     context,

@@ -1,5 +1,6 @@
 package io.moorage.master.tokens;
 
+import io.moorage.engine.command.tokens.RestoredTokens;
 import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.command.Command;
 import io.moorage.master.identity.Caller;
@@ -61,7 +62,7 @@ public record RenewalRoutes(Tokens tokens, Duration ttl, InstantSource clock) im
         var context = call.context();
         var credential = Optional.ofNullable(context.request().getHeader("authorization"))
                 .flatMap(header -> tokens.credentialId(header.replaceFirst("(?i)^bearer +", "")))
-                .map(call.published().state().decided().tokens()::get);
+                .flatMap(id -> RestoredTokens.usable(call.published().state().decided(), id));
         if (credential.isPresent()) {
             Caller.signIn(context, credential.get().principal());
             return credential.get();

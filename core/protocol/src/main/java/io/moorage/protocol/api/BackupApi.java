@@ -121,6 +121,10 @@ public final class BackupApi {
             List<RestoredVolume> namedVolumes,
             List<RepeatedWork> repeatedWork,
 
+            @Field(
+                    "The principals whose tokens a confirmation revokes, with those of all tasks. Present while later revocations are unknown.")
+            Optional<List<String>> suspendedTokens,
+
             @Field("The kinds and plugins that did not respond, whose work and volumes the report may lack.")
             List<String> unavailable) {}
 

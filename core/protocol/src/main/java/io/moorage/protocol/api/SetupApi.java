@@ -41,7 +41,7 @@ public final class SetupApi {
                     "/cluster/program",
                     OWN_CREDENTIAL,
                     "Download the files of the master's release that an agent needs")
-            .with(Parameter.text(JOIN_TOKEN_HEADER, "A join token that has not expired.")
+            .with(Parameter.text(JOIN_TOKEN_HEADER, "A join token that is neither expired nor revoked.")
                     .in("header")
                     .required())
             .with(Parameter.text("cpu", "What 'uname -m' prints on the new machine.")

@@ -1,5 +1,8 @@
 package io.moorage.server.setup;
 
+import io.moorage.testing.OtherUser;
+import java.net.URI;
+import java.util.concurrent.Callable;
 import static io.moorage.server.setup.TrialHost.ok;
 import static io.moorage.server.setup.TrialHost.token;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -147,13 +150,6 @@ class SetupEndToEndTest {
                     "the restored master leads",
                     () -> client.answers()
                             && client.bearing(kept).get("/moorage/v1/state").ok());
-            if (!fromStore) {
-                Await.until(
-                        "it has read the store",
-                        () -> !first.run("token", "list", "--master=https://" + address)
-                                .output()
-                                .matches("(?s).*(gone|join:agent).*"));
-            }
             assertThat(client.bearing(gone).get("/moorage/v1/state").status()).isEqualTo(401);
             assertThat(ok(first.run("token", "list", "--master=https://" + address))
                             .output())
@@ -309,5 +305,24 @@ class SetupEndToEndTest {
         ok(first.run("team", "add", "shop-eu"));
         assertThat(first.run("rules", "show", "launch-policy").output())
                 .contains("europe", "shop.example.org", "protect_services");
+    }
+
+    @Test
+    @Tag("root")
+    void shouldServeTheProgramToNoRevokedToken() throws Exception {
+        // given
+        var join = Invitation.parse(invite("agent"));
+        Callable<String> download = () -> OtherUser.curl(
+                URI.create("%s/moorage/v1/cluster/program?cpu=none".formatted(join.cluster().masters().getFirst())),
+                "-k",
+                "-H",
+                "x-moor-join-token: " + join.token());
+        assertThat(download.call()).startsWith("409");
+
+        // when
+        ok(first.run("token", "revoke", join.token()));
+
+        // then
+        assertThat(download.call()).startsWith("403").contains("revoked");
     }
 }

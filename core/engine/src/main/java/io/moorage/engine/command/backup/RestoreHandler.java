@@ -1,5 +1,6 @@
 package io.moorage.engine.command.backup;
 
+import io.moorage.engine.command.tokens.RestoredTokens;
 import io.moorage.api.ExecutorKey;
 import io.moorage.api.TaskKey;
 import io.moorage.engine.change.DurableChange;
@@ -72,6 +73,7 @@ public final class RestoreHandler {
                     "The confirmation code is wrong, or agents have connected or disconnected since that report.");
         }
         var draft = new Result.Draft().change(new DurableChange.RestoreConfirmed(now));
+        RestoredTokens.confirm(view, draft, now);
         BeginEpochHandler.restartFailoverTimeouts(view, draft, now);
         return draft.effect(new Effect.Note("The restore was confirmed; scheduling resumes."))
                 .build();

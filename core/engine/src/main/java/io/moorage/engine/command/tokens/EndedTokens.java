@@ -17,7 +17,9 @@ public final class EndedTokens {
     }
 
     public static boolean isRevoked(Decided decided, IssuedToken token) {
-        return decided.tokens().containsKey(token.revocation().id());
+        var listed = decided.tokens().get(token.id());
+        return decided.tokens().containsKey(token.revocation().id())
+                || (listed != null && RestoredTokens.isSuspended(decided, listed));
     }
 
     static boolean isUsed(Decided decided, IssuedToken token) {

@@ -1,5 +1,6 @@
 package io.moorage.engine.command.tokens;
 
+import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.change.DurableChange.TokenIssued;
 import io.moorage.engine.command.Command.IssueToken;
 import io.moorage.engine.command.Handler;
@@ -22,6 +23,9 @@ public final class IssueTokenHandler implements Handler<IssueToken> {
         }
         if (token.sessionOf().isPresent()) {
             return SessionHandler.open(view, token, token.sessionOf().get());
+        }
+        if (token.equals(IssuedToken.REVOCATIONS_READ)) {
+            return RestoredTokens.revocationsRead(view);
         }
         if (token.joins()) {
             return JoinHandler.list(view, token);

@@ -24,8 +24,10 @@ public final class JoinHandler {
     /** The same host may repeat its request, because a response can be lost. */
     static Result use(View view, IssuedToken marker) {
         var tokens = view.decided().tokens();
-        if (tokens.values().stream()
-                .anyMatch(other -> !other.marksUse() && other.ends().equals(marker.ends()))) {
+        var listed = tokens.get(marker.ends().orElseThrow());
+        if ((listed != null && EndedTokens.isRevoked(view.decided(), listed))
+                || tokens.values().stream()
+                        .anyMatch(other -> !other.marksUse() && other.ends().equals(marker.ends()))) {
             return new Result.Refusal(RefusalCode.CALLER_INVALID, REVOKED);
         }
         var earlier = tokens.get(marker.id());

@@ -24,7 +24,7 @@ public final class Submitters {
 
     public static boolean isRevoked(Decided decided, LiveTask task) {
         return TaskToken.submitterOf(task.info())
-                .filter(submitter -> isRevoked(decided, submitter))
+                .filter(submitter -> isRevoked(decided, submitter) || RestoredTokens.areSuspended(decided))
                 .isPresent();
     }
 
