@@ -1,5 +1,8 @@
 package io.moorage.endpoints;
 
+import java.util.regex.Pattern;
+import java.util.function.Predicate;
+import java.util.Objects;
 import io.moorage.api.RelayMark;
 import io.netty.channel.Channel;
 import io.netty.util.AttributeKey;
@@ -27,6 +30,9 @@ public enum LocalOwner {
 
     private static final AttributeKey<Peer> PEER = AttributeKey.valueOf("moorage.peer");
     private static final List<String> PROXY_HEADERS = List.of(RelayMark.HEADER, "Forwarded", "X-Forwarded-For");
+
+    /** The user agents of Docker, containerd and Podman. They pull as root, and follow a registry's redirects. */
+    private static final Pattern IMAGE_PULLER = Pattern.compile("(docker|containerd|containers|libpod)/");
 
     /** A lookup takes microseconds. Vert.x' workers are shared with slow tasks, which must not delay new connections. */
     private static final Executor LOOKUPS = Executors.newSingleThreadExecutor(
@@ -64,6 +70,12 @@ public enum LocalOwner {
                 : peer(request).refusal();
     }
 
+    /** Returns why a call on another port of the server is not that of its {@link #UNIX_USER}, as a clause. */
+    public static Optional<String> refusal(
+            InetSocketAddress client, InetSocketAddress server, Predicate<String> hasHeader) {
+        return (PROXY_HEADERS.stream().anyMatch(hasHeader) ? Peer.RELAYED : lookUp(client, server)).refusal();
+    }
+
     /** Returns the Unix user of a request that came directly over loopback, if the server looks users up. */
     public static OptionalInt uid(HttpServerRequest request) {
         return peer(request).uid();
@@ -74,9 +86,14 @@ public enum LocalOwner {
         if (peer == null) {
             return Peer.UNCHECKED;
         }
-        return peer.uid().isPresent() && PROXY_HEADERS.stream().anyMatch(request.headers()::contains)
-                ? Peer.RELAYED
-                : peer;
+        return peer.uid().isPresent() && isRelayed(request) ? Peer.RELAYED : peer;
+    }
+
+    private static boolean isRelayed(HttpServerRequest request) {
+        return PROXY_HEADERS.stream().anyMatch(request.headers()::contains)
+                || IMAGE_PULLER
+                        .matcher(Objects.toString(request.getHeader("user-agent"), ""))
+                        .lookingAt();
     }
 
     /** Returns a handler that identifies the client of each connection before {@code next} gets its first request. */

@@ -1,5 +1,7 @@
 package io.moorage.master;
 
+import io.moorage.registry.PortAdmission;
+import io.moorage.endpoints.LocalOwner;
 import io.moorage.api.Role;
 import io.moorage.endpoints.ProcessLog;
 import io.moorage.engine.command.Command;
@@ -62,6 +64,7 @@ public final class Master implements AutoCloseable {
     public static Master start(MasterConfig config, ProcessLog log) throws IOException {
         var trust = trust(config);
         var tls = trust.map(held -> new RegistryTls(held.keys(), held.trusting(PeerRole.MASTER)));
+        var owner = LocalOwner.of(trust.isPresent(), config.http().insecureListen());
         return start(
                 config,
                 log,
@@ -69,7 +72,8 @@ public final class Master implements AutoCloseable {
                 (dir, port) -> new RaftRegistry((config.group().isPresent()
                                 ? config.group().get().registry(dir, trust)
                                 : RegistryConfig.alone(dir, Peers.SINGLE, "127.0.0.1", port))
-                        .secured(tls)));
+                        .secured(tls)
+                        .admitting(owner == LocalOwner.UNIX_USER ? LocalOwner::refusal : PortAdmission.EVERYBODY)));
     }
 
     static Master start(MasterConfig config, ProcessLog log, RegistryMaker registryMaker) throws IOException {
@@ -100,10 +104,6 @@ public final class Master implements AutoCloseable {
                     config.http().host(),
                     config.http().port(),
                     config.http().names().isEmpty() ? ", using any hostname unless --http-names restricts them" : "");
-        }
-        if (trust.isEmpty() && config.group().isPresent() && config.identity().asksSomebody()) {
-            LOG.warn(
-                    "Tokens are only valid on the master that issued them and stop working after a failover. Start all masters with the same --cluster-secret to make tokens valid cluster-wide.");
         }
         var master = new Master(config, MasterResources.open(config, trust, registryMaker));
         master.run(config, log);

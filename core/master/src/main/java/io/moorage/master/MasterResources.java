@@ -55,7 +55,6 @@ record MasterResources(
                         new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false)));
         try {
             var allocator = allocator(config, data);
-            var tokens = new Tokens(data.secret(config.identity().secret()));
             var keys = data.keyring(config.identity().secret());
             var ruleFlags =
                     FlagFiles.open(data.ruleFlags(), config.identity().ruleFlags(), config.settings(), Instant.now());
@@ -63,6 +62,8 @@ record MasterResources(
             var objectStores = config.openStores(data);
             var recoveryKey = RecoveryKey.of(data.secret(config.identity().secret()));
             var storeKeys = Keyring.ofStore(recoveryKey, config.dataDir().resolve(BackupIndex.STORE_KEYS));
+            var tokens = new Tokens(
+                    data.secret(config.identity().secret()), Optional.of(storeKeys).filter(any -> trust.isEmpty()));
             int registryPort = config.group().isPresent()
                     ? config.group().get().own().member().port() // the others know it
                     : data.holdPort(config.registryPort(), "registry").number();

@@ -1,5 +1,6 @@
 package io.moorage.master;
 
+import io.vertx.core.json.JsonArray;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.RelayMark;
@@ -76,6 +77,11 @@ class LocalOwnerTest {
                 assertThat(answer.body()).contains("through a proxy", "moor token create");
             }
 
+            for (var puller : List.of("docker/27.5.1 go/go1.22", "containerd/v2.0.0", "containers/5.30", "libpod/5.0")) {
+                var pull = Asker.nobody(master).request("GET", STATE, "").header("User-Agent", puller);
+                assertThat(master.send(pull).statusCode()).isEqualTo(401);
+            }
+
             // when
             relay.setTrafficClass(RelayMark.TRAFFIC_CLASS);
             relay.getOutputStream()
@@ -150,6 +156,54 @@ class LocalOwnerTest {
             assertThat(OtherUser.curl(uri.resolve(STATE), "--oauth2-bearer", admin))
                     .startsWith("200");
             assertThat(send(uri, "PUT", THREE).statusCode()).isEqualTo(200);
+        }
+    }
+
+    @Test
+    @Tag("root")
+    void shouldAdmitOnlyTheOwnerToTheRegistrysPort() throws Exception {
+        try (var masters = new SeveralMasters(data, address -> Map.of(), config -> config)) {
+            // given
+            var uri = URI.create("http://127.0.0.1:%d/ratis.grpc.AdminProtocolService/groupList"
+                    .formatted(masters.leader().member().port()));
+
+            // then
+            assertThat(callRegistry(OtherUser.UID, uri, "Accept: */*"))
+                    .contains("grpc-status: 7", "Unix user " + OtherUser.UID);
+            assertThat(callRegistry(0, uri, "X-Forwarded-For: 192.0.2.1")).contains("grpc-status: 7", "proxy");
+            assertThat(callRegistry(0, uri, "Accept: */*")).contains("grpc-status: 13", "without a request");
+        }
+    }
+
+    private static String callRegistry(int uid, URI uri, String header) throws Exception {
+        return OtherUser.curlAs(
+                uid, uri, "--http2-prior-knowledge", "-iXPOST", "-H", "Content-Type: application/grpc", "-H", header);
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldAcceptTheTokensOfAFormerLeader() throws Exception {
+        try (var masters = new SeveralMasters(data, address -> Map.of(), config -> config)) {
+            // given
+            var former = masters.leader();
+            var token = token(masters.at(former), "\"readOnly\":true");
+            for (var standby : masters.standbysOf(former).toList()) {
+                Await.until(
+                        "the standby has the keys of all masters",
+                        () -> new JsonArray(Asker.nobody(standby)
+                                                .ask("GET", "/moorage/v1/peer/store-keys", "")
+                                                .body())
+                                        .size()
+                                == 3);
+            }
+
+            // when
+            masters.end(former);
+
+            // then
+            var reader = Asker.bearer(masters.at(masters.leader()), token);
+            Await.until("the new leader responds", () -> reader.ask("GET", STATE, "").statusCode() != 503);
+            assertThat(reader.ask("GET", STATE, "").statusCode()).isEqualTo(200);
         }
     }
 

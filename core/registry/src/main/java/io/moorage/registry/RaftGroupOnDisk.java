@@ -66,6 +66,8 @@ final class RaftGroupOnDisk {
         parameters.put(LeasedGrpc.GROUP, id, RaftGroupId.class);
         parameters.put(LeasedGrpc.MISSED, missed, MissedEntries.class);
         config.tls().ifPresent(tls -> GrpcConfigKeys.TLS.setConf(parameters, secured(tls)));
+        GrpcConfigKeys.Server.setServicesCustomizer(
+                parameters, (server, services) -> server.intercept(new AdmissionInterceptor(config.admission())));
         var peers = config.joining()
                 ? List.<RaftPeer>of()
                 : config.members().stream().map(RaftPeers::peer).toList();

@@ -11,8 +11,7 @@ import java.util.Optional;
  *
  * @param dir holds everything of the registry; made if absent; never shared by two masters
  * @param name this master's name, one of the members'
- * @param bindHost the address the Raft port listens on. Whoever reaches that port can write commands: loopback only, without
- *     {@code tls}
+ * @param bindHost the address the Raft port listens on. Whoever passes {@code tls} and {@code admission} can write commands
  * @param members every master of the group with its address; one when the master is alone
  * @param clusterId given for a group of more than one, which has to agree on it; a master alone makes its own at first start
  * @param snapshotEntries a snapshot is taken after that many entries, so a replay is never longer
@@ -29,7 +28,8 @@ public record RegistryConfig(
         long snapshotEntries,
         long snapshotBytes,
         Optional<RegistryTls> tls,
-        boolean joining) {
+        boolean joining,
+        PortAdmission admission) {
     /** The name of a single master. Its registry does not listen until {@link RaftRegistry#moveTo} renames it. */
     public static final String SINGLE = "master";
 
@@ -99,18 +99,24 @@ public record RegistryConfig(
                 .findFirst()
                 .orElse("127.0.0.1");
         return new RegistryConfig(
-                dir, name, bindHost, members, clusterId, SNAPSHOT_ENTRIES, SNAPSHOT_BYTES, Optional.empty(), false);
+                dir, name, bindHost, members, clusterId, SNAPSHOT_ENTRIES, SNAPSHOT_BYTES, Optional.empty(), false, PortAdmission.EVERYBODY);
     }
 
     /** The same, with other thresholds for snapshots. */
     public RegistryConfig snapshotAfter(long entries, long bytes) {
-        return new RegistryConfig(dir, name, bindHost, members, clusterId, entries, bytes, tls, joining);
+        return new RegistryConfig(dir, name, bindHost, members, clusterId, entries, bytes, tls, joining, admission);
     }
 
     /** The same, speaking TLS if there is any. */
     public RegistryConfig secured(Optional<RegistryTls> other) {
         return new RegistryConfig(
-                dir, name, bindHost, members, clusterId, snapshotEntries, snapshotBytes, other, joining);
+                dir, name, bindHost, members, clusterId, snapshotEntries, snapshotBytes, other, joining, admission);
+    }
+
+    /** The same, for only those callers that {@code other} admits. */
+    public RegistryConfig admitting(PortAdmission other) {
+        return new RegistryConfig(
+                dir, name, bindHost, members, clusterId, snapshotEntries, snapshotBytes, tls, joining, other);
     }
 
     /** A master that never founds a group. The cluster ID is required if the directory is empty. */
@@ -120,7 +126,7 @@ public record RegistryConfig(
 
     RegistryConfig joiningAs(Member self) {
         return new RegistryConfig(
-                dir, self.name(), self.host(), List.of(self), clusterId, snapshotEntries, snapshotBytes, tls, true);
+                dir, self.name(), self.host(), List.of(self), clusterId, snapshotEntries, snapshotBytes, tls, true, admission);
     }
 
     Member self() {

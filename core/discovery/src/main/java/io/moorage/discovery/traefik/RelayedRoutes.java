@@ -1,5 +1,7 @@
 package io.moorage.discovery.traefik;
 
+import java.util.stream.Stream;
+import java.net.UnknownHostException;
 import io.moorage.discovery.catalog.Scale;
 import io.moorage.discovery.catalog.Service;
 import io.moorage.discovery.proxy.QueueRelay;
@@ -13,7 +15,8 @@ import java.util.Map;
 
 /**
  * Sends Traefik's traffic for services that follow their requests through the relay. Their instances then come and go
- * without a change of Traefik's configuration.
+ * without a change of Traefik's configuration. So does TCP to an instance on loopback, because only the relay marks its
+ * connections, and a master would take Traefik's for those of its owner.
  */
 final class RelayedRoutes {
     private RelayedRoutes() {}
@@ -30,7 +33,7 @@ final class RelayedRoutes {
             for (boolean http : List.of(true, false)) {
                 var name = name(target, http);
                 if ((http ? target.servesHttp() : target.servesTcp())
-                        && (scale.followsRequests() || relay.serves(name))) {
+                        && (scale.followsRequests() || (!http && isTcpToLoopback(target)) || relay.serves(name))) {
                     relayed.put(name, new QueueRelay.Target(scale, backends));
                 }
             }
@@ -38,14 +41,15 @@ final class RelayedRoutes {
         var ports = relay.update(relayed);
         var targets = new ArrayList<Target>();
         for (var target : table.targets()) {
-            if (!scales.getOrDefault(target.app(), Scale.NONE).followsRequests()) {
+            boolean follows = scales.getOrDefault(target.app(), Scale.NONE).followsRequests();
+            if (!follows && !(isTcpToLoopback(target) && ports.containsKey(name(target, false)))) {
                 targets.add(target);
                 continue;
             }
             if (target.servesHttp()) {
                 targets.add(new Target(
                         target.app(),
-                        through(target, true, ports),
+                        follows ? through(target, true, ports) : target.port(),
                         target.routes(),
                         target.servesTcp() ? 0 : target.servicePort()));
             }
@@ -54,6 +58,21 @@ final class RelayedRoutes {
             }
         }
         return new RouteTable(targets, table.tls());
+    }
+
+    private static boolean isTcpToLoopback(Target target) {
+        return target.servesTcp()
+                && target.port().backends().stream().anyMatch(backend -> mayBeLoopback(backend.host()));
+    }
+
+    /** A name that does not resolve now may do so for Traefik. Java caches the result. */
+    private static boolean mayBeLoopback(String host) {
+        try {
+            return Stream.of(InetAddress.getAllByName(host))
+                    .anyMatch(address -> address.isLoopbackAddress() || address.isAnyLocalAddress());
+        } catch (UnknownHostException unknown) {
+            return true;
+        }
     }
 
     private static QueueRelay.Name name(Target target, boolean http) {

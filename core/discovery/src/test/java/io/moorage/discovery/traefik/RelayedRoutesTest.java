@@ -106,4 +106,26 @@ class RelayedRoutesTest {
                 .singleElement()
                 .satisfies(target -> assertThat(target.port().backends()).containsExactly(backend));
     }
+
+    @Test
+    void shouldRelayTcpToAnInstanceOnLoopback() throws IOException {
+        try (var instance = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+            // given
+            instance.setSoTimeout(20_000);
+            var backend = new PublishedService.Backend("one", "localhost", instance.getLocalPort(), 1);
+
+            // when
+            var targets = publish(Scale.NONE, backend).targets();
+
+            // then
+            assertThat(targets).extracting(RouteTable.Target::servesTcp).containsExactly(false, true);
+            assertThat(targets.getFirst().port().backends()).containsExactly(backend);
+            try (var client = connect(targets.getLast());
+                    var accepted = instance.accept()) {
+                assertThat(client.getPort()).isNotEqualTo(instance.getLocalPort());
+                accepted.getOutputStream().write(7);
+                assertThat(client.getInputStream().read()).isEqualTo(7);
+            }
+        }
+    }
 }

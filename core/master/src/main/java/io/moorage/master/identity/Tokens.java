@@ -1,5 +1,7 @@
 package io.moorage.master.identity;
 
+import java.util.stream.Stream;
+import io.moorage.trust.Keyring;
 import io.moorage.trust.ClusterSecret;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -15,7 +17,7 @@ import javax.crypto.spec.SecretKeySpec;
 /**
  * Makes and reads bearer tokens: {@code moor1.ID.SIGNATURE}, with an HMAC-SHA-256 over what stands before it. Who the bearer is and until
  * when, the registry says by the id, so revoking is forgetting. An owner's token, {@code moorowner1.SECONDS.SIGNATURE}, is in no registry: who can read the
- * key of a cluster makes one for itself that lives for minutes. Immutable.
+ * key of a cluster makes one for itself that lives for minutes. Thread-safe.
  */
 public final class Tokens {
     private static final String ISSUED = "moor1";
@@ -26,7 +28,10 @@ public final class Tokens {
     private static final int ID_BYTES = 9;
     private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
 
-    private final SecretKeySpec key;
+    private static final byte[] SHARED_KEY_SALT = "tokens".getBytes(StandardCharsets.UTF_8);
+
+    private final byte[] key;
+    private final Optional<Keyring> shared;
 
     /** What a token with a good signature says. */
     sealed interface Claim {
@@ -40,7 +45,13 @@ public final class Tokens {
     }
 
     public Tokens(ClusterSecret secret) {
-        key = new SecretKeySpec(secret.derive("tokens"), "HmacSHA256");
+        this(secret, Optional.empty());
+    }
+
+    /** @param shared the keys that masters without a cluster secret send each other; each of them can sign a token */
+    public Tokens(ClusterSecret secret, Optional<Keyring> shared) {
+        key = secret.derive("tokens");
+        this.shared = shared;
     }
 
     /** Nobody can guess one, and none has two. */
@@ -77,11 +88,19 @@ public final class Tokens {
 
     /** Returns 43 URL-safe characters that only the cluster's masters can compute, and that sign no token. */
     public String derive(String text) {
-        return BASE64.encodeToString(signature("derived." + text));
+        return BASE64.encodeToString(signature(key, "derived." + text));
     }
 
     private String signed(String claim) {
-        return claim + "." + BASE64.encodeToString(signature(claim));
+        var signer = shared.map(ring -> ring.derive(ring.currentId(), SHARED_KEY_SALT))
+                .orElse(key);
+        return claim + "." + BASE64.encodeToString(signature(signer, claim));
+    }
+
+    private Stream<byte[]> acceptedKeys() {
+        return Stream.concat(
+                Stream.of(key),
+                shared.stream().flatMap(ring -> ring.ids().stream().map(id -> ring.derive(id, SHARED_KEY_SALT))));
     }
 
     /** Nothing if it is none, or another key signed it. */
@@ -92,8 +111,7 @@ public final class Tokens {
         }
         var claim = token.substring(0, end);
         var said = token.substring(end + 1).getBytes(StandardCharsets.UTF_8);
-        var expected = BASE64.encode(signature(claim));
-        if (!MessageDigest.isEqual(expected, said)) {
+        if (acceptedKeys().noneMatch(signer -> MessageDigest.isEqual(BASE64.encode(signature(signer, claim)), said))) {
             return Optional.empty();
         }
         var parts = claim.split("\\.", 2);
@@ -114,10 +132,10 @@ public final class Tokens {
         return claim.expiresAt().isAfter(now) && claim.expiresAt().isBefore(now.plus(OWNERS_LIFE.multipliedBy(2)));
     }
 
-    private byte[] signature(String claim) {
+    private static byte[] signature(byte[] signer, String claim) {
         try {
             var mac = Mac.getInstance("HmacSHA256");
-            mac.init(key);
+            mac.init(new SecretKeySpec(signer, "HmacSHA256"));
             return mac.doFinal(claim.getBytes(StandardCharsets.UTF_8));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("This Java runtime does not support HmacSHA256.", e);

@@ -98,7 +98,7 @@ final class MasterLayout {
     }
 
     /**
-     * Without a cluster secret, masters neither accept each other's tokens nor copy plugins, so they share both on disk. This
+     * Without a cluster secret, masters copy no plugins and have different recovery keys, so they share both on disk. This
      * runs again if the first start was interrupted.
      */
     private static void shareFiles(LocalMasters local, int count) throws IOException {
