@@ -1,5 +1,10 @@
 package io.moorage.api;
 
+import java.util.TreeMap;
+import java.util.SortedMap;
+import java.util.Comparator;
+import java.util.Collections;
+import java.util.Collection;
 import io.moorage.api.format.Compatible;
 import java.util.List;
 import java.util.Objects;
@@ -58,11 +63,64 @@ public record VolumeMount(
      * @param workload the workload's ID within its framework
      * @param constraints as in {@code AgentChoice}
      * @param distinct the attributes, or {@code hostname}, in which the agents of the workload's tasks must differ
+     * @param further the remaining rules, if there are any. Since 0.6.
      */
     @Experimental
-    public record Placement(String workload, OfferConstraints constraints, List<String> distinct) {
+    public record Placement(
+            String workload,
+            OfferConstraints constraints,
+            List<String> distinct,
+
+            @Compatible("Without it, a move obeys only the other rules.")
+            Optional<Rules> further) {
         public Placement {
             distinct = List.copyOf(distinct);
+            further = Objects.requireNonNullElse(further, Optional.<Rules>empty()).filter(rules -> !rules.equals(Rules.NONE));
+        }
+
+        public Placement(String workload, OfferConstraints constraints, List<String> distinct) {
+            this(workload, constraints, distinct, Optional.empty());
+        }
+
+        /** Returns the further rules, which may be none. */
+        public Rules rules() {
+            return further.orElse(Rules.NONE);
+        }
+    }
+
+    /**
+     * The placement rules that no condition on a single agent's attributes expresses.
+     *
+     * @param excluded the agents that the scheduler has ruled out
+     * @param perValueMax for some attributes, how many of the workload's tasks may share a value
+     * @param same the attributes in which the agents of all its tasks must agree
+     * @param balanced the attributes over whose values its tasks are spread evenly, each with the number of values, or 0 for all
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    @Compatible("Only in a field that an older peer ignores.")
+    public record Rules(
+            List<AgentId> excluded,
+            SortedMap<String, Integer> perValueMax,
+            List<String> same,
+            SortedMap<String, Integer> balanced) {
+        public static final int EXCLUDED_MAX = 64;
+        public static final Rules NONE = new Rules(List.of(), new TreeMap<>(), List.of(), new TreeMap<>());
+
+        public Rules {
+            excluded = List.copyOf(excluded);
+            perValueMax = Collections.unmodifiableSortedMap(new TreeMap<>(perValueMax));
+            same = List.copyOf(same);
+            balanced = Collections.unmodifiableSortedMap(new TreeMap<>(balanced));
+        }
+
+        /** Returns a copy that excludes the first {@link #EXCLUDED_MAX} of these agents instead. */
+        public Rules excluding(Collection<AgentId> agents) {
+            var first = agents.stream()
+                    .sorted(Comparator.comparing(AgentId::value))
+                    .limit(EXCLUDED_MAX)
+                    .toList();
+            return new Rules(first, perValueMax, same, balanced);
         }
     }
 

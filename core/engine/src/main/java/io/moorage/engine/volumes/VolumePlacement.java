@@ -46,6 +46,7 @@ public final class VolumePlacement {
     private final Map<NamedVolume.User, AgentNeeds> compiled = new HashMap<>();
     private final Map<NamedVolume.User, Predicate<AgentInfo>> constraints = new HashMap<>();
     private final Map<NamedVolume.User, List<AgentId>> siblings = new HashMap<>();
+    private final Map<NamedVolume.User, SiblingRules> siblingRules = new HashMap<>();
 
     /**
      * Where volumes that are mounted together would go.
@@ -97,7 +98,7 @@ public final class VolumePlacement {
             }
         }
         var best = suitable.stream()
-                .min(Comparator.comparingLong((LiveAgent agent) -> users().filter(user -> !suits(user, agent.info())
+                .min(Comparator.comparingLong((LiveAgent agent) -> users().filter(user -> !suits(user, agent)
                                         || !AgentSuitability.fitsEmpty(agent.info(), role, user.resources()))
                                 .count())
                         .thenComparing(agent -> state.decided()
@@ -130,7 +131,7 @@ public final class VolumePlacement {
                 .filter(machine -> machine.attributes().containsKey(MachineAttributes.POOL)
                         && AgentSuitability.fitsEmpty(machine, role, need)
                         && risk(machine).isEmpty()
-                        && running.stream().allMatch(user -> permits(user, machine) && isApart(user, machine)))
+                        && running.stream().allMatch(user -> permits(user, machine) && suitsSiblings(user, machine)))
                 .map(VolumePlacement::sameType)
                 .distinct()
                 .limit(OfferConstraints.CONSTRAINTS_MAX / 2)
@@ -193,7 +194,7 @@ public final class VolumePlacement {
 
     /** Schedulers keep other workloads in the masters' region. */
     private static boolean choosesRegion(NamedVolume.User user) {
-        return user.placement().distinct().stream().anyMatch(List.of("@region", "@zone")::contains)
+        return SiblingRules.attributes(user.placement()).anyMatch(List.of("@region", "@zone")::contains)
                 || user.placement().constraints().groups().stream()
                         .flatMap(all -> all.constraints().stream())
                         .map(OfferConstraints.Constraint::selector)
@@ -225,7 +226,7 @@ public final class VolumePlacement {
                         VolumeFacts.generations(agent, volume).anyMatch(found -> found >= volume.generation()))) {
             return Optional.of("has a copy that the masters do not know");
         }
-        var unsuited = users().filter(user -> user.running() && !suits(user, agent.info()))
+        var unsuited = users().filter(user -> user.running() && !suits(user, agent))
                 .findFirst();
         if (unsuited.isPresent()) {
             return Optional.of("does not meet the constraints of '%s'"
@@ -255,7 +256,7 @@ public final class VolumePlacement {
         return group.stream().anyMatch(member -> member.id().equals(volume.id()));
     }
 
-    private boolean suits(NamedVolume.User user, AgentInfo agent) {
+    private boolean suits(NamedVolume.User user, LiveAgent agent) {
         var needs = compiled.computeIfAbsent(
                 user,
                 any -> new AgentNeeds(
@@ -264,16 +265,27 @@ public final class VolumePlacement {
                                 user.placement().constraints(), List.of(), List.of(), 1, List.of(user.runtime()))));
         return state.decided()
                         .framework(user.frameworkId())
-                        .map(framework -> suitability.suitsIfListed(framework.info(), needs, agent))
+                        .map(framework -> suitability.suitsIfListed(framework.info(), needs, agent.info()))
                         .orElse(true)
-                && isApart(user, agent);
+                && !user.placement().rules().excluded().contains(agent.id())
+                && suitsSiblings(user, agent.info());
     }
 
-    private boolean isApart(NamedVolume.User user, AgentInfo agent) {
-        return user.placement().distinct().stream()
-                .noneMatch(field -> siblings(user)
-                        .flatMap(id -> state.agent(id).stream())
-                        .anyMatch(other -> value(other.info(), field).equals(value(agent, field))));
+    private boolean suitsSiblings(NamedVolume.User user, AgentInfo agent) {
+        return siblingRules.computeIfAbsent(user, this::siblingRules).allow(agent);
+    }
+
+    private SiblingRules siblingRules(NamedVolume.User user) {
+        var others = siblings(user)
+                .flatMap(id -> state.agent(id).stream())
+                .map(LiveAgent::info)
+                .toList();
+        var candidates = state.offerableAgents().stream()
+                .filter(other -> !group.getFirst().heldBy(other.id()))
+                .map(LiveAgent::info)
+                .filter(other -> permits(user, other))
+                .toList();
+        return new SiblingRules(user.placement(), others, candidates);
     }
 
     /** Returns the agents on which the workload's other instances have their volumes, or soon will. */
@@ -291,14 +303,5 @@ public final class VolumePlacement {
                                 .flatMap(other -> other.move().map(NamedVolume.Move::target).or(other::holder).stream())
                                 .toList())
                 .stream();
-    }
-
-    private static Optional<Object> value(AgentInfo agent, String field) {
-        return switch (field) {
-            case "hostname", "@hostname" -> Optional.of(agent.hostname());
-            case "@region" -> agent.domain().map(FaultDomain::region);
-            case "@zone" -> agent.domain().map(FaultDomain::zone);
-            default -> Optional.ofNullable(agent.attributes().get(field));
-        };
     }
 }

@@ -102,7 +102,8 @@ record WaitingUsers(View view, Map<FrameworkId, ? extends Map<String, Demand>> d
                         new VolumeMount.Placement(
                                 user.placement().workload(),
                                 shape.agents().constraints(),
-                                user.placement().distinct()),
+                                user.placement().distinct(),
+ Optional.of(user.placement().rules().excluding(shape.agents().except()))),
                         shape.resources().scalars(),
                         shape.agents().runtimes().stream().findFirst().orElse(user.runtime()),
                         user.mounted(),

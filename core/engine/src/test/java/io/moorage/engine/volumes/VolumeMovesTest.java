@@ -1,5 +1,6 @@
 package io.moorage.engine.volumes;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.AgentInfo;
@@ -126,6 +127,49 @@ class VolumeMovesTest extends VolumeScene {
         run(one, new VolumeMount("a", "data", false, 10, Optional.empty(), apart, Optional.empty()));
         run(two, new VolumeMount("b", "data", false, 10, Optional.empty(), apart, Optional.empty()));
         assertThat(move("a")).contains("constraints of '/db'");
+    }
+
+    @Test
+    void shouldNotChooseAnAgentThatTheSchedulerExcluded() {
+        var three = join(new FakeAgent(scene, "three"));
+        run(one, ruled("a", VolumeMount.Rules.NONE.excluding(List.of(two.id()))));
+
+        move("a");
+
+        assertThat(volume("a").movingTo(three.id())).isTrue();
+    }
+
+    /** The siblings are in the racks r1, r1 and r2. Each rack has a free agent, and one agent has no rack. */
+    @ParameterizedTest
+    @CsvSource({"perValueMax, 2, r2 r3", "perValueMax, 3, r1 r2 r3", "balanced, 0, r3", "balanced, 2, r2", "same, 0, ''"})
+    void shouldObeyTheRulesThatDependOnOtherInstances(String rule, int number, String racks) {
+        var limit = new TreeMap<>(Map.of("rack", number));
+        var rules = new VolumeMount.Rules(
+                List.of(),
+                rule.equals("perValueMax") ? limit : new TreeMap<>(),
+                rule.equals("same") ? List.of("rack") : List.of(),
+                rule.equals("balanced") ? limit : new TreeMap<>());
+        var siblings = List.of("r1", "r1", "r2");
+        for (int i = 0; i < siblings.size(); i++) {
+            run(inRack("s" + i, siblings.get(i)), ruled("s" + i, rules));
+        }
+        run(one, ruled("a", rules));
+        var free = new TreeMap<>(Map.of("none", two));
+        List.of("r1", "r2", "r3").forEach(rack -> free.put(rack, inRack("free-" + rack, rack)));
+        var placement = new VolumePlacement(scene.state(), EngineConfig.DEFAULT, List.of(volume("a")));
+
+        free.values().removeIf(agent -> placement.problem(agent.id()).isPresent());
+
+        assertThat(String.join(" ", free.keySet())).isEqualTo(racks);
+    }
+
+    private FakeAgent inRack(String hostname, String rack) {
+        return join(new FakeAgent(scene, hostname).like("rack", new Value.Text(rack)));
+    }
+
+    private static VolumeMount ruled(String name, VolumeMount.Rules rules) {
+        var placement = new VolumeMount.Placement("/db", OfferConstraints.NONE, List.of(), Optional.of(rules));
+        return new VolumeMount(name, "data", false, 10, Optional.empty(), placement, Optional.empty());
     }
 
     @Test

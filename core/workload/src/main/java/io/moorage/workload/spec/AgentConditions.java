@@ -1,5 +1,6 @@
 package io.moorage.workload.spec;
 
+import io.moorage.api.Groups;
 import io.moorage.api.Internal;
 import io.moorage.api.OfferConstraints;
 import io.moorage.api.OfferConstraints.Exists;

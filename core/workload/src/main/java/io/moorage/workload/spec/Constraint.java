@@ -1,5 +1,6 @@
 package io.moorage.workload.spec;
 
+import io.moorage.api.Groups;
 import io.moorage.api.Experimental;
 import io.moorage.api.scheduler.ClusterAgent;
 import io.moorage.workload.offer.AgentOffer;

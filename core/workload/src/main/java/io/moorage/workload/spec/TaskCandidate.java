@@ -1,5 +1,6 @@
 package io.moorage.workload.spec;
 
+import io.moorage.api.Groups;
 import io.moorage.api.Experimental;
 import io.moorage.api.machine.MachineAttributes;
 import io.moorage.workload.mount.NamedMount;

@@ -1,4 +1,4 @@
-package io.moorage.workload.spec;
+package io.moorage.api;
 
 import java.util.HashMap;
 import java.util.List;
@@ -7,30 +7,31 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The number of a workload's tasks for each value of one attribute. */
-final class Groups {
+@Internal
+public final class Groups {
     private final Map<String, Integer> sizes = new HashMap<>();
     private final Set<String> offered;
     private final int wanted;
 
-    Groups(Set<String> offered, int wanted) {
+    public Groups(Set<String> offered, int wanted) {
         this.offered = offered;
         this.wanted = wanted;
     }
 
-    void add(String value) {
+    public void add(String value) {
         sizes.merge(value, 1, Integer::sum);
     }
 
-    int size(String value) {
+    public int size(String value) {
         return sizes.getOrDefault(value, 0);
     }
 
     /** Returns the values that have tasks, sorted. */
-    List<String> values() {
+    public List<String> values() {
         return sizes.keySet().stream().sorted().toList();
     }
 
-    int tasks() {
+    public int tasks() {
         return sizes.values().stream().mapToInt(Integer::intValue).sum();
     }
 
@@ -38,7 +39,7 @@ final class Groups {
      * Returns whether GROUP_BY allows another task with this value. With a number of groups, each gets an equal share of
      * the wanted tasks. Without one, only a smallest group may grow.
      */
-    boolean mayGrow(String value, Optional<Integer> count) {
+    public boolean mayGrow(String value, Optional<Integer> count) {
         int size = size(value);
         if (count.isEmpty()) {
             return offered.stream().allMatch(other -> size <= size(other))
