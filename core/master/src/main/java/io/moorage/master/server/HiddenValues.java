@@ -14,9 +14,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Removes the values of environment variables from responses to read-only callers, in the formats of Moorage, Marathon, Chronos and Mesos. */
+/** Removes the values of environment variables and the URLs of webhooks from responses to read-only callers, in the formats of Moorage, Marathon, Chronos and Mesos. */
 public final class HiddenValues {
     private static final Set<String> ENVIRONMENTS = Set.of("env", "environment", "environmentVariables");
+    private static final Set<String> WEBHOOKS = Set.of("notify", "webhook");
     private static final String EVENT_DATA = "data:";
     private static final TextNode HIDDEN = TextNode.valueOf(HiddenVariables.PLACEHOLDER);
     private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
@@ -26,7 +27,7 @@ public final class HiddenValues {
     /** Takes a JSON document, or whole lines of JSON or of server-sent events. Anything else is returned as it is. */
     public static byte[] in(byte[] body) {
         var text = new String(body, StandardCharsets.UTF_8);
-        if (!text.contains("\"env")) {
+        if (!text.contains("\"env") && WEBHOOKS.stream().noneMatch(field -> text.contains("\"" + field + "\""))) {
             return body;
         }
         var hidden = inDocument(text)
@@ -67,6 +68,7 @@ public final class HiddenValues {
         json.forEach(HiddenValues::hide);
         if (json instanceof ObjectNode object) {
             ENVIRONMENTS.forEach(field -> hideVariables(object.path(field)));
+            WEBHOOKS.forEach(field -> hideUrl(object, field));
             if (object.path("value").isTextual()) {
                 object.put(
                         "value",
@@ -77,6 +79,15 @@ public final class HiddenValues {
             if (object.path("options") instanceof ArrayNode options) {
                 hideOptions(options);
             }
+        }
+    }
+
+    /** A chat's URL works like a password. The field is either the URL, or an object that has it. */
+    private static void hideUrl(ObjectNode parent, String field) {
+        if (parent.path(field) instanceof ObjectNode webhook) {
+            hideUrl(webhook, "url");
+        } else if (parent.path(field).asText().contains("://")) {
+            parent.set(field, HIDDEN);
         }
     }
 

@@ -28,4 +28,19 @@ class HiddenValuesTest {
         assertThat(new String(HiddenValues.in(json.getBytes(UTF_8)), UTF_8))
                 .isEqualTo(json.replace("VALUE", HiddenVariables.PLACEHOLDER));
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'definition':{'notify':'URL'}}",
+                "{'notify':{'url':'URL','format':'slack'}}",
+                "[{'webhook':{'url':'URL'},'labels':{'notify':'ann'}}]",
+                "{'notify':{'secret':'hook'}}"
+            })
+    void shouldHideTheUrlsOfWebhooks(String body) {
+        var json = body.replace('\'', '"');
+        var sent = json.replace("URL", "https://chat.example.org/hooks/123").getBytes(UTF_8);
+
+        assertThat(new String(HiddenValues.in(sent), UTF_8)).isEqualTo(json.replace("URL", HiddenVariables.PLACEHOLDER));
+    }
 }

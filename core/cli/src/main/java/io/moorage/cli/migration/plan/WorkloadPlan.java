@@ -40,11 +40,10 @@ public record WorkloadPlan(Inventory old, Inventory here) {
         var item = Item.create(
                 spec.kind(),
                 spec.id(),
-                new Change.Service(site.withAcceptedRoles(withRole(spec.imported(source, count)))));
+                new Change.Service(site.withAcceptedRoles(withUser(withRole(spec.imported(source, count))))));
         return existing.map(found -> revisit(item, source, found.origin(), found.matches(spec), found.instances() > 0))
                 .orElse(item)
                 .noting(cautions(spec))
-                .noting(userCautions(spec.json()))
                 .noting(site.of(spec));
     }
 
@@ -54,14 +53,12 @@ public record WorkloadPlan(Inventory old, Inventory here) {
         return definition.hasNonNull("role") || role.equals("*") ? definition : definition.put("role", role);
     }
 
-    /** Marathon's own user may not exist on the new hosts, so it is not copied. Docker containers never had it. */
-    private List<String> userCautions(JsonNode definition) {
+    /** Without Marathon's own user, an app that names none would run as root here. Docker containers never had it. */
+    private ObjectNode withUser(ObjectNode definition) {
         var user = old.get(Inventory.INFO).at("/marathon_config/mesos_user").asText("");
         boolean inherits = !definition.hasNonNull("user")
                 && !definition.at("/container/type").asText().equals("DOCKER");
-        return inherits && !user.isEmpty() && !user.equals("root")
-                ? List.of("Its default user is '%s' there, but may be root here. Set 'user'.".formatted(user))
-                : List.of();
+        return inherits && !user.isEmpty() && !user.equals("root") ? definition.put("user", user) : definition;
     }
 
     /** Apps, pods and jobs run such an image by Docker's rules. */

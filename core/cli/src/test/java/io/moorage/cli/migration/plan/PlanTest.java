@@ -81,12 +81,12 @@ class PlanTest {
 
     @ParameterizedTest
     @CsvSource({
-        "marathon, , MESOS, true",
-        "root, , MESOS, false",
-        "marathon, www, MESOS, false",
-        "marathon, , DOCKER, false"
+        "marathon, , MESOS, marathon",
+        "root, , MESOS, ",
+        "marathon, www, MESOS, www",
+        "marathon, , DOCKER, "
     })
-    void shouldWarnOfAnAppThatLosesMarathonsUser(String marathon, String own, String type, boolean warns) {
+    void shouldGiveAnAppMarathonsUser(String marathon, String own, String type, String expected) {
         old.get(Inventory.INFO).withObject("/marathon_config").put("mesos_user", marathon);
         old.get(Inventory.APPS)
                 .withObject("/apps/0")
@@ -94,8 +94,8 @@ class PlanTest {
                 .putObject("container")
                 .put("type", type);
 
-        assertThat(web().notes().stream().anyMatch(note -> note.contains("Set 'user'")))
-                .isEqualTo(warns);
+        assertThat(((Change.Service) web().change().orElseThrow()).definition().path("user").textValue())
+                .isEqualTo(expected);
     }
 
     @Test
