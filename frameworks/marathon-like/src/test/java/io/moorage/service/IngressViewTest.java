@@ -8,8 +8,8 @@ import io.moorage.api.TaskState;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.LaunchRules;
 import io.moorage.api.tenancy.Requester;
-import io.moorage.service.model.IngressLabels;
 import io.moorage.testkit.SchedulerHost;
+import io.moorage.workload.spec.LoadBalancerLabels;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -138,8 +138,7 @@ class IngressViewTest {
             }
             int bits = random.nextInt(140);
             var network = text + (gap == groups ? "::/" : "/") + bits;
-            var port = new IngressLabels(Map.of("HAPROXY_0_BACKEND_NETWORK_ALLOWED_ACL", network)).port(0, true);
-            assertThat(port.problems().isEmpty())
+            assertThat(LoadBalancerLabels.isNetwork(network))
                     .as(network)
                     .isEqualTo(bits <= 128 && (gap < 0 ? groups == 8 : groups < 8));
         }

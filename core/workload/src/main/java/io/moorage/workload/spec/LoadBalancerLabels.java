@@ -100,7 +100,8 @@ public record LoadBalancerLabels(Map<String, String> labels) {
                 && addressListProblem(port).isEmpty();
     }
 
-    private static boolean isNetwork(String text) {
+    /** Returns whether the text is an IP address or a network such as {@code 10.1.0.0/16}. */
+    public static boolean isNetwork(String text) {
         return text.length() <= 43
                 && (IPV4.matcher(text).matches() || IPV6.matcher(text).matches());
     }

@@ -11,8 +11,8 @@ import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppLimits;
 import io.moorage.service.model.EntryPort;
+import io.moorage.service.model.Exposure;
 import io.moorage.service.model.Networking;
-import io.moorage.service.model.ProxyLabels;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -121,8 +121,12 @@ final class AppAddresses {
 
     /** Returns whether the user has asked for ingresses to serve a port. */
     private static boolean isPublished(AppDefinition app, int index) {
-        var labels = new ProxyLabels(app);
-        return labels.enabled(index) && (!labels.hosts(index).isEmpty() || labels.publishesServicePort(index));
+        var port = app.networking().ports().get(index);
+        var exposure = port.exposure();
+        return port.isServed()
+                && (!exposure.routes().isEmpty()
+                        || exposure.proxy().traefik() == Exposure.Traefik.ALWAYS
+                        || app.networking().traefikPort(index) != 0);
     }
 
     /** Returns the addresses that can have been published for an instance. */
@@ -144,7 +148,7 @@ final class AppAddresses {
     /** Returns the index of the port that each number leads to. A label wins over a container port, and that over a service port. */
     private static Map<Integer, Integer> stablePorts(List<Networking.Port> ports, List<Integer> indices) {
         var owners = new HashMap<Integer, Integer>();
-        indices.forEach(index -> ports.get(index).exposure().ifPresent(own -> owners.putIfAbsent(own.number(), index)));
+        indices.forEach(index -> owners.putIfAbsent(ports.get(index).exposure().number(), index));
         indices.forEach(index -> ports.get(index).labels().entrySet().stream()
                 .filter(label -> VIP_LABEL.matcher(label.getKey()).matches())
                 .map(label -> VIP.matcher(label.getValue()))

@@ -5,7 +5,6 @@ import io.moorage.api.tenancy.Requester;
 import io.moorage.service.engine.HostRoutes.Route;
 import io.moorage.service.engine.ServiceState;
 import io.moorage.service.engine.stored.App;
-import io.moorage.service.model.IngressLabels;
 import io.moorage.workload.json.JsonText;
 import java.util.Collection;
 import java.util.HashSet;
@@ -13,8 +12,6 @@ import java.util.regex.Pattern;
 
 /** Finds the host names for which masters with an ACME service order certificates. */
 final class AutomaticHosts {
-    /** With the value {@code false}, an app's host names get no automatic certificate. */
-    private static final String LABEL = "MOORAGE_AUTO_HTTPS";
 
     /** No authority can validate an address, a wildcard, a single label or these domains by HTTP. */
     private static final Pattern ISSUABLE = Pattern.compile(
@@ -50,7 +47,7 @@ final class AutomaticHosts {
     static boolean wants(App app, Route route) {
         return route.tlsSecret().isEmpty()
                 && ISSUABLE.matcher(route.host()).matches()
-                && !"false".equalsIgnoreCase(app.definition().labels().get(LABEL))
-                && !new IngressLabels(app.definition().proxyLabels()).acme(route.port());
+                && app.definition().routing().automaticCertificates()
+                && !app.definition().networking().exposure(route.port()).proxy().acme();
     }
 }

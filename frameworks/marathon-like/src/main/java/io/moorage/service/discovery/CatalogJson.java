@@ -11,9 +11,8 @@ import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.model.AppId;
 import io.moorage.service.model.EntryPort;
-import io.moorage.service.model.ProxyLabels;
+import io.moorage.service.model.Networking;
 import io.moorage.workload.json.JsonText;
-import io.moorage.workload.spec.LoadBalancerLabels;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +42,9 @@ final class CatalogJson {
         ingress.openPorts(frontends).forEach(json.putArray("openPorts")::add);
         ingress.warnings(frontends)
                 .forEach(warning -> json.withArrayProperty("labelWarnings").add(warning));
-        HostRoutes.pathProblem(app)
+        app.definition()
+                .routing()
+                .pathProblem()
                 .ifPresent(problem ->
                         json.withArrayProperty("labelWarnings").add("The path labels have no effect. " + problem));
         state.routes()
@@ -57,7 +58,8 @@ final class CatalogJson {
         var json = JsonText.object();
         var uses = json.putArray("certificates");
         for (var app : visible) {
-            if (new ProxyLabels(app.definition()).namesCertificate()) {
+            if (app.definition().networking().ports().stream()
+                    .anyMatch(port -> !port.exposure().proxy().certificate().isEmpty())) {
                 var role = app.definition().roles().role();
                 var rules = caller.rules(role);
                 HostRoutes.of(app).stream()
@@ -152,16 +154,13 @@ final class CatalogJson {
                 .put("name", app.id().taskName())
                 .put("createdAt", app.createdAt().toEpochMilli());
         var ports = json.putArray("ports");
-        var labels = new ProxyLabels(app.definition());
+        var networking = app.definition().networking();
         var routes = state.routes().published(app);
         var backends = orUnreachable(state, app, instances);
-        var access = new LoadBalancerLabels(labels.labels());
-        var served = IntStream.concat(labels.served(), labels.servedOverUdp());
-        served.filter(index -> serves(access, index, addressLists)).forEach(index -> {
-            var port = (labels.enabled(index) ? ports : json.withArrayProperty("udpPorts")).addObject();
-            writePort(port, labels, index, backends);
-            access.addressList(index)
-                    .forEach(network -> port.withArrayProperty("allowed").add(network));
+        var served = IntStream.concat(networking.served(), networking.servedOverUdp());
+        served.filter(index -> networking.exposure(index).isEnforcedByProxy(addressLists)).forEach(index -> {
+            var port = (networking.ports().get(index).isServed() ? ports : json.withArrayProperty("udpPorts")).addObject();
+            writePort(port, networking, index, backends);
             writeHosts(
                     port, routes.stream().filter(route -> route.port() == index).toList());
         });
@@ -170,18 +169,16 @@ final class CatalogJson {
         return json;
     }
 
-    static boolean serves(LoadBalancerLabels access, int port, boolean addressLists) {
-        return !(addressLists ? access.unenforceable(port) : access.restrict(port));
-    }
-
-    private static void writePort(ObjectNode json, ProxyLabels labels, int index, List<InstanceAddress> instances) {
-        json.put("servicePort", labels.servicePort(index)).put("http", labels.http(index));
-        labels.groups(index).forEach(json.putArray("groups")::add);
-        var port = labels.app().networking().ports().get(index);
+    private static void writePort(ObjectNode json, Networking networking, int index, List<InstanceAddress> instances) {
+        var port = networking.ports().get(index);
+        var proxy = port.exposure().proxy();
+        json.put("servicePort", networking.proxyPort(index)).put("http", proxy.http());
+        proxy.groups().forEach(json.putArray("groups")::add);
         var backends = json.putArray("backends");
         for (var address : instances) {
             address.serving(port, index).ifPresent(endpoint -> writeBackend(backends.addObject(), address, endpoint));
         }
+        proxy.allow().forEach(network -> json.withArrayProperty("allowed").add(network));
     }
 
     static ObjectNode writeBackend(ObjectNode json, InstanceAddress address, InstanceAddress.Endpoint endpoint) {

@@ -6,10 +6,10 @@ import io.moorage.service.engine.HostRoutes.Route;
 import io.moorage.service.engine.ServiceState;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Deployment;
-import io.moorage.service.model.IngressLabels;
-import io.moorage.service.model.ProxyLabels;
+import io.moorage.service.model.Exposure;
+import io.moorage.service.model.Networking;
+import io.moorage.service.model.Routing;
 import io.moorage.workload.json.JsonText;
-import io.moorage.workload.spec.LoadBalancerLabels;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongFunction;
@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Writes what one app publishes through Traefik, and its public URLs. Only validated label values are written.
+ * Writes what one app publishes through Traefik, and its public URLs. 
  *
  * <p>A proxy requests this form with {@code view=ingress}. While a response has {@code needsDescription}, the proxy may
  * repeat its registration with {@code httpPort}, {@code httpsPort} and {@code groups}, which determine the URLs.
@@ -29,8 +29,8 @@ final class IngressJson {
 
     private final ServiceState state;
     private final App app;
-    private final ProxyLabels labels;
-    private final IngressLabels options;
+    private final Networking networking;
+    private final Routing routing;
     private final List<Route> routes = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
     private final List<String> granted;
@@ -38,8 +38,8 @@ final class IngressJson {
     IngressJson(ServiceState state, App app, Requester caller) {
         this.state = state;
         this.app = app;
-        labels = new ProxyLabels(app.definition());
-        options = new IngressLabels(labels.labels());
+        networking = app.definition().networking();
+        routing = app.definition().routing();
         var rules = caller.rules(app.definition().roles().role());
         granted = rules.map(own -> own.lists().getOrDefault("proxy_hosts", List.of()))
                 .orElse(List.of("*"));
@@ -56,7 +56,7 @@ final class IngressJson {
         }
     }
 
-    /** A port with an invalid label keeps its routes without instances, so that no other route gets its requests. */
+    /** A port with an invalid setting keeps its routes without instances, so that no other route gets its requests. */
     ObjectNode write() {
         var json = JsonText.object()
                 .put("id", app.id().value())
@@ -69,21 +69,22 @@ final class IngressJson {
         var instances = CatalogJson.backends(state, app);
         var weights = weights(instances);
         for (int index : published()) {
-            var own = options(index);
+            boolean valid = problems(index).isEmpty();
+            var own = valid ? proxy(index) : Exposure.Proxy.plain(false);
             var port = ports.addObject()
                     .put("index", index)
-                    .put("servicePort", explicitPort(index))
-                    .put("http", labels.http(index))
+                    .put("servicePort", networking.traefikPort(index))
+                    .put("http", proxy(index).http())
                     .put("http2", own.http2())
                     .put("sticky", own.sticky())
-                    .put("acme", options.acme(index))
+                    .put("acme", proxy(index).acme())
                     .put("login", own.login());
-            own.allowed().forEach(port.putArray("allowed")::add);
-            labels.groups(index).forEach(port.putArray("groups")::add);
+            own.allow().forEach(port.putArray("allowed")::add);
+            proxy(index).groups().forEach(port.putArray("groups")::add);
             CatalogJson.writeRoutes(port.putArray("routes"), routes(index));
             var backends = port.putArray("backends");
-            for (var address : own.problems().isEmpty() ? instances : List.<InstanceAddress>of()) {
-                address.serving(app.definition().networking().ports().get(index), index)
+            for (var address : valid ? instances : List.<InstanceAddress>of()) {
+                address.serving(networking.ports().get(index), index)
                         .ifPresent(endpoint -> CatalogJson.writeBackend(backends.addObject(), address, endpoint)
                                 .put("weight", weights.applyAsLong(address)));
             }
@@ -96,13 +97,13 @@ final class IngressJson {
         var urls = new ArrayList<String>();
         for (var frontend : frontends) {
             var served = frontend.traefik() ? routes : state.routes().published(app);
-            var open = labels.served()
+            var open = networking.served()
                     .filter(index -> serves(frontend, index))
                     .boxed()
                     .toList();
             var secure = served.stream()
                     .filter(route -> !route.tlsSecret().isEmpty()
-                            || (frontend.traefik() && options.acme(route.port()))
+                            || (frontend.traefik() && proxy(route.port()).acme())
                             || (frontend.automaticCertificates() && AutomaticHosts.wants(app, route)))
                     .map(Route::host)
                     .collect(Collectors.toSet());
@@ -117,56 +118,48 @@ final class IngressJson {
 
     /** Returns the service ports that one of these proxies opens. */
     List<Integer> openPorts(List<Proxies.Frontend> frontends) {
-        return IntStream.concat(labels.served(), labels.servedOverUdp())
+        return IntStream.concat(networking.served(), networking.servedOverUdp())
                 .filter(index -> frontends.stream()
-                        .filter(frontend -> labels.enabled(index) || !frontend.traefik())
-                        .filter(frontend -> serves(frontend, index) && frontend.mayOpen(labels.servicePort(index)))
+                        .filter(frontend -> networking.ports().get(index).isServed() || !frontend.traefik())
+                        .filter(frontend -> serves(frontend, index) && frontend.mayOpen(networking.proxyPort(index)))
                         .anyMatch(frontend ->
-                                (frontend.traefik() ? explicitPort(index) : labels.servicePort(index)) != 0))
-                .mapToObj(labels::servicePort)
+                                (frontend.traefik() ? networking.traefikPort(index) : networking.proxyPort(index)) != 0))
+                .mapToObj(networking::proxyPort)
                 .distinct()
                 .toList();
     }
 
     private boolean serves(Proxies.Frontend frontend, int index) {
-        return frontend.serves(labels.groups(index))
+        return frontend.serves(proxy(index).groups())
                 && (frontend.traefik()
-                        || CatalogJson.serves(
-                                new LoadBalancerLabels(options.labels()), index, frontend.addressLists()));
+                        || networking.exposure(index).isEnforcedByProxy(frontend.addressLists()));
     }
 
-    /** Returns the labels that have no effect, and the problems that these proxies report. */
+    /** Returns the settings that have no effect, and the problems that these proxies report. */
     List<String> warnings(List<Proxies.Frontend> frontends) {
         var traefiks = frontends.stream()
                 .filter(frontend ->
-                        frontend.traefik() && labels.served().anyMatch(index -> frontend.serves(labels.groups(index))))
+                        frontend.traefik() && networking.served().anyMatch(index -> frontend.serves(proxy(index).groups())))
                 .toList();
         if (traefiks.isEmpty()) {
-            var access = new LoadBalancerLabels(options.labels());
-            var warnings = new ArrayList<>(access.warnings());
-            labels.served()
-                    .filter(index -> access.restrict(index) && !access.unenforceable(index))
+            var warnings = new ArrayList<>(routing.proxyWarnings());
+            networking.served()
+                    .filter(index -> !proxy(index).allow().isEmpty() && networking.exposure(index).isEnforcedByProxy(true))
                     .filter(index -> frontends.stream()
-                            .anyMatch(frontend -> !frontend.addressLists() && frontend.serves(labels.groups(index))))
+                            .anyMatch(frontend -> !frontend.addressLists() && frontend.serves(proxy(index).groups())))
                     .forEach(index -> warnings.add(
                             "A running proxy does not serve port %d, because it cannot enforce address lists. Upgrade it."
                                     .formatted(index)));
-            if (!options.needingTraefik().isEmpty()) {
-                warnings.add("These labels need Traefik, but no 'moor ingress' serves the app: %s."
-                        .formatted(String.join(", ", options.needingTraefik())));
-            }
             return warnings;
         }
-        var warnings = new ArrayList<>(options.others().warnings());
+        var warnings = new ArrayList<>(routing.traefikWarnings());
         warnings.addAll(problems);
-        warnings.addAll(options.problems());
-        if (options.canaryPercent().isPresent()
+        if (routing.canaryPercent().isPresent()
                 && app.definition().requestScale().isPresent()) {
             warnings.add("The canaries' percentage has no effect: each request goes to the least busy instance.");
         }
         for (int index : published()) {
-            options(index)
-                    .problems()
+            problems(index)
                     .forEach(problem ->
                             warnings.add("Traefik sends no traffic to port %d. %s".formatted(index, problem)));
         }
@@ -175,19 +168,23 @@ final class IngressJson {
     }
 
     private List<Integer> published() {
-        return labels.served()
-                .filter(index -> explicitPort(index) != 0 || !routes(index).isEmpty())
+        return networking.served()
+                .filter(index -> networking.traefikPort(index) != 0 || !routes(index).isEmpty())
                 .boxed()
                 .toList();
     }
 
-    /** Returns 0 for a service port that may have been assigned, unless a label publishes it. */
-    private int explicitPort(int index) {
-        return labels.publishesServicePort(index) ? labels.servicePort(index) : 0;
+    private Exposure.Proxy proxy(int index) {
+        return networking.exposure(index).proxy();
     }
 
-    private IngressLabels.Port options(int index) {
-        return options.port(index, labels.http(index) || explicitPort(index) == 0);
+    /** Returns why Traefik must send no traffic to a port. */
+    private List<String> problems(int index) {
+        var messages = new ArrayList<>(networking.exposure(index).problems().messages());
+        if (!proxy(index).login().isEmpty() && !proxy(index).http() && networking.traefikPort(index) != 0) {
+            messages.add("Its login needs the mode 'http'.");
+        }
+        return messages;
     }
 
     private List<Route> routes(int index) {
@@ -196,7 +193,7 @@ final class IngressJson {
 
     /** Gives the canaries together their share, until they are promoted. */
     private ToLongFunction<InstanceAddress> weights(List<InstanceAddress> instances) {
-        var percent = options.canaryPercent();
+        var percent = routing.canaryPercent();
         long canaries = instances.stream()
                 .filter(address -> app.matches(address.instance()))
                 .count();
@@ -206,6 +203,6 @@ final class IngressJson {
             return address -> 1;
         }
         return address ->
-                app.matches(address.instance()) ? percent.getAsInt() * others : (100 - percent.getAsInt()) * canaries;
+                app.matches(address.instance()) ? percent.get() * others : (100 - percent.get()) * canaries;
     }
 }

@@ -4,8 +4,6 @@ import io.moorage.api.tenancy.Requester;
 import io.moorage.framework.model.Refusal;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.model.AppDefinition;
-import io.moorage.service.model.ProxyLabels;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -34,8 +32,8 @@ public final class AddressPolicy {
                 .flatMap(rules ->
                         hosts(app).filter(host -> !rules.allowsProxyHost(host)).findFirst())
                 .map(host ->
-                        "Launch policy rule 'proxy_hosts' of role '%s' does not allow '%.253s'. Remove the %s, or ask an operator to grant it."
-                                .formatted(role.value(), host, app.isNative() ? "route" : "label"));
+                        "Launch policy rule 'proxy_hosts' of role '%s' does not allow '%.253s'. Remove the host name, or ask an operator to grant it."
+                                .formatted(role.value(), host));
     }
 
     Optional<Refusal> check(AppDefinition app, Optional<AppDefinition> stored) {
@@ -69,21 +67,20 @@ public final class AddressPolicy {
     }
 
     private static Stream<String> hosts(AppDefinition app) {
-        var labels = new ProxyLabels(app);
-        return labels.served().mapToObj(labels::hosts).flatMap(List::stream);
+        return app.networking().served().mapToObj(app.networking()::exposure).flatMap(own -> own.hosts().stream());
     }
 
     private static Stream<String> addresses(AppDefinition app) {
-        var labels = new ProxyLabels(app);
+        var ports = app.networking();
         var name = app.id().dnsLabel(DNS_LABEL_MAX);
         return Stream.of(
                         Stream.of("DNS name '" + name + "'"),
                         hosts(app).map(host -> "host name '" + host + "'"),
-                        labels.served()
-                                .map(labels::servicePort)
+                        ports.served()
+                                .map(ports::proxyPort)
                                 .filter(port -> port != 0)
                                 .mapToObj(port -> "service port " + port),
-                        labels.servedOverUdp().mapToObj(index -> "UDP service port " + labels.servicePort(index)))
+                        ports.servedOverUdp().mapToObj(index -> "UDP service port " + ports.proxyPort(index)))
                 .flatMap(Function.identity());
     }
 }

@@ -136,7 +136,7 @@ final class DeploymentRunner {
     private Plan plan(AppPlanner app, Deployment deployment, Step step, Optional<App> serving) {
         if (step.action() != Action.RestartApplication
                 && state.app(step.appId())
-                        .filter(one -> one.definition().isNative())
+                        .filter(one -> !one.definition().behavior().alwaysAwaitsHealth())
                         .isPresent()) {
             app.completeWhenWorking();
         }

@@ -7,6 +7,8 @@ import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.AppHistory;
 import io.moorage.service.engine.stored.Exit;
 import io.moorage.service.engine.stored.Instance;
+import io.moorage.service.model.AddressVariables;
+import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.HealthCheckDefinition;
 import io.moorage.service.model.PodDefinition;
 import io.moorage.workload.offer.OfferLedger;
@@ -77,9 +79,7 @@ final class Diagnosis {
             sentences.add("%s not passing the health check%s%s."
                     .formatted(Explanation.instancesAre(unhealthy), checks, failure));
             if (!failure.contains("status")
-                    && defined.stream()
-                            .anyMatch(check ->
-                                    check.isNative() && check.portIndex().isPresent())) {
+                    && app.definition().tasks().stream().anyMatch(Diagnosis::checksListeningPort)) {
                 sentences.add("The program must listen on 0.0.0.0, at the port in $PORT.");
             }
         }
@@ -164,10 +164,15 @@ final class Diagnosis {
                 : !results.get(check).alive();
     }
 
+    private static boolean checksListeningPort(AppDefinition task) {
+        return task.behavior().variables().port() == AddressVariables.Port.LISTENING
+                && task.healthChecks().stream().anyMatch(check -> check.portIndex().isPresent());
+    }
+
     private static String describe(HealthCheckDefinition check) {
         return "%s %.200s"
                 .formatted(
-                        check.isNative() ? check.protocol().name().replace("MESOS_", "") : check.protocol(),
+                        check.protocol().name().replace("MESOS_", ""),
                         check.protocol().http() ? check.path() : check.command())
                 .strip();
     }

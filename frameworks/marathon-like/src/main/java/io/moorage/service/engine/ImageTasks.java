@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Tells the agent which image a new instance's task runs, and whose data it continues with. Only for {@code moorage: 1}. */
+/** Tells the agent which image a new instance's task runs, and whose data it continues with. */
 record ImageTasks(ServiceState state, App app, Instance instance) {
     TaskInfo complete(TaskInfo task) {
         var container = task.container().filter(ContainerInfo::hasImage);
@@ -20,14 +20,18 @@ record ImageTasks(ServiceState state, App app, Instance instance) {
             return task;
         }
         var variables = new TreeMap<>(task.command().environment());
-        if (!app.definition().isNative()) {
+        var behavior = app.definition().behavior();
+        if (behavior.keepsImageData()) {
+            variables.put(KeptDataRequest.VARIABLE, keptData(task).text());
+        } else {
             // The agent trusts this variable to name the service whose data the task gets.
-            return variables.remove(KeptDataRequest.VARIABLE) == null ? task : withVariables(task, variables);
+            variables.remove(KeptDataRequest.VARIABLE);
         }
-        variables.put(KeptDataRequest.VARIABLE, keptData(task).text());
+        var completed = variables.equals(task.command().environment()) ? task : withVariables(task, variables);
         var pins = new ImagePins(state);
-        return ImageTag.pin(
-                withVariables(task, variables), pins.digest(app, container.get().image()), pins.resolution(app));
+        return behavior.pinsImages()
+                ? ImageTag.pin(completed, pins.digest(app, container.get().image()), pins.resolution(app))
+                : completed;
     }
 
     private static TaskInfo withVariables(TaskInfo task, SortedMap<String, String> variables) {

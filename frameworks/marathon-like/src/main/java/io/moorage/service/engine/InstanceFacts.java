@@ -166,8 +166,8 @@ final class InstanceFacts implements InstanceListener<Instance> {
         if (status.source() == StatusSource.MASTER && end.cause() == TaskEnd.Cause.STALE_OFFER) {
             return; // The offer was taken back before the launch, which is simply repeated.
         }
-        // In the format, such an end neither delays the replacement nor counts against an update.
-        boolean blameless = app.get().definition().isNative() && end.blameless();
+        // Such an end neither delays the replacement nor counts against an update.
+        boolean blameless = end.blameless();
         var finished = new FinishedInstances(state).after(instance, status);
         var history = finished.orElseGet(() -> state.history(instance.appId()))
                 .with(new Exit(

@@ -9,7 +9,6 @@ import io.moorage.service.engine.Commands.Change;
 import io.moorage.service.engine.launch.TemplateRules;
 import io.moorage.service.engine.rules.DefinitionRules;
 import io.moorage.service.engine.rules.IpProtocolRules;
-import io.moorage.service.engine.rules.NativeRules;
 import io.moorage.service.engine.rules.ResidentRules;
 import io.moorage.service.engine.rules.RestartCycles;
 import io.moorage.service.engine.rules.SharedNames;
@@ -24,6 +23,7 @@ import io.moorage.service.engine.stored.Deployment.Step;
 import io.moorage.service.engine.stored.Exit;
 import io.moorage.service.engine.stored.Group;
 import io.moorage.service.engine.stored.Instance;
+import io.moorage.service.format.ImportedEdit;
 import io.moorage.service.format.ServiceWriter;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppId;
@@ -167,8 +167,8 @@ final class JointChange {
     JointChange want(AppDefinition definition) {
         var current = view.app(definition.id());
         var submitted = current.map(App::definition)
-                .filter(old -> old.isNative() && !definition.isNative() && !rollback)
-                .flatMap(old -> NativeRules.asScaling(old, definition).orElseReport(this::refuse))
+                .filter(old -> !rollback)
+                .flatMap(old -> ImportedEdit.apply(old, definition).orElseReport(this::refuse))
                 .orElse(definition);
         var given = admit(
                 ResidentRules.withRole(enforceRole(submitted, current), current, turn.caller()),
@@ -176,7 +176,7 @@ final class JointChange {
         judge(given, current).ifPresent(this::refuse);
         current.map(App::definition)
                 .filter(old -> old.isPod() != given.isPod())
-                .filter(old -> !NativeRules.canChangeShape(old, given))
+                .filter(old -> !ImportedEdit.canChangeShape(old, given))
                 .map(Refusals::taken)
                 .ifPresent(this::refuse);
         var others = Stream.concat(state.apps().stream().map(App::id), listed.stream())
@@ -400,7 +400,10 @@ final class JointChange {
                         .filter(app -> step.action() != Action.ScaleApplication || mayChangeRoutes(app))
                         .stream())
                 .toList();
-        changed.forEach(app -> RouteRules.checkLabels(app).ifPresent(this::refuse));
+        changed.forEach(app -> app.definition()
+                .routing()
+                .error()
+                .ifPresent(error -> refuse(Refusals.invalidObject("/labels", error))));
         var rules = new RouteRules(
                 turn.caller(),
                 () -> Stream.concat(state.apps().stream().map(App::id), listed.stream())
@@ -411,7 +414,7 @@ final class JointChange {
                 .forEach(app -> rules.checkConflicts(app, state.app(app.id())).ifPresent(this::refuse));
     }
 
-    /** The routes of a native service change without replacing its instances. */
+    /** The routes of a service can change without replacing its instances. */
     private boolean mayChangeRoutes(App app) {
         return state.app(app.id()).stream().anyMatch(old -> app.definition().differsBeyondCount(old.definition()));
     }
@@ -432,12 +435,12 @@ final class JointChange {
                 : Optional.of(locked(locking));
     }
 
-    /** A new count may wait for room for ever, so it must not block the next change. Marathon's clients expect the conflict. */
+    /** A new count may wait for room for ever, so it should not block the next change. */
     private boolean onlyScales(Deployment open) {
         return open.steps().stream()
                 .allMatch(step -> step.action() == Action.ScaleApplication
                         && state.app(step.appId())
-                                .filter(app -> app.definition().isNative()
+                                .filter(app -> !app.definition().behavior().scalingLocks()
                                         && state.instances(app.id()).stream().allMatch(app::matches))
                                 .isPresent());
     }

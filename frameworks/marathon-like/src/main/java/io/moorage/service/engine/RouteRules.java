@@ -1,13 +1,9 @@
 package io.moorage.service.engine;
 
-import io.moorage.api.SecretRules;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.framework.model.Refusal;
 import io.moorage.service.engine.HostRoutes.Route;
 import io.moorage.service.engine.stored.App;
-import io.moorage.service.model.IngressLabels;
-import io.moorage.service.model.ProxyLabels;
-import io.moorage.service.model.Refusals;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Rejects invalid and conflicting routes. What a stored app already has is exempt. Create one for each change. */
+/** Rejects conflicting routes. What a stored app already has is exempt. Create one for each change. */
 final class RouteRules {
     private final Requester caller;
     private final Supplier<Stream<App>> appsAfterwards;
@@ -27,18 +23,6 @@ final class RouteRules {
     RouteRules(Requester caller, Supplier<Stream<App>> appsAfterwards) {
         this.caller = caller;
         this.appsAfterwards = appsAfterwards;
-    }
-
-    /** Checks the labels by themselves. Call it for all changed apps first, because it bounds their routes. */
-    static Optional<Refusal> checkLabels(App app) {
-        var labels = new ProxyLabels(app.definition());
-        return HostRoutes.pathProblem(app)
-                .filter(problem -> HostRoutes.optsIn(app))
-                .or(() -> labels.served()
-                        .boxed()
-                        .flatMap(port -> secretProblem(labels, port).stream())
-                        .findFirst())
-                .flatMap(RouteRules::invalid);
     }
 
     Optional<Refusal> checkConflicts(App app, Optional<App> stored) {
@@ -70,9 +54,9 @@ final class RouteRules {
     }
 
     private static Stream<String> acmeHosts(App app) {
-        var labels = new IngressLabels(app.definition().proxyLabels());
+        var networking = app.definition().networking();
         return HostRoutes.of(app).stream()
-                .filter(route -> labels.acme(route.port()))
+                .filter(route -> networking.exposure(route.port()).proxy().acme())
                 .map(Route::host);
     }
 
@@ -90,8 +74,8 @@ final class RouteRules {
                             && old.tlsSecret().equals(route.tlsSecret()));
             return had ? Optional.empty() : Optional.of(inUse(route.host()));
         }
-        // Other load balancers read these labels too, and let the apps of a blue-green deployment share a route.
-        if ((HostRoutes.optsIn(own.app()) || HostRoutes.optsIn(other.app()))
+        if ((own.app().definition().routing().exclusive()
+                        || other.app().definition().routing().exclusive())
                 && route.collidesWith(other.route())
                 && kept.stream().filter(other.route()::collidesWith).count() <= selfCount(own, other)) {
             return Optional.of("The route '%s%s' belongs to port %d of '%s'. Choose another host name or path."
@@ -124,19 +108,5 @@ final class RouteRules {
                     .collect(Collectors.groupingBy(claim -> claim.route().host()));
         }
         return byHost.getOrDefault(host, List.of());
-    }
-
-    private static Optional<String> secretProblem(ProxyLabels labels, int port) {
-        if (labels.tlsSecret(port).isEmpty()) {
-            return Optional.empty();
-        }
-        return labels.hosts(port).isEmpty()
-                ? Optional.of("Port %d has a certificate but no host name. Set the label HAPROXY_%d_VHOST."
-                        .formatted(port, port))
-                : SecretRules.nameProblem(labels.tlsSecret(port));
-    }
-
-    private static Optional<Refusal> invalid(String message) {
-        return Optional.of(Refusals.invalidObject("/labels", message));
     }
 }

@@ -63,12 +63,13 @@ public final class ServicePorts {
         }
         var own = new HashSet<>(networking.servicePorts());
         var taken = usedByOthers.or(own::contains);
+        boolean permanent = wanted.behavior().permanentServicePorts();
         var ports = new ArrayList<Networking.Port>();
         for (int i = 0; i < networking.ports().size(); i++) {
             var port = networking.ports().get(i);
             if (port.servicePort() == 0) {
-                var kept = kept(before, i, taken).filter(old -> !wanted.isNative() || (old >= FIRST && old <= LAST));
-                if (kept.isPresent() || needsNumber(port)) {
+                var kept = kept(before, i, taken).filter(old -> permanent || (old >= FIRST && old <= LAST));
+                if (kept.isPresent() || permanent || needsNumber(port)) {
                     int number = kept.orElseGet(() -> free(taken, from));
                     if (number == 0) {
                         return Optional.empty();
@@ -84,9 +85,7 @@ public final class ServicePorts {
 
     /** A private port that has its own number needs no other. */
     private static boolean needsNumber(Networking.Port port) {
-        return port.exposure()
-                .map(own -> own.published().isPresent() || own.number() + port.containerPort() == 0)
-                .orElse(true);
+        return port.exposure().published().isPresent() || port.exposure().number() + port.containerPort() == 0;
     }
 
     private static Optional<Integer> kept(Optional<AppDefinition> before, int index, IntPredicate taken) {

@@ -49,7 +49,8 @@ final class Checks {
                             check.seconds("delay"),
                             false,
                             "IPv4",
-                            true);
+                            check.integer("failures"),
+                            check.seconds("delay") == 0);
                 })
                 .toList();
     }
@@ -127,7 +128,7 @@ final class Checks {
 
     private static boolean hasNumber(Networking.Port port, int number) {
         return port.containerPort() == number
-                || port.exposure().filter(own -> own.number() == number).isPresent();
+                || port.exposure().number() == number;
     }
 
     private static int portIndex(Values check, Networking networking, List<Integer> own) {

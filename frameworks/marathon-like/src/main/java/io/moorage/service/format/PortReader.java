@@ -4,8 +4,9 @@ import com.fasterxml.jackson.databind.node.BooleanNode;
 import io.moorage.api.SecretRules;
 import io.moorage.service.model.AppLimits;
 import io.moorage.service.model.Exposure;
-import io.moorage.service.model.IngressLabels;
 import io.moorage.service.model.Networking;
+import io.moorage.service.model.ProxyLabelReader;
+import io.moorage.service.model.Routing;
 import io.moorage.workload.format.Values;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.spec.LoadBalancerLabels;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -29,15 +31,45 @@ final class PortReader {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][\\w.-]{0,62}");
 
     private final NetworkSpec.Mode mode;
+    private final ProxyLabelReader labelReader;
     private final List<Networking.Port> ports = new ArrayList<>();
     private final Set<String> taken = new HashSet<>();
 
-    PortReader(NetworkSpec.Mode mode) {
+    /** @param serviceLabels those for marathon-lb that have no field can restrict a port */
+    PortReader(NetworkSpec.Mode mode, Map<String, String> serviceLabels) {
         this.mode = mode;
+        labelReader = new ProxyLabelReader(serviceLabels, networking());
     }
 
     Networking networking() {
         return new Networking(mode, ports, false);
+    }
+
+    /** Returns the settings for all ports that were read. */
+    Routing routing() {
+        var warnings = new ArrayList<String>();
+        var needTraefik = new TreeSet<String>();
+        for (int i = 0; i < ports.size(); i++) {
+            var proxy = ports.get(i).exposure().proxy();
+            if (!proxy.login().isEmpty()) {
+                warnings.add(
+                        "Moorage's proxy does not serve port %d, because it cannot enforce 'proxy.login'.".formatted(i));
+            }
+            if (proxy.acme()) {
+                needTraefik.add("proxy.acme");
+            }
+            if (proxy.http2()) {
+                needTraefik.add("proxy.http2");
+            }
+            if (proxy.sticky()) {
+                needTraefik.add("proxy.sticky");
+            }
+        }
+        if (!needTraefik.isEmpty()) {
+            warnings.add("These fields need Traefik, but no 'moor ingress' serves the service: %s."
+                    .formatted(String.join(", ", needTraefik)));
+        }
+        return labelReader.routing(true, warnings);
     }
 
     /** Adds the ports of a task, of which the one in {@code port} gets the given name. Returns their indices. */
@@ -88,7 +120,7 @@ final class PortReader {
                 port.text("protocol"),
                 Optional.of(name),
                 labels,
-                Optional.of(exposure)));
+                exposure));
     }
 
     private void claim(Values port, String field, String protocol, int number) {
@@ -97,7 +129,7 @@ final class PortReader {
         }
     }
 
-    private static Exposure exposure(Values port, int number, Optional<Integer> published) {
+    private Exposure exposure(Values port, int number, Optional<Integer> published) {
         var routes = port.objects("routes").stream()
                 .map(PortReader::route)
                 .distinct()
@@ -116,9 +148,8 @@ final class PortReader {
         }
         var proxy = port.object("proxy")
                 .map(given -> proxy(given, !routes.isEmpty(), published.isPresent()))
-                .orElse(new Exposure.Proxy(
-                        "", false, true, List.of(), "", false, false, !routes.isEmpty(), List.of(), true));
-        return new Exposure(number, routes, published, proxy);
+                .orElse(Exposure.Proxy.plain(!routes.isEmpty()));
+        return new Exposure(number, routes, published, proxy, labelReader.problems(ports.size()));
     }
 
     private static Exposure.Route route(Values route) {
@@ -150,17 +181,17 @@ final class PortReader {
                 given.flag("http2"),
                 given.has("mode") ? given.is("mode", "http") : routed,
                 given.texts("groups"),
-                given.flag("traefik"));
+                given.flag("traefik") ? Exposure.Traefik.ALWAYS : Exposure.Traefik.NEVER);
         given.optionalText("certificate")
                 .flatMap(SecretRules::nameProblem)
                 .ifPresent(problem -> given.invalid("certificate", "%s", problem));
         if (!routed && (proxy.acme() || given.has("certificate"))) {
             given.invalid("", "A certificate needs 'routes'.");
         }
-        if (proxy.allow().stream().anyMatch(network -> !isNetwork(network))) {
+        if (proxy.allow().stream().anyMatch(network -> !LoadBalancerLabels.isNetwork(network))) {
             given.invalid("allow", "Must list addresses or networks, such as 10.1.0.0/16.");
         }
-        if (given.has("login") && (!IngressLabels.isLogin(proxy.login()) || (published && !proxy.http()))) {
+        if (given.has("login") && (!Exposure.isLogin(proxy.login()) || (published && !proxy.http()))) {
             given.invalid(
                     "login",
                     "Must be REALM:USER:HASH, with a hash from 'htpasswd -nB' (cost up to 10), on a port in mode http.");
@@ -169,11 +200,5 @@ final class PortReader {
             given.invalid("groups", "Must list names without commas or spaces.");
         }
         return proxy;
-    }
-
-    private static boolean isNetwork(String text) {
-        var labels = new LoadBalancerLabels(Map.of("HAPROXY_0_BACKEND_NETWORK_ALLOWED_ACL", text));
-        return labels.addressList(0).equals(List.of(text))
-                && labels.addressListProblem(0).isEmpty();
     }
 }

@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.moorage.framework.model.Syntax;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.Exposure;
-import io.moorage.service.model.IngressLabels;
-import io.moorage.service.model.ProxyLabels;
+import io.moorage.service.model.Networking;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.spec.NetworkSpec;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/** Writes the ports of a service or container. For Marathon's syntax, it derives their exposure from the labels. */
+/** Writes the ports of a service or container. Those of Marathon's syntax get their numbers as fields. */
 record PortWriter(AppDefinition app, boolean byPath, Consumer<String> lost) {
     private static final Pattern VIP = Pattern.compile(".*:([1-9]\\d{0,4})");
 
@@ -26,7 +26,7 @@ record PortWriter(AppDefinition app, boolean byPath, Consumer<String> lost) {
         for (int index : indices) {
             var port = app.networking().ports().get(index);
             var labels = new TreeMap<>(port.labels());
-            var exposure = port.exposure().orElseGet(() -> exposure(index, labels));
+            var exposure = Syntax.of(app.spec()) == Syntax.FORMAT ? port.exposure() : converted(index, labels);
             boolean first = index == indices.getFirst() && name(index).equals(firstName) && labels.isEmpty();
             var json = first ? task : task.withObjectProperty("ports").putObject(name(index));
             int number = Math.max(exposure.number(), port.containerPort());
@@ -74,7 +74,7 @@ record PortWriter(AppDefinition app, boolean byPath, Consumer<String> lost) {
         if (!given.redirect()) {
             proxy.put("redirect", false);
         }
-        if (!given.traefik() && exposure.published().isPresent()) {
+        if (given.traefik() == Exposure.Traefik.NEVER && exposure.published().isPresent()) {
             proxy.put("traefik", false);
         }
         if (!proxy.isEmpty()
@@ -84,12 +84,13 @@ record PortWriter(AppDefinition app, boolean byPath, Consumer<String> lost) {
     }
 
     /** Takes a label that only names the port's number out of {@code portLabels}. */
-    private Exposure exposure(int index, SortedMap<String, String> portLabels) {
-        var labels = new ProxyLabels(app);
+    private Exposure converted(int index, SortedMap<String, String> portLabels) {
         var port = app.networking().ports().get(index);
+        var imported = port.exposure();
+        imported.problems().messages().forEach(problem -> lost.accept("'labels': " + problem));
         boolean onHost = app.networking().mode() == NetworkSpec.Mode.HOST;
-        boolean fixed = port.servicePort() != 0 && labels.servicePort(index) == 0;
-        var published = Optional.of(port.servicePort()).filter(any -> labels.enabled(index) && !fixed);
+        boolean fixed = port.servicePort() != 0 && port.servicePort() == app.networking().demanded(port);
+        var published = Optional.of(port.servicePort()).filter(any -> port.isServed() && !fixed);
         int number = 0;
         var vip = VIP.matcher(portLabels.getOrDefault("VIP_0", ""));
         if (onHost && vip.matches()) {
@@ -98,7 +99,7 @@ record PortWriter(AppDefinition app, boolean byPath, Consumer<String> lost) {
         }
         // The service's name has the service port too, and only an assigned one stays without being published.
         if (published.isEmpty()
-                && ProxyLabels.isChosen(port.servicePort())
+                && Networking.isChosen(port.servicePort())
                 && port.servicePort() != Math.max(number, port.containerPort())) {
             if (onHost && number == 0) {
                 number = port.servicePort();
@@ -107,31 +108,27 @@ record PortWriter(AppDefinition app, boolean byPath, Consumer<String> lost) {
             }
         }
         return new Exposure(
-                number, labels.enabled(index) ? routes(labels, index) : List.of(), published, proxy(labels, index));
+                number,
+                byPath ? imported.routes() : imported.routesWithoutPaths(),
+                published,
+                converted(imported.proxy(), index),
+                Exposure.Problems.NONE);
     }
 
-    private List<Exposure.Route> routes(ProxyLabels labels, int index) {
-
-        return labels.hosts(index).stream()
-                .flatMap(host -> (byPath ? labels.paths(index) : List.of(""))
-                        .stream().map(path -> new Exposure.Route(host, path, byPath ? labels.strippedPath(index) : "")))
-                .toList();
-    }
-
-    private Exposure.Proxy proxy(ProxyLabels labels, int index) {
-        var ingress = new IngressLabels(labels.labels());
-        var options = ingress.port(index, true);
-        options.problems().forEach(problem -> lost.accept("'labels': " + problem));
+    /** The format says whether Traefik opens a port, whatever its number. */
+    private Exposure.Proxy converted(Exposure.Proxy proxy, int index) {
+        boolean traefik = proxy.traefik() == Exposure.Traefik.ALWAYS
+                || app.networking().traefikPort(index) != 0;
         return new Exposure.Proxy(
-                labels.tlsSecret(index),
-                ingress.acme(index),
-                labels.redirects(index),
-                options.allowed(),
-                options.login(),
-                options.sticky(),
-                options.http2(),
-                labels.http(index),
-                labels.groups(index),
-                labels.publishesServicePort(index));
+                proxy.certificate(),
+                proxy.acme(),
+                proxy.redirect(),
+                proxy.allow(),
+                proxy.login(),
+                proxy.sticky(),
+                proxy.http2(),
+                proxy.http(),
+                proxy.groups(),
+                traefik ? Exposure.Traefik.ALWAYS : Exposure.Traefik.NEVER);
     }
 }

@@ -3,6 +3,7 @@ package io.moorage.service.format;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.Autoscale;
+import io.moorage.service.model.Networking;
 import io.moorage.service.model.RequestScale;
 import io.moorage.workload.format.Units;
 import io.moorage.workload.format.Values;
@@ -78,7 +79,7 @@ final class ScaleField {
                     "scale", "Following requests needs a TCP port and no UDP port, because UDP is not counted.");
         }
         if (ports.stream()
-                .flatMap(port -> port.exposure().stream())
+                .map(Networking.Port::exposure)
                 .anyMatch(own -> own.proxy().http2() || own.proxy().sticky())) {
             service.invalid(
                     "scale",

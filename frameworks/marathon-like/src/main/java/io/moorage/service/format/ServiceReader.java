@@ -7,17 +7,20 @@ import io.moorage.api.GroupMemberKind;
 import io.moorage.api.Role;
 import io.moorage.api.TaskLimits;
 import io.moorage.api.VolumeMount;
+import io.moorage.service.model.AddressVariables;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppId;
 import io.moorage.service.model.AppLimits;
 import io.moorage.service.model.AppOptions;
 import io.moorage.service.model.AppRoles;
 import io.moorage.service.model.Autoscale;
-import io.moorage.service.model.Exposure;
+import io.moorage.service.model.Behavior;
 import io.moorage.service.model.HealthCheckDefinition;
 import io.moorage.service.model.Networking;
 import io.moorage.service.model.PodDefinition;
 import io.moorage.service.model.ProcessOptions;
+import io.moorage.service.model.ProxyLabelWriter;
+import io.moorage.service.model.Routing;
 import io.moorage.workload.format.Values;
 import io.moorage.workload.format.bundled.BundledFields;
 import io.moorage.workload.json.Dialect;
@@ -39,6 +42,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
@@ -50,11 +54,13 @@ public final class ServiceReader {
 
     private final Values service;
     private final AppId id;
+    private final SortedMap<String, String> labels;
     private final Volumes volumes = new Volumes();
 
     private ServiceReader(Values service, AppId id) {
         this.service = service;
         this.id = id;
+        labels = service.textByName("labels");
     }
 
     /** Returns the service, or empty if an error was reported. It adds the names of volumes to the definition. */
@@ -90,7 +96,7 @@ public final class ServiceReader {
         var app = service.has("containers") ? reader.readPod() : reader.readApp();
         Policies.check(service, app);
         app.labels().keySet().stream()
-                .filter(Exposure::replacesLabel)
+                .filter(ProxyLabelWriter::hasField)
                 .forEach(name ->
                         service.invalid("labels/" + name, "Use 'routes', 'publish' and 'proxy' in this format."));
         int chars = service.json().toString().length();
@@ -117,10 +123,10 @@ public final class ServiceReader {
             service.invalid("overhead", "Needs 'containers'.");
         }
         var spec = spec(service);
-        var ports = new PortReader(spec.network().mode());
+        var ports = new PortReader(spec.network().mode(), labels);
         var own = ports.read(service, PORT_NAME);
         volumes.read(service);
-        return task(service, spec, ports.networking(), own, options(Optional.empty(), limits(service, spec.sizes())));
+        return task(service, spec, ports.networking(), own, options(Optional.empty(), limits(service, spec.sizes()), ports));
     }
 
     private AppDefinition readPod() {
@@ -133,7 +139,7 @@ public final class ServiceReader {
         }
         var given = service.objectByName("containers");
         var specs = given.values().stream().map(this::spec).toList();
-        var ports = new PortReader(specs.getFirst().network().mode());
+        var ports = new PortReader(specs.getFirst().network().mode(), labels);
         var owned = new ArrayList<List<Integer>>();
         given.forEach((name, container) -> {
             owned.add(ports.read(container, name));
@@ -171,7 +177,7 @@ public final class ServiceReader {
                 ports.networking(),
                 List.of(),
                 Policies.read(service, Optional.empty(), readiness.stream().findFirst(), spec.sizes()),
-                options(Optional.of(pod), TaskLimits.NONE));
+                options(Optional.of(pod), TaskLimits.NONE, ports));
     }
 
     /** Returns a task that is placed as an instance must be. Its command never runs. */
@@ -249,7 +255,9 @@ public final class ServiceReader {
                 List.of(),
                 Map.of(),
                 Optional.empty(),
-                false);
+                false,
+                Routing.DEFAULT,
+                Behavior.standard(AddressVariables.ofContainer(labels, hasHostVariable(networking))));
         return new PodDefinition.Container(
                 name,
                 kind,
@@ -315,13 +323,13 @@ public final class ServiceReader {
                 checks,
                 Policies.backoff(service),
                 lifecycle,
-                service.textByName("labels"),
+                labels,
                 new AppRoles(role, List.of()),
                 after,
                 options);
     }
 
-    private AppOptions options(Optional<PodDefinition> pod, TaskLimits limits) {
+    private AppOptions options(Optional<PodDefinition> pod, TaskLimits limits, PortReader ports) {
         var visibleTo = service.texts("visibleTo").stream()
                 .map(name -> RoleClaim.readRole(name, problem -> service.invalid("visibleTo", "%s", problem)))
                 .distinct()
@@ -339,7 +347,15 @@ public final class ServiceReader {
                 persistent.isEmpty()
                         ? Optional.empty()
                         : Optional.of(service.is("onVolumeLoss", "replace") ? "replace" : "hold"),
-                service.flag("preferRegion"));
+                service.flag("preferRegion"),
+                ports.routing(),
+                Behavior.standard(AddressVariables.ofApp(
+                        labels, hasHostVariable(ports.networking()), AddressVariables.Port.LISTENING)));
+    }
+
+    /** Many images listen on HOST, which a container with its own network cannot do. */
+    private static boolean hasHostVariable(Networking networking) {
+        return networking.mode() == NetworkSpec.Mode.HOST;
     }
 
     private static TaskLimits limits(Values task, Sizes sizes) {

@@ -5,9 +5,11 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.moorage.api.GroupMemberKind;
 import io.moorage.api.SharedDirectory;
 import io.moorage.api.TaskLimits;
+import io.moorage.framework.model.Syntax;
+import io.moorage.service.model.AddressVariables;
 import io.moorage.service.model.AppDefinition;
-import io.moorage.service.model.Exposure;
 import io.moorage.service.model.PodDefinition;
+import io.moorage.service.model.ProxyLabelWriter;
 import io.moorage.workload.format.Units;
 import io.moorage.workload.format.bundled.BundledFields;
 import io.moorage.workload.json.Dialect;
@@ -65,7 +67,7 @@ public final class ServiceWriter {
 
     /** Describes a service. {@code routesByPath} is whether the path labels of Marathon's syntax apply to it. */
     public static KindFormat.Described describe(AppDefinition app, boolean routesByPath) {
-        return describe(app, routesByPath, !app.isNative());
+        return describe(app, routesByPath, isImported(app));
     }
 
     /** Like {@link #describe}, but also names the persistent volumes of a service that is in the format. */
@@ -87,16 +89,20 @@ public final class ServiceWriter {
         problems.all()
                 .forEach(problem -> writer.lost.add(
                         "'%s': %s".formatted(problem.path().replaceFirst("^/", ""), problem.message())));
-        return new KindFormat.Described(values.json(), !app.isNative(), writer.lost);
+        return new KindFormat.Described(values.json(), isImported(app), writer.lost);
     }
 
-    /** Returns whether the instances of one definition can stay under another. Marathon replaces them after almost every change. */
+    /** Returns whether the instances of one definition can stay under another. */
     public static boolean runTheSameTasks(AppDefinition one, AppDefinition other) {
-        if (!one.isNative() && !other.isNative()) {
+        if (one.behavior().anyChangeRestarts() && other.behavior().anyChangeRestarts()) {
             return !one.differsBeyondCount(other);
         }
         var tasks = tasks(one);
         return tasks.isPresent() && tasks.equals(tasks(other));
+    }
+
+    private static boolean isImported(AppDefinition app) {
+        return Syntax.of(app.spec()) == Syntax.IMPORTED;
     }
 
     /** Returns text, because the order of ports and containers matters. */
@@ -135,11 +141,15 @@ public final class ServiceWriter {
             json.put("preferRegion", true);
         }
         var labels = new TreeMap<>(app.labels());
-        labels.keySet().removeIf(Exposure::replacesLabel);
-        if (!app.isNative() && app.networking().mode() != NetworkSpec.Mode.HOST) {
-            labels.putIfAbsent(AppDefinition.ADDRESS_LABEL, "true");
+        labels.keySet().removeIf(ProxyLabelWriter::hasField);
+        if (isImported(app) && app.networking().mode() != NetworkSpec.Mode.HOST) {
+            labels.putIfAbsent(AddressVariables.LABEL, "true");
         }
         labels.forEach(json.putObject("labels")::put);
+        app.routing()
+                .pathProblem()
+                .filter(any -> app.routing().exclusive())
+                .ifPresent(problem -> lost.add("'labels': " + problem));
         if (app.networking().mode() != app.spec().network().mode()) {
             lost.add("'networks': a process has no bridge network. List the CNI network mesos-bridge.");
         }
@@ -200,12 +210,10 @@ public final class ServiceWriter {
                         .put(
                                 "mem",
                                 limit == TaskLimits.UNBOUNDED ? "unlimited" : Units.size(limit / (double) (1 << 20))));
-        if (!app.isNative()
-                && !app.isPod()
+        if (task.behavior().variables().port() == AddressVariables.Port.ON_HOST
                 && !own.isEmpty()
                 && app.networking().ports().getFirst().containerPort() != 0
                 && !task.spec().env().containsKey("PORT")
-                && !"false".equals(app.labels().get(AppDefinition.ADDRESS_LABEL))
                 && PORT_VARIABLE
                         .matcher(json.path("command") + " " + json.path("files"))
                         .find()) {

@@ -14,7 +14,7 @@ import io.moorage.api.scheduler.Response;
 import io.moorage.framework.model.Refusal.Kind;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.engine.stored.App;
-import io.moorage.service.format.ServiceWriter;
+import io.moorage.service.format.StoredForm;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppReader;
 import io.moorage.service.model.AppWriter;
@@ -47,9 +47,8 @@ record DefinitionRoutes(ServiceEngine engine) {
         return found.map(one -> Answer.json(
                         200,
                         Revision.describe(
-                                one.definition().isNative()
-                                                && call.parameter("format").isPresent()
-                                        ? ServiceWriter.write(one.definition())
+                                call.parameter("format").isPresent()
+                                        ? StoredForm.of(one.definition())
                                         : AppWriter.write(one.definition()))))
                 .orElseGet(() ->
                         Answer.message(404, "'%s' has no version '%.60s'.".formatted(app.id(), version.orElseThrow())));

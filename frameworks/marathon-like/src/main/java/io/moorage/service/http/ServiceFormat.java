@@ -7,10 +7,11 @@ import io.moorage.api.discovery.ServiceHostName;
 import io.moorage.api.tenancy.ImageUser;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.framework.model.Refusal;
+import io.moorage.framework.model.Syntax;
 import io.moorage.service.engine.HostRoutes;
 import io.moorage.service.engine.ServiceEngine;
-import io.moorage.service.engine.rules.NativeRules;
 import io.moorage.service.engine.stored.App;
+import io.moorage.service.format.ImportedEdit;
 import io.moorage.service.format.ServiceReader;
 import io.moorage.service.format.ServiceWriter;
 import io.moorage.service.format.ShortVolumes;
@@ -18,6 +19,7 @@ import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppId;
 import io.moorage.service.model.AppReader;
 import io.moorage.service.model.Exposure;
+import io.moorage.service.model.Networking;
 import io.moorage.workload.Turn;
 import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.format.Values;
@@ -48,7 +50,7 @@ record ServiceFormat(ServiceEngine engine) implements KindFormat {
     public Prepared prepare(Change change, Values definition) {
         var read = app(change.id())
                         .filter(old ->
-                                old.definition().isNative() && old.definition().resident())
+                                Syntax.of(old.definition().spec()) == Syntax.FORMAT && old.definition().resident())
                         .isPresent()
                 ? ServiceReader.readExisting(definition)
                 : ServiceReader.read(definition);
@@ -59,7 +61,7 @@ record ServiceFormat(ServiceEngine engine) implements KindFormat {
         var given = engine.view(turn).omittedCount().fill(read.get(), definition.json());
         if (app(change.id())
                 .filter(old -> old.definition().isPod() != given.isPod()
-                        && !NativeRules.canChangeShape(old.definition(), given))
+                        && !ImportedEdit.canChangeShape(old.definition(), given))
                 .isPresent()) {
             throw new RejectedException(
                     409,
@@ -203,7 +205,7 @@ record ServiceFormat(ServiceEngine engine) implements KindFormat {
     /** Only the proxy checks a login or an address list. Compose's list for a port on loopback is no choice of the user's. */
     private static Optional<String> avoidableChecks(AppDefinition app, LaunchPolicy policy) {
         boolean restricted = app.networking().ports().stream()
-                .flatMap(port -> port.exposure().stream())
+                .map(Networking.Port::exposure)
                 .map(Exposure::proxy)
                 .anyMatch(proxy -> !proxy.login().isEmpty() || !LOOPBACK.containsAll(proxy.allow()));
         boolean closed = !app.options().visibleTo().contains(Role.DEFAULT)

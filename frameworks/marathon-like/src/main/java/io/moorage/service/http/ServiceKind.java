@@ -9,13 +9,11 @@ import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.AppHistory;
 import io.moorage.service.engine.stored.Instance;
-import io.moorage.service.format.ServiceWriter;
-import io.moorage.service.format.ShortVolumes;
+import io.moorage.service.format.StoredForm;
 import io.moorage.service.model.AppId;
 import io.moorage.service.model.AppWriter;
 import io.moorage.service.model.EntryPort;
 import io.moorage.workload.Turn;
-import io.moorage.workload.format.bundled.BundledFields;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.kind.Change;
@@ -88,10 +86,7 @@ public sealed class ServiceKind implements WorkloadKind permits PodKind {
         return app(id).map(app -> {
             var workload = summarize(app, turn.now())
                     .definition(
-                            app.definition().isNative()
-                                    ? BundledFields.service()
-                                            .shorten(ShortVolumes.shortened(ServiceWriter.write(app.definition())))
-                                    : AppWriter.write(app.definition()))
+                            StoredForm.shortened(app.definition()))
                     .waiting(engine.waitingWork(app, turn.now()));
             var instances = engine.state().instances(app.id());
             instances.stream()

@@ -31,8 +31,6 @@ public record AppDefinition(
         AppRoles roles,
         List<String> dependencies,
         AppOptions options) {
-    /** With the value false, an app keeps its image's HOST, PORT and PORTS. With true, it has HOST on every network. */
-    public static final String ADDRESS_LABEL = "MOORAGE_ADDRESS_VARIABLES";
 
     public AppDefinition {
 
@@ -252,26 +250,16 @@ public record AppDefinition(
     public CutOffStop cutOffStop() {
         boolean single =
                 !everyAgent() && autoscale().map(Autoscale::maxInstances).orElse(instances) == 1;
-        return single && isNative() && lifecycle.unreachable() instanceof UnreachableStrategy.After after
+        return single && behavior().stopsWhenCutOff() && lifecycle.unreachable() instanceof UnreachableStrategy.After after
                 ? new CutOffStop(Optional.of(Duration.ofSeconds(after.inactiveSeconds())))
                 : CutOffStop.NEVER;
     }
 
-    /** Returns whether the service is defined in the format {@code moorage: 1}. */
-    public boolean isNative() {
-        return spec.options().origin().isPresent();
+    public Behavior behavior() {
+        return options.behavior();
     }
 
-    /** Returns the labels, with those that stand for each port's {@link Exposure}. */
-    public SortedMap<String, String> proxyLabels() {
-        if (!isNative()) {
-            return labels;
-        }
-        var all = new TreeMap<>(labels);
-        for (int i = 0; i < networking.ports().size(); i++) {
-            int index = i;
-            networking.ports().get(i).exposure().ifPresent(exposure -> exposure.addLabels(all, index));
-        }
-        return all;
+    public Routing routing() {
+        return options.routing();
     }
 }

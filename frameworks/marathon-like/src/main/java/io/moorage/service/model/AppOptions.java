@@ -29,7 +29,9 @@ public record AppOptions(
         List<Role> visibleTo,
         Map<String, String> volumeNames,
         Optional<String> onVolumeLoss,
-        boolean preferRegion) {
+        boolean preferRegion,
+        Routing routing,
+        Behavior behavior) {
     static final String ON_VOLUME_LOSS = "onVolumeLoss";
     private static final String REPLACE = "replace";
 
@@ -40,7 +42,7 @@ public record AppOptions(
         persistentVolumes = List.copyOf(persistentVolumes);
     }
 
-    static AppOptions read(Cursor app, TaskSpec spec, Networking networking) {
+    static AppOptions read(Cursor app, TaskSpec spec, Networking networking, Routing routing, Behavior behavior) {
         return new AppOptions(
                 Optional.empty(),
                 app.object("check")
@@ -55,7 +57,9 @@ public record AppOptions(
                 Stream.of("hold", REPLACE)
                         .filter(app.get(ON_VOLUME_LOSS).asText()::equalsIgnoreCase)
                         .findFirst(),
-                false);
+                false,
+                routing,
+                behavior);
     }
 
     /** Returns whether an instance whose persistent volumes are lost stays down, instead of starting with empty ones. */
@@ -78,9 +82,17 @@ public record AppOptions(
         onVolumeLoss.ifPresent(choice -> json.put(ON_VOLUME_LOSS, choice));
     }
 
-    AppOptions withPod(PodDefinition definition) {
+    AppOptions withPod(PodDefinition definition, Routing ofEndpoints) {
+        return with(Optional.of(definition), ofEndpoints, behavior);
+    }
+
+    AppOptions withBehavior(Behavior changed) {
+        return with(pod, routing, changed);
+    }
+
+    private AppOptions with(Optional<PodDefinition> newPod, Routing newRouting, Behavior newBehavior) {
         return new AppOptions(
-                Optional.of(definition),
+                newPod,
                 check,
                 process,
                 externalVolumes,
@@ -89,10 +101,12 @@ public record AppOptions(
                 visibleTo,
                 volumeNames,
                 onVolumeLoss,
-                preferRegion);
+                preferRegion,
+                newRouting,
+                newBehavior);
     }
 
-    /** Drops the settings whose change restarts no instance. */
+    /** Drops the settings whose change restarts no instance, and those that follow from the labels. */
     AppOptions withoutDescriptions() {
         return new AppOptions(
                 pod,
@@ -104,7 +118,9 @@ public record AppOptions(
                 List.of(),
                 Map.of(),
                 Optional.empty(),
-                false);
+                false,
+                Routing.DEFAULT,
+                Behavior.standard(AddressVariables.NONE));
     }
 
     /** Adds the settings that agents receive as Docker parameters. */

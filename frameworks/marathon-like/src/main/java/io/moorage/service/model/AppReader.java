@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
 import io.moorage.framework.model.Result;
+import io.moorage.framework.model.Syntax;
 import io.moorage.service.model.AppDefinition.BackoffSeconds;
 import io.moorage.service.model.AppDefinition.KillSelection;
 import io.moorage.service.model.AppDefinition.Lifecycle;
@@ -44,7 +45,7 @@ public final class AppReader {
         if (!(node instanceof ObjectNode given)) {
             return new Result.Refused<>(Refusals.invalidJson("", "error.expected.jsobject"));
         }
-        if (current.isNative()
+        if (Syntax.of(current.spec()) == Syntax.FORMAT
                 && given.path("instances").isInt()
                 && given.deepCopy().remove(List.of("id", "instances")).isEmpty()) {
             // Marathon's view of such a service is not always valid in its syntax.
@@ -76,7 +77,10 @@ public final class AppReader {
         var specReader = new AppSpecReader(roles);
         var spec = specReader.read(app);
         var networking = NetworkReader.read(app, specReader.mode());
-        var options = AppOptions.read(app, spec, networking);
+        var labels = app.textByName("labels", AppLimits.LABELS_MAX);
+        var proxies = new ProxyLabelReader(labels, networking);
+        var behavior = Behavior.marathon(AddressVariables.ofApp(labels, true, AddressVariables.Port.ON_HOST));
+        var options = AppOptions.read(app, spec, networking, proxies.routing(), behavior);
         var checks = app.objects("healthChecks", AppLimits.HEALTH_CHECKS_MAX).stream()
                 .map(check -> HealthCheckReader.read(check, networking.ports().size()))
                 .toList();
@@ -107,7 +111,6 @@ public final class AppReader {
         if (options.everyAgent()) {
             EveryAgent.check(app, spec, options, lifecycle);
         }
-        var labels = app.textByName("labels", AppLimits.LABELS_MAX);
         var dependencies = app.texts("dependencies", AppLimits.DEPENDENCIES_MAX, AppId.LENGTH_MAX);
         checkWhole(app, spec);
         return Result.unless(
@@ -116,7 +119,7 @@ public final class AppReader {
                         id.orElseThrow(),
                         spec,
                         instances,
-                        networking,
+                        proxies.networking(),
                         checks,
                         backoff,
                         lifecycle,

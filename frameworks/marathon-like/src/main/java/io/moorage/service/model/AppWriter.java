@@ -2,6 +2,7 @@ package io.moorage.service.model;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.framework.model.Syntax;
 import io.moorage.service.model.AppDefinition.UnreachableStrategy;
 import io.moorage.service.model.Networking.Port;
 import io.moorage.workload.json.Dialect;
@@ -57,7 +58,7 @@ public final class AppWriter {
         app.autoscale()
                 .filter(autoscale -> autoscale.requests().isEmpty())
                 .ifPresent(autoscale -> autoscale.write(json));
-        textByName(json.putObject("labels"), app.proxyLabels());
+        textByName(json.putObject("labels"), ProxyLabelWriter.labels(app));
         SpecWriter.network(
                 json, app.networking().mode() == NetworkSpec.Mode.BRIDGE ? NetworkSpec.BRIDGE : spec.network());
         app.options().write(json);
@@ -128,7 +129,7 @@ public final class AppWriter {
         var upgrade = json.putObject("upgradeStrategy");
         number(upgrade, "minimumHealthCapacity", lifecycle.upgrade().minimumHealthCapacity());
         number(upgrade, "maximumOverCapacity", lifecycle.upgrade().maximumOverCapacity());
-        if (!app.isNative()) {
+        if (Syntax.of(app.spec()) == Syntax.IMPORTED) {
             // Every native service has the extensions, and a client that fails on them could list no app.
             lifecycle.rollout().write(upgrade);
         }

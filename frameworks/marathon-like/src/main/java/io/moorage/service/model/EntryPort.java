@@ -24,7 +24,7 @@ public final class EntryPort {
     public static boolean hasOtherPorts(AppDefinition app) {
         return app.networking().mode() == NetworkSpec.Mode.BRIDGE
                 && (app.spec().user().flatMap(ImageUser::parse).isPresent()
-                        || (app.isNative()
+                        || (app.behavior().undeclaredPorts()
                                 && app.tasks().stream()
                                         .allMatch(task -> task.spec().image().isPresent())));
     }

@@ -1,26 +1,28 @@
 package io.moorage.service.model;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
- * Who reaches a port of a service in the format {@code moorage: 1}. Changing it replaces no instance. In Marathon's syntax, labels
- * say the same.
+ * Who reaches a port of a service through the proxies.
  *
  * @param number on the host's network, the port of the service's name; otherwise 0
- * @param published empty if the proxies open no port, and 0 if they open an assigned one
+ * @param published empty if the proxies open no port, and 0 if they open the service port, whatever its number
  */
-public record Exposure(int number, List<Route> routes, Optional<Integer> published, Proxy proxy) {
+public record Exposure(int number, List<Route> routes, Optional<Integer> published, Proxy proxy, Problems problems) {
     public static final int PATH_LENGTH_MAX = 256;
 
+    /** That of a port that no proxy serves. */
+    public static final Exposure NONE = new Exposure(0, List.of(), Optional.empty(), Proxy.plain(false), Problems.NONE);
+
     private static final Pattern PATH = Pattern.compile("(/(?!\\.\\.?(/|$))[\\w.~:@+=-]+)*");
-    private static final Pattern LABEL = Pattern.compile(
-            "HAPROXY_GROUP|MOORAGE_(PATH_ROUTING|FORMAT|\\d+_(TLS_SECRET|ACME|PROTOCOL))|HAPROXY_\\d+_(VHOST|PATH|"
-                    + "HTTP_BACKEND_PROXYPASS_PATH|GROUP|MODE|ENABLED|REDIRECT_TO_HTTPS|AUTH|STICKY|BACKEND_NETWORK_ALLOWED_ACL)");
+
+    /** Traefik computes the hash for each request, so a high bcrypt cost would slow down all tenants. */
+    private static final Pattern LOGIN = Pattern.compile("[\\w .-]{1,64}:[\\w.@+-]{1,64}:"
+            + "(\\$2[aby]\\$(0[4-9]|10)\\$[./A-Za-z0-9]{53}"
+            + "|\\$(apr1|1)\\$[./A-Za-z0-9]{1,8}\\$[./A-Za-z0-9]{22}"
+            + "|\\{SHA}[+/A-Za-z0-9]{27}=)");
 
     public Exposure {
         routes = List.copyOf(routes);
@@ -29,7 +31,14 @@ public record Exposure(int number, List<Route> routes, Optional<Integer> publish
     /** A host name and a path. The path and the prefix to strip are empty or have no trailing slash. */
     public record Route(String host, String path, String strip) {}
 
-    /** The field {@code proxy}. Absent text is empty. */
+    /**
+     * What the proxies do for the port. Absent text is empty.
+     *
+     * @param certificate the name of a secret
+     * @param allow the networks of the clients; empty for all
+     * @param login {@code REALM:USER:HASH}
+     * @param http whether the service port balances HTTP requests instead of connections
+     */
     public record Proxy(
             String certificate,
             boolean acme,
@@ -40,10 +49,38 @@ public record Exposure(int number, List<Route> routes, Optional<Integer> publish
             boolean http2,
             boolean http,
             List<String> groups,
-            boolean traefik) {
+            Traefik traefik) {
         public Proxy {
             allow = List.copyOf(allow);
             groups = List.copyOf(groups);
+        }
+
+        /** Returns the settings of a port that has none. */
+        public static Proxy plain(boolean http) {
+            return new Proxy("", false, true, List.of(), "", false, false, http, List.of(), Traefik.ALWAYS);
+        }
+    }
+
+    /** When Traefik opens a published port. */
+    public enum Traefik {
+        NEVER,
+
+        /** Only if its number is outside the range from which service ports are assigned. */
+        IF_CHOSEN,
+        ALWAYS
+    }
+
+    /**
+     * The imported settings of a port that cannot be applied.
+     *
+     * @param unenforceable whether one of them restricts access, so that no proxy may serve the port
+     * @param messages if there are any, Traefik sends the port no traffic
+     */
+    public record Problems(boolean unenforceable, List<String> messages) {
+        public static final Problems NONE = new Problems(false, List.of());
+
+        public Problems {
+            messages = List.copyOf(messages);
         }
     }
 
@@ -52,41 +89,30 @@ public record Exposure(int number, List<Route> routes, Optional<Integer> publish
         return path.length() <= PATH_LENGTH_MAX && PATH.matcher(path).matches();
     }
 
-    /** Returns whether a label of Marathon's syntax has a field in its place. */
-    public static boolean replacesLabel(String name) {
-        return LABEL.matcher(name).matches();
+    /** Returns whether the text is a valid {@code REALM:USER:HASH}. */
+    public static boolean isLogin(String text) {
+        return LOGIN.matcher(text).matches();
     }
 
-    /** Adds the labels that mean the same for the port at an index. They omit routes with a path, which they cannot express. */
-    void addLabels(Map<String, String> labels, int index) {
-        var haproxy = "HAPROXY_" + index + "_";
-        var moorage = "MOORAGE_" + index + "_";
-        if (routes.isEmpty() && published.isEmpty()) {
-            labels.put(haproxy + "ENABLED", "false");
-            return;
-        }
-        BiConsumer<String, String> add = (name, value) -> {
-            if (!value.isEmpty() && !value.equals("false")) {
-                labels.put(name, value);
-            }
-        };
-        add.accept(
-                haproxy + "VHOST",
-                routes.stream()
-                        .filter(route -> route.path().isEmpty())
-                        .map(Route::host)
-                        .collect(Collectors.joining(",")));
-        add.accept(haproxy + "ENABLED", String.valueOf(published.isPresent() && proxy.traefik()));
-        add.accept(haproxy + "MODE", proxy.http() ? "http" : "tcp");
-        add.accept(haproxy + "GROUP", String.join(",", proxy.groups()));
-        if (!proxy.redirect()) {
-            labels.put(haproxy + "REDIRECT_TO_HTTPS", "false");
-        }
-        add.accept(haproxy + "BACKEND_NETWORK_ALLOWED_ACL", String.join(" ", proxy.allow()));
-        add.accept(haproxy + "AUTH", proxy.login());
-        add.accept(haproxy + "STICKY", String.valueOf(proxy.sticky()));
-        add.accept(moorage + "TLS_SECRET", proxy.certificate());
-        add.accept(moorage + "ACME", String.valueOf(proxy.acme()));
-        add.accept(moorage + "PROTOCOL", proxy.http2() ? "h2c" : "");
+    public boolean isServed() {
+        return published.isPresent() || !routes.isEmpty();
+    }
+
+    /**
+     * Returns whether Moorage's own proxy enforces every restriction of the port. Otherwise, it must not serve the port.
+     *
+     * @param addressLists whether that proxy enforces {@link Proxy#allow}
+     */
+    public boolean isEnforcedByProxy(boolean addressLists) {
+        return !problems.unenforceable && proxy.login.isEmpty() && (addressLists || proxy.allow.isEmpty());
+    }
+
+    public List<String> hosts() {
+        return routes.stream().map(Route::host).distinct().toList();
+    }
+
+    /** Returns one route for all paths of each host name. */
+    public List<Route> routesWithoutPaths() {
+        return hosts().stream().map(host -> new Route(host, "", "")).toList();
     }
 }

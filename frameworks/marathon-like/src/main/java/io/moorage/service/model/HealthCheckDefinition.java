@@ -8,7 +8,9 @@ import java.util.Optional;
  * @param port a fixed one, which wins over {@code portIndex}
  * @param command only of {@link Protocol#COMMAND}, else empty
  * @param ipProtocol as submitted; a stored definition can have any text
- * @param isNative whether it is of the format {@code moorage: 1}, which counts failures exactly and starts quickly
+ * @param maxConsecutiveFailures as it was written
+ * @param failuresMax the consecutive failures at which an instance is killed, or 0 for never
+ * @param quickStart whether the check runs more often until it first passes
  */
 public record HealthCheckDefinition(
         Protocol protocol,
@@ -23,7 +25,8 @@ public record HealthCheckDefinition(
         int delaySeconds,
         boolean ignoreHttp1xx,
         String ipProtocol,
-        boolean isNative) {
+        int failuresMax,
+        boolean quickStart) {
     private static final int SCHEDULER_CHECK_DELAY_SECONDS_MAX = 5;
 
     /** Returns the seconds before the first check. Marathon's scheduler ignored the configured delay. */
@@ -36,20 +39,6 @@ public record HealthCheckDefinition(
     /** Returns whether the definition specifies IPv6. */
     public boolean ipv6() {
         return ipProtocol.equalsIgnoreCase("IPv6");
-    }
-
-    /**
-     * Returns the consecutive failures at which an instance is killed, or 0 for never. As in Marathon, the protocols that its
-     * scheduler probed allow one more than is set and never kill at 0, and the others kill at the first failure then.
-     */
-    public int failuresMax() {
-        if (isNative) {
-            return maxConsecutiveFailures;
-        }
-        if (protocol.countedByScheduler()) {
-            return maxConsecutiveFailures == 0 ? 0 : maxConsecutiveFailures + 1;
-        }
-        return Math.max(1, maxConsecutiveFailures);
     }
 
     /** Who asks what. All are run by the agent here; the difference that is left is how failures are counted. */

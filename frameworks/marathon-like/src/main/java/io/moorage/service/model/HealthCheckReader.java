@@ -28,6 +28,7 @@ final class HealthCheckReader {
         var path = check.text("path", AppLimits.NAME_LENGTH_MAX * 8)
                 .filter(given -> protocol.http())
                 .orElse("/");
+        int failures = check.integer("maxConsecutiveFailures", 3, 0, 1_000_000);
         return new HealthCheckDefinition(
                 protocol,
                 path.startsWith("/") ? path : "/" + path,
@@ -37,11 +38,20 @@ final class HealthCheckReader {
                 seconds(check, "gracePeriodSeconds", 300, 0),
                 seconds(check, "intervalSeconds", 60, 1),
                 seconds(check, "timeoutSeconds", 20, 1),
-                check.integer("maxConsecutiveFailures", 3, 0, 1_000_000),
+                failures,
                 seconds(check, "delaySeconds", 15, 0),
                 check.bool("ignoreHttp1xx", false),
                 check.text("ipProtocol", AppLimits.NAME_LENGTH_MAX).orElse("IPv4"),
+                failuresMax(protocol, failures),
                 false);
+    }
+
+    /** The protocols that Marathon's scheduler probed allow one more failure and never kill at 0. The others then kill at the first. */
+    private static int failuresMax(Protocol protocol, int given) {
+        if (protocol.countedByScheduler()) {
+            return given == 0 ? 0 : given + 1;
+        }
+        return Math.max(1, given);
     }
 
     private static int seconds(Cursor check, String name, int absent, int min) {

@@ -36,8 +36,8 @@ public record Networking(Mode mode, List<Port> ports, boolean requirePorts) {
             String protocol,
             Optional<String> name,
             SortedMap<String, String> labels,
-            Optional<Exposure> exposure) {
-        /** Creates a port of Marathon's syntax. */
+            Exposure exposure) {
+        /** Creates a port that no proxy serves. */
         public Port(
                 int containerPort,
                 int hostPort,
@@ -45,7 +45,7 @@ public record Networking(Mode mode, List<Port> ports, boolean requirePorts) {
                 String protocol,
                 Optional<String> name,
                 SortedMap<String, String> labels) {
-            this(containerPort, hostPort, servicePort, protocol, name, labels, Optional.empty());
+            this(containerPort, hostPort, servicePort, protocol, name, labels, Exposure.NONE);
         }
 
         public Port {
@@ -60,6 +60,15 @@ public record Networking(Mode mode, List<Port> ports, boolean requirePorts) {
                 return containerPort;
             }
             return assigned == UNPUBLISHED ? servicePort : assigned;
+        }
+
+        Port withExposure(Exposure changed) {
+            return new Port(containerPort, hostPort, servicePort, protocol, name, labels, changed);
+        }
+
+        /** Returns whether the proxies serve the port over TCP. */
+        public boolean isServed() {
+            return protocol.contains("tcp") && exposure.isServed();
         }
 
         public Port withServicePort(int assigned) {
@@ -81,6 +90,43 @@ public record Networking(Mode mode, List<Port> ports, boolean requirePorts) {
             case HOST -> port.servicePort();
             case BRIDGE, NAMED -> port.containerPort();
         };
+    }
+
+    public Exposure exposure(int index) {
+        return ports.get(index).exposure();
+    }
+
+    /** Returns the indexes of the TCP ports that the proxies serve. */
+    public IntStream served() {
+        return IntStream.range(0, ports.size()).filter(index -> ports.get(index).isServed());
+    }
+
+    /** Returns the indexes of the UDP ports that Moorage's own proxy serves. */
+    public IntStream servedOverUdp() {
+        return IntStream.range(0, ports.size())
+                .filter(index -> ports.get(index).protocol().equals("udp") && proxyPort(index) != 0);
+    }
+
+    /** Returns the port on which the proxies listen; 0 if it is not published, or the instances need that port on their hosts. */
+    public int proxyPort(int index) {
+        var port = ports.get(index);
+        return port.exposure().published().isEmpty() || port.servicePort() == demanded(port) ? 0 : port.servicePort();
+    }
+
+    /** Returns the {@link #proxyPort} if the user has asked for it to be public, which Traefik requires, and otherwise 0. */
+    public int traefikPort(int index) {
+        int number = proxyPort(index);
+        return switch (exposure(index).proxy().traefik()) {
+            case NEVER -> 0;
+            case IF_CHOSEN -> isChosen(number) ? number : 0;
+            case ALWAYS -> number;
+        };
+    }
+
+    /** A service port in the automatic range may have been assigned, and clients send it back with every update. */
+    public static boolean isChosen(int servicePort) {
+        return servicePort != 0
+                && (servicePort < AppLimits.SERVICE_PORT_FIRST || servicePort > AppLimits.SERVICE_PORT_LAST);
     }
 
     /** Returns each port's host port, or its container port if it has none. */

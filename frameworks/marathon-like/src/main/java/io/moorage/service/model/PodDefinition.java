@@ -104,7 +104,7 @@ public record PodDefinition(ObjectNode json, List<Container> containers, Sizes e
 
     ObjectNode write(AppDefinition pod) {
         var written = JsonText.object().put("id", pod.id().value());
-        written.setAll(pod.isNative() ? PodView.of(pod, this) : json.deepCopy());
+        written.setAll(PodWriter.write(pod, this));
         if (!pod.everyAgent()) {
             written.putObject("scaling").put("kind", "fixed").put("instances", pod.instances());
         }

@@ -57,8 +57,10 @@ public final class PodReader {
         return translate(members, executor).readApp(id).map(whole -> {
             checkContainers(whole, members);
             var definition = new PodDefinition(storedJson(whole), members, executor);
-            return whole.withNetworking(endpoints.networking(whole.networking().mode()))
-                    .withOptions(whole.options().withPod(definition));
+            var proxies = new ProxyLabelReader(
+                    whole.labels(), endpoints.networking(whole.networking().mode()));
+            return whole.withNetworking(proxies.networking())
+                    .withOptions(whole.options().withPod(definition, proxies.routing()));
         });
     }
 

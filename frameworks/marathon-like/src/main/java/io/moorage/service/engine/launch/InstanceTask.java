@@ -176,7 +176,7 @@ public final class InstanceTask {
                 check.ignoreHttp1xx() && scheduler,
                 false,
                 Optional.empty());
-        return check.isNative() && delay == 0 ? built.withQuickStart() : built;
+        return check.quickStart() ? built.withQuickStart() : built;
     }
 
     /** Returns the health checks of a sidecar that restarts alone. Its restart needs no budget, so the agent does not wait. */

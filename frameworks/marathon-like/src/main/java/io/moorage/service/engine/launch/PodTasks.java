@@ -50,19 +50,9 @@ public record PodTasks(App app, Instance instance, List<Integer> hostPorts) {
         boolean first = taskId.equals(instance.taskIds().getFirst());
         var env = TaskEnvironment.ofContainer(
                 app,
-                container.name(),
-                definition,
-                taskId.value(),
+                container.name(), definition, container.ports(), taskId.value(),
                 instance.place().host(),
                 declared);
-        if (definition.isNative()
-                && !container.ports().isEmpty()
-                && !"false".equals(definition.labels().get(AppDefinition.ADDRESS_LABEL))) {
-            env.put(
-                    "PORT",
-                    TaskEnvironment.listeningPort(
-                            networking, hostPorts, container.ports().getFirst()));
-        }
         var task = InstanceTask.builder(definition, instance, env)
                 .ports(
                         PortAssignment.ranges(List.of()),

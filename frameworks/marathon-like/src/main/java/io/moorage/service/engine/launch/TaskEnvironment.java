@@ -2,9 +2,9 @@ package io.moorage.service.engine.launch;
 
 import io.moorage.framework.model.Timestamps;
 import io.moorage.service.engine.stored.App;
+import io.moorage.service.model.AddressVariables;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.Networking;
-import io.moorage.workload.spec.NetworkSpec;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,34 +29,24 @@ public final class TaskEnvironment {
         var definition = app.definition();
         var env = common(app, definition, taskId, host);
         definition.spec().image().ifPresent(image -> env.put("MARATHON_APP_DOCKER_IMAGE", image));
-        putPorts(env, definition, hostPorts);
-        if (definition.isNative() && !hostPorts.isEmpty()) {
-            putShared(env, "PORT", listeningPort(definition.networking(), hostPorts, 0));
-        }
-        if ("false".equals(definition.labels().get(AppDefinition.ADDRESS_LABEL))) {
-            env.remove("HOST");
-            env.remove("PORT");
-            env.remove("PORTS");
-        }
+        putPorts(env, definition, hostPorts, 0);
         return env;
     }
 
+    /** @param own the indexes of the container's own ports */
     static SortedMap<String, String> ofContainer(
-            App pod, String name, AppDefinition task, String taskId, String host, List<Integer> hostPorts) {
+            App pod,
+            String name,
+            AppDefinition task,
+            List<Integer> own,
+            String taskId,
+            String host,
+            List<Integer> hostPorts) {
         var env = common(pod, task, taskId, host);
         env.put("MARATHON_CONTAINER_ID", name);
         putEndpoints(env, task.networking(), hostPorts);
-        if (task.isNative()) {
-            // As without containers. The firewall finds published ports by these names, also while an update removes
-            // the containers.
-            putPorts(env, task, task.networking().reachable(hostPorts));
-            env.remove("PORT");
-        }
+        putPorts(env, task, task.networking().reachable(hostPorts), own.isEmpty() ? hostPorts.size() : own.getFirst());
         return env;
-    }
-
-    static String listeningPort(Networking networking, List<Integer> hostPorts, int index) {
-        return String.valueOf(networking.ports().get(index).inside(hostPorts.get(index)));
     }
 
     /** Returns the names of the variables of one of an app's tasks, from a launch with made-up values. */
@@ -66,11 +56,8 @@ public final class TaskEnvironment {
                 .map(definition.networking()::demanded)
                 .toList();
         var env = definition.isPod()
-                ? ofContainer(app, "", task, "", "", ports)
+                ? ofContainer(app, "", task, List.of(0), "", "", ports)
                 : of(app, "", "", definition.networking().reachable(ports));
-        if (definition.isNative() && !ports.isEmpty()) {
-            env.put("PORT", "");
-        }
         return env.keySet();
     }
 
@@ -89,10 +76,7 @@ public final class TaskEnvironment {
     /** Returns the variables that both an app's task and a pod's container get. */
     private static SortedMap<String, String> common(App app, AppDefinition task, String taskId, String host) {
         var env = new TreeMap<String, String>();
-        // Many images listen on HOST, which a container with its own network cannot do.
-        if (!task.isNative()
-                || task.networking().mode() == NetworkSpec.Mode.HOST
-                || "true".equals(task.labels().get(AppDefinition.ADDRESS_LABEL))) {
+        if (task.behavior().variables().host()) {
             env.put("HOST", host);
         }
         env.put("MESOS_TASK_ID", taskId);
@@ -135,7 +119,31 @@ public final class TaskEnvironment {
         putShared(env, "MARATHON_APP_LABELS", names.toString());
     }
 
-    private static void putPorts(SortedMap<String, String> env, AppDefinition definition, List<Integer> hostPorts) {
+    /** @param first the index of the task's first port; beyond the ports if it has none */
+    private static void putPorts(
+            SortedMap<String, String> env, AppDefinition task, List<Integer> hostPorts, int first) {
+        var variables = task.behavior().variables();
+        if (variables.eachPort()) {
+            putEachPort(env, task, hostPorts);
+        }
+        if (variables.portList() && !hostPorts.isEmpty()) {
+            putShared(
+                    env,
+                    "PORTS",
+                    String.join(",", hostPorts.stream().map(String::valueOf).toList()));
+        }
+        if (variables.port() != AddressVariables.Port.NONE && first < hostPorts.size()) {
+            int onHost = hostPorts.get(first);
+            boolean listening = variables.port() == AddressVariables.Port.LISTENING;
+            putShared(
+                    env,
+                    "PORT",
+                    String.valueOf(
+                            listening ? task.networking().ports().get(first).inside(onHost) : onHost));
+        }
+    }
+
+    private static void putEachPort(SortedMap<String, String> env, AppDefinition definition, List<Integer> hostPorts) {
         var ports = definition.networking().ports();
         for (int i = 0; i < hostPorts.size(); i++) {
             var port = String.valueOf(hostPorts.get(i));
@@ -148,13 +156,6 @@ public final class TaskEnvironment {
             if (ports.size() > 1 && ports.get(i).servicePort() != 0) {
                 putShared(env, BY_SERVICE_PORT + ports.get(i).servicePort(), port);
             }
-        }
-        if (!hostPorts.isEmpty()) {
-            putShared(env, "PORT", String.valueOf(hostPorts.get(0)));
-            putShared(
-                    env,
-                    "PORTS",
-                    String.join(",", hostPorts.stream().map(String::valueOf).toList()));
         }
     }
 

@@ -16,16 +16,10 @@ import io.moorage.framework.model.ExitStatusJson;
 import io.moorage.service.engine.stored.Deployment.Action;
 import io.moorage.service.engine.stored.Instance.Condition;
 import io.moorage.service.engine.stored.Instance.Place;
-import io.moorage.service.format.ServiceReader;
-import io.moorage.service.format.ServiceWriter;
-import io.moorage.service.model.AppDefinition;
+import io.moorage.service.format.StoredForm;
 import io.moorage.service.model.AppId;
-import io.moorage.service.model.AppReader;
-import io.moorage.service.model.AppWriter;
 import io.moorage.service.model.GroupPath;
-import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.launch.Backoff;
-import io.moorage.workload.state.StoredJson;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -43,7 +37,7 @@ public final class StateCodec {
 
     public static ObjectNode write(App app) {
         var json = begin(VERSION);
-        json.set("definition", writeDefinition(app.definition()));
+        json.set("definition", StoredForm.write(app.definition()));
         time(json, "version", app.version());
         time(json, "configVersion", app.configVersion());
         time(json, "lastScalingAt", app.lastScalingAt());
@@ -62,7 +56,7 @@ public final class StateCodec {
 
     public static App readApp(JsonNode json) {
         return new App(
-                readDefinition(json.get("definition")),
+                StoredForm.read(json.get("definition")),
                 time(json, "version"),
                 time(json, "configVersion"),
                 time(json, "lastScalingAt"),
@@ -76,30 +70,6 @@ public final class StateCodec {
                         .propertyStream()
                         .collect(Collectors.toMap(
                                 Map.Entry::getKey, route -> route.getValue().intValue())));
-    }
-
-    /** Adds what the engine assigns and the definition's syntax lacks. */
-    private static ObjectNode writeDefinition(AppDefinition app) {
-        var json = app.isNative() ? ServiceWriter.write(app).put("instances", app.instances()) : AppWriter.write(app);
-        if (app.isNative() || app.isPod()) {
-            app.networking().servicePorts().forEach(json.putArray("servicePorts")::add);
-        }
-        return json;
-    }
-
-    private static AppDefinition readDefinition(JsonNode json) {
-        var definition = FieldTable.selects(json)
-                ? ServiceReader.readStored(((ObjectNode) json).deepCopy().remove(List.of("instances", "servicePorts")))
-                        .withInstances(StoredJson.number(json, "instances"))
-                : AppReader.readAppOrPod(json).orElseThrow();
-        return definition.isNative() || definition.isPod()
-                ? definition.withNetworking(definition
-                        .networking()
-                        .withServicePorts(json.path("servicePorts")
-                                .valueStream()
-                                .map(JsonNode::intValue)
-                                .toList()))
-                : definition;
     }
 
     public static ObjectNode write(Instance instance) {

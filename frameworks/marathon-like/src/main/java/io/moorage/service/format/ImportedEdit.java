@@ -1,18 +1,25 @@
-package io.moorage.service.engine.rules;
+package io.moorage.service.format;
 
 import io.moorage.framework.model.Refusal;
 import io.moorage.framework.model.Result;
+import io.moorage.framework.model.Syntax;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppReader;
 import io.moorage.service.model.AppWriter;
 import io.moorage.workload.spec.Origin;
 
-/** The rules for changing a service that is in the format {@code moorage: 1}. */
-public final class NativeRules {
-    private NativeRules() {}
+/** Keeps a definition in Marathon's syntax from dropping the fields that it cannot express. */
+public final class ImportedEdit {
+    private ImportedEdit() {}
 
-    /** Returns the stored service with the submitted count, if the submission is otherwise what Marathon's routes show of it. */
-    public static Result<AppDefinition> asScaling(AppDefinition stored, AppDefinition submitted) {
+    /**
+     * Returns the definition to store. Marathon's syntax can only scale a service in the format {@code moorage: 1}, by sending back what
+     * its routes show with another count.
+     */
+    public static Result<AppDefinition> apply(AppDefinition stored, AppDefinition submitted) {
+        if (Syntax.of(stored.spec()) == Syntax.IMPORTED || Syntax.of(submitted.spec()) == Syntax.FORMAT) {
+            return new Result.Ok<>(submitted);
+        }
         var scaled = stored.withInstances(submitted.instances());
         return AppReader.readAppOrPod(AppWriter.write(scaled))
                         .toOptional()
@@ -26,6 +33,8 @@ public final class NativeRules {
 
     /** Returns whether an update may add or remove {@code containers}. An instance's volumes belong to one of the two shapes. */
     public static boolean canChangeShape(AppDefinition stored, AppDefinition wanted) {
-        return stored.isNative() && wanted.isNative() && !stored.resident();
+        return Syntax.of(stored.spec()) == Syntax.FORMAT
+                && Syntax.of(wanted.spec()) == Syntax.FORMAT
+                && !stored.resident();
     }
 }

@@ -2,6 +2,7 @@ package io.moorage.service.model;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.GroupMemberKind;
+import io.moorage.framework.model.Syntax;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.offer.Sizes;
 import io.moorage.workload.spec.SpecWriter;
@@ -10,13 +11,17 @@ import java.util.Locale;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Shows a service with containers in Marathon's syntax for pods, as far as that can express it. It is never stored. */
-final class PodView {
-    private PodView() {}
+/** Writes a service with containers in Marathon's syntax for pods, as far as that can express it. */
+final class PodWriter {
+    private PodWriter() {}
 
-    static ObjectNode of(AppDefinition app, PodDefinition pod) {
+    /** Returns the pod without the fields that can change. An imported pod has them as they were written. */
+    static ObjectNode write(AppDefinition app, PodDefinition pod) {
+        if (Syntax.of(app.spec()) == Syntax.IMPORTED) {
+            return pod.json().deepCopy();
+        }
         var json = JsonText.object();
-        app.proxyLabels().forEach(json.putObject("labels")::put);
+        ProxyLabelWriter.labels(app).forEach(json.putObject("labels")::put);
         pod.containers().forEach(container -> container(json, app, container));
         app.options()
                 .persistentVolumes()

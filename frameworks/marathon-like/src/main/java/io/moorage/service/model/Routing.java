@@ -1,0 +1,33 @@
+package io.moorage.service.model;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The settings of the proxies that apply to all ports of a service.
+ *
+ * @param exclusive whether a route that another service has is an error. Otherwise, the services of a blue-green deployment can share one.
+ * @param automaticCertificates whether masters with an ACME service order certificates for the host names
+ * @param canaryPercent the canaries' share of the requests
+ * @param pathProblem why the routes have no paths, although the definition has some
+ * @param error why the definition is rejected if it is submitted; a stored one keeps running
+ * @param proxyWarnings the settings that Moorage's own proxy does not apply
+ * @param traefikWarnings the settings that Traefik does not apply
+ */
+public record Routing(
+        boolean exclusive,
+        boolean automaticCertificates,
+        Optional<Integer> canaryPercent,
+        Optional<String> pathProblem,
+        Optional<String> error,
+        List<String> proxyWarnings,
+        List<String> traefikWarnings) {
+
+    public static final Routing DEFAULT =
+            new Routing(false, true, Optional.empty(), Optional.empty(), Optional.empty(), List.of(), List.of());
+
+    public Routing {
+        proxyWarnings = List.copyOf(proxyWarnings);
+        traefikWarnings = List.copyOf(traefikWarnings);
+    }
+}
