@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.batch.model.DefinitionReader;
 import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.Step;
+import io.moorage.batch.model.StoredForm;
 import io.moorage.framework.model.Refusal;
 import io.moorage.framework.model.Refusal.Kind;
 import io.moorage.framework.model.Result;
 import io.moorage.workload.Turn;
-import io.moorage.workload.spec.Origin;
 import io.moorage.workload.task.Reconciliation;
 import java.util.List;
 import java.util.Optional;
@@ -95,8 +95,9 @@ public final class Commands {
         if (jobs.isEmpty()) {
             return new Result.Refused<>(noJob(id));
         }
-        if (jobs.getFirst().definition().inFormat()) {
-            return Result.refused(Kind.CONFLICT, "%s", Origin.olderSyntaxError(id));
+        var lossy = StoredForm.checkEdit(id, jobs.getFirst().definition(), body);
+        if (lossy.isPresent()) {
+            return new Result.Refused<>(lossy.get());
         }
         var workflow = state.workflow(id);
         if (workflow.isEmpty() || !body.has("steps")) {

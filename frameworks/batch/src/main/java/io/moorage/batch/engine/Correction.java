@@ -1,12 +1,10 @@
 package io.moorage.batch.engine;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.FetchUri;
 import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.JobDefinition.Work;
-import io.moorage.batch.model.JobFormatWriter;
-import io.moorage.batch.model.JobWriter;
 import io.moorage.batch.model.Step;
+import io.moorage.batch.model.StoredForm;
 import io.moorage.framework.model.Refusal.Kind;
 import io.moorage.framework.model.Result;
 import io.moorage.workload.Turn;
@@ -175,24 +173,12 @@ public final class Correction {
     }
 
     private Set<String> changedFields(Job job) {
-        boolean inFormat = after.values().stream().anyMatch(JobDefinition::inFormat);
-        var old = fields(job.definition(), inFormat);
-        var given = fields(corrected(job), inFormat);
+        var old = StoredForm.tasks(job.definition(), corrected(job));
+        var given = StoredForm.tasks(corrected(job), corrected(job));
         var names = new TreeSet<String>();
         old.fieldNames().forEachRemaining(names::add);
         given.fieldNames().forEachRemaining(names::add);
         names.removeIf(name -> old.path(name).equals(given.path(name)));
         return names;
-    }
-
-    private static ObjectNode fields(JobDefinition step, boolean inFormat) {
-        if (inFormat) {
-            return JobFormatWriter.EXACT.tasks(step);
-        }
-
-        // A change of the notifications must not discard results.
-        return JobWriter.write(step)
-                .<ObjectNode>without("notify")
-                .setAll(step.step().orElseThrow().toJson());
     }
 }

@@ -67,7 +67,6 @@ public final class EarlierGangs {
     private static boolean omitsChoice(JobDefinition job) {
         var options = job.options();
         return job.gang()
-                && !job.inFormat()
                 && options.torchVariables().isEmpty()
                 && options.ports() == 0
                 && options.leaseSeconds().isEmpty()

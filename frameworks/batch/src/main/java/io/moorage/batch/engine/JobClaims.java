@@ -3,7 +3,7 @@ package io.moorage.batch.engine;
 import io.moorage.api.VolumeUse;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.batch.model.JobDefinition;
-import io.moorage.batch.model.StoredDefinition;
+import io.moorage.batch.model.StoredForm;
 import io.moorage.workload.mount.VolumeUses;
 import java.util.List;
 import java.util.stream.Stream;
@@ -18,8 +18,7 @@ public final class JobClaims {
             return state.stored()
                     .get(Requester.UNRESTRICTED, id)
                     .toOptional()
-                    .filter(StoredDefinition::inFormat)
-                    .map(stored -> VolumeUses.of(stored.storedForm()))
+                    .map(stored -> VolumeUses.of(StoredForm.of(stored)))
                     .orElse(List.of());
         }
         return of(members.stream().filter(job -> !job.over() && !job.removing()));

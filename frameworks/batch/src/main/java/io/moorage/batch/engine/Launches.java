@@ -96,7 +96,7 @@ final class Launches {
                                 .filter(limit ->
                                         limit < job.definition().work().range().count()))
                 .build(taskId, job.id(), agentId);
-        if (job.definition().inFormat()) {
+        if (job.definition().options().pinsImage()) {
             task = ImageTag.pin(task, job.imageDigest(), ImageResolution.NEWEST);
         }
         var built = task.toBuilder().labels(labels(job.definition(), ordinal));

@@ -13,10 +13,9 @@ import io.moorage.api.FrameworkId;
 import io.moorage.api.TaskId;
 import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.JobFormatReader;
-import io.moorage.batch.model.JobFormatWriter;
 import io.moorage.batch.model.JobReader;
-import io.moorage.batch.model.JobWriter;
 import io.moorage.batch.model.Step;
+import io.moorage.batch.model.StoredForm;
 import io.moorage.batch.slot.Slot;
 import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.json.Cursor;
@@ -39,11 +38,7 @@ final class StateCodec {
 
     static ObjectNode writeJob(Job job) {
         var json = begin(VERSION);
-        var definition = job.definition().inFormat()
-                ? JobFormatWriter.EXACT.write(List.of(job.definition()))
-                : JobWriter.write(job.definition());
-
-        json.set("definition", definition);
+        json.set("definition", StoredForm.of(job.definition()));
         job.definition()
                 .step()
                 .ifPresent(step -> json.set(

@@ -7,12 +7,11 @@ import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.JobLimits;
 import io.moorage.batch.model.StoredDefinition;
+import io.moorage.batch.model.StoredForm;
 import io.moorage.framework.model.Refusal.Kind;
 import io.moorage.framework.model.Result;
 import io.moorage.framework.state.Quarantine;
-import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.spec.Admission;
-import io.moorage.workload.spec.Origin;
 import io.moorage.workload.state.StateWriter;
 import io.moorage.workload.state.StoredJson;
 import java.util.List;
@@ -62,11 +61,12 @@ public final class StoredDefinitions {
         if (old.isPresent() ? !caller.owns(old.get().role()) : caller.confined() && quarantine.contains(key)) {
             return Result.refused(Kind.CONFLICT, "%s", Admission.taken(id));
         }
-        if (old.filter(StoredDefinition::inFormat).isPresent() && !FieldTable.selects(body)) {
-            return Result.refused(Kind.CONFLICT, "%s", Origin.olderSyntaxError(id));
+        var lossy = old.flatMap(one -> StoredForm.checkEdit(id, one.jobs().getFirst(), body));
+        if (lossy.isPresent()) {
+            return new Result.Refused<>(lossy.get());
         }
         var previous = old.map(StoredDefinition::jobs).orElse(List.of());
-        return StoredDefinition.readEither(
+        return StoredForm.readStored(
                         old.map(one -> JobAdmission.withRole(body, one.role())).orElse(body))
                 .flatMap(given -> given.id().equals(id)
                         ? JobAdmission.admit(caller, given.jobs(), previous)
@@ -102,13 +102,13 @@ public final class StoredDefinitions {
     }
 
     void restore(String id, JsonNode record) {
-        byId.put(id, StoredDefinition.readEither(record.path("definition")).orElseThrow());
+        byId.put(id, StoredForm.readStored(record.path("definition")).orElseThrow());
     }
 
     void store(StoredDefinition stored) {
         byId.put(stored.id(), stored);
         var record = EarlierGangs.mark(StoredJson.begin(StateCodec.VERSION));
-        writer.put(StateKey.STORED.of(stored.id()), record.<JsonNode>set("definition", stored.storedForm()));
+        writer.put(StateKey.STORED.of(stored.id()), record.<JsonNode>set("definition", StoredForm.of(stored)));
     }
 
     private boolean hasRoom(Requester caller, Role role) {

@@ -10,6 +10,8 @@ import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.JobFormatReader;
 import io.moorage.batch.model.JobFormatWriter;
 import io.moorage.batch.model.StoredDefinition;
+import io.moorage.batch.model.StoredForm;
+import io.moorage.framework.model.Syntax;
 import io.moorage.workload.Turn;
 import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.format.Values;
@@ -50,7 +52,7 @@ record BatchFormat(BatchEngine engine) implements KindFormat {
                     .stored()
                     .put(change.turn().caller(), change.id(), definition.json(), keep)
                     .orReject();
-            return new Prepared(put.apply(false).storedForm(), () -> {
+            return new Prepared(StoredForm.of(put.apply(false)), () -> {
                 var unused = put.apply(true);
             });
         }
@@ -65,8 +67,8 @@ record BatchFormat(BatchEngine engine) implements KindFormat {
         var writer = new JobFormatWriter(lost::add);
         var jobs = jobs(id);
         return jobs.isEmpty()
-                ? stored(id).map(stored -> new Described(writer.write(stored), !stored.inFormat(), lost))
-                : Optional.of(new Described(writer.write(jobs), !jobs.getFirst().inFormat(), lost));
+                ? stored(id).map(stored -> new Described(writer.write(stored), isImported(stored.jobs()), lost))
+                : Optional.of(new Described(writer.write(jobs), isImported(jobs), lost));
     }
 
     @Override
@@ -82,7 +84,7 @@ record BatchFormat(BatchEngine engine) implements KindFormat {
         return engine.state()
                 .stored()
                 .all(Requester.UNRESTRICTED)
-                .filter(StoredDefinition::inFormat)
+                .filter(stored -> !isImported(stored.jobs()))
                 .map(StoredDefinition::id)
                 .filter(id -> engine.state().members(id).isEmpty())
                 .toList();
@@ -99,6 +101,10 @@ record BatchFormat(BatchEngine engine) implements KindFormat {
                         DefinitionReader.read(body).orReject(),
                         jobs(body.path("id").asText())));
         return new Described(definition, true, lost);
+    }
+
+    private static boolean isImported(List<JobDefinition> jobs) {
+        return Syntax.of(jobs.getFirst().spec()) == Syntax.IMPORTED;
     }
 
     private List<JobDefinition> jobs(String id) {

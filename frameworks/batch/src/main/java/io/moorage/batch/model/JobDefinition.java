@@ -119,11 +119,6 @@ public record JobDefinition(
         }
     }
 
-    /** Returns whether the job is defined in the format {@code moorage: 1}. */
-    public boolean inFormat() {
-        return spec.options().origin().isPresent();
-    }
-
     public RoleClaim claim() {
         return spec.claim();
     }

@@ -101,7 +101,8 @@ public final class JobFormatReader {
                 job.flag("reuse"),
                 Optional.of(job.flag("torchVariables")).filter(any -> gang),
                 attempts.retryDisrupted(),
-                job.root().textByName("labels"));
+                job.root().textByName("labels"),
+                true);
         var read = new JobDefinition(
                 id,
                 work,

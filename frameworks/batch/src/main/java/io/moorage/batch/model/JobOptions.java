@@ -19,6 +19,7 @@ import java.util.TreeMap;
  * @param torchVariables whether a gang gets the variables of PyTorch; true if absent
  * @param retryDisrupted whether a task that is stopped for a drain or for other work runs again without using an attempt
  * @param labels notes that have no effect
+ * @param pinsImage whether all tasks run the image that its tag named first
  */
 public record JobOptions(
         int ports,
@@ -28,7 +29,8 @@ public record JobOptions(
         boolean reuse,
         Optional<Boolean> torchVariables,
         boolean retryDisrupted,
-        Map<String, String> labels) {
+        Map<String, String> labels,
+        boolean pinsImage) {
     private static final int PORTS_MAX = 32;
     private static final List<String> FIELDS =
             List.of("ports", "leaseSeconds", "outputsFrom", "partialOutputs", "reuse", "retryDisrupted");
@@ -46,7 +48,8 @@ public record JobOptions(
                 job.bool("reuse", false),
                 Optional.of(job.bool("torchVariables", false)).filter(any -> job.has("torchVariables")),
                 job.bool("retryDisrupted", true),
-                Map.of());
+                Map.of(),
+                false);
         FIELDS.stream()
                 .filter(field -> step && job.has(field))
                 .forEach(field -> job.invalidAt(field, "Cannot be set in a workflow."));
@@ -78,7 +81,7 @@ public record JobOptions(
 
     JobOptions withoutTorchVariables() {
         return new JobOptions(
-                ports, leaseSeconds, outputsFrom, partialOutputs, reuse, Optional.of(false), retryDisrupted, labels);
+                ports, leaseSeconds, outputsFrom, partialOutputs, reuse, Optional.of(false), retryDisrupted, labels, pinsImage);
     }
 
     private static boolean contains(IndexRange range, int index) {

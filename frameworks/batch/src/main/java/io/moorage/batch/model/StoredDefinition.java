@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
 import io.moorage.framework.model.Refusal.Kind;
 import io.moorage.framework.model.Result;
-import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.format.Values;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.Dialect;
@@ -25,11 +24,6 @@ public record StoredDefinition(String id, List<Parameter> parameters, List<JobDe
     public StoredDefinition {
         parameters = List.copyOf(parameters);
         jobs = List.copyOf(jobs);
-    }
-
-    /** Reads a definition in the format {@code moorage: 1} or in the older syntax. */
-    public static Result<StoredDefinition> readEither(JsonNode json) {
-        return FieldTable.selects(json) ? JobFormatReader.read(json, StoredDefinition::readFormat) : read(json);
     }
 
     /** Reads the older syntax. */
@@ -55,7 +49,7 @@ public record StoredDefinition(String id, List<Parameter> parameters, List<JobDe
         });
     }
 
-    private static StoredDefinition readFormat(Values definition) {
+    static StoredDefinition readFormat(Values definition) {
         var jobs = JobFormatReader.read(definition);
         checkIds(jobs, definition.cursor());
         return new StoredDefinition(definition.text("id"), Parameter.readAll(definition, jobs), jobs);
@@ -69,11 +63,6 @@ public record StoredDefinition(String id, List<Parameter> parameters, List<JobDe
                         "id", "Too long: '%s' exceeds %d characters, so the ID of a run does not fit.", job.id(), max));
     }
 
-    /** Returns whether the definition is in the format {@code moorage: 1}. */
-    public boolean inFormat() {
-        return jobs.getFirst().inFormat();
-    }
-
     public Role role() {
         return jobs.getFirst().role();
     }
@@ -85,7 +74,7 @@ public record StoredDefinition(String id, List<Parameter> parameters, List<JobDe
                 .collect(Collectors.toMap(
                         Parameter::name, one -> one.defaultValue().orElse("")));
         return DefinitionReader.read(changed.definitionOfRun(id + "-" + SAMPLE_TAG, defaults))
-                .flatMap(valid -> readEither(changed.storedForm()));
+                .flatMap(valid -> StoredForm.readStored(StoredForm.of(changed)));
     }
 
     /** Returns the definition of one run. The request has the values in {@code parameters}, and may have an {@code id}. */
@@ -125,16 +114,9 @@ public record StoredDefinition(String id, List<Parameter> parameters, List<JobDe
     }
 
     private JsonNode definitionOfRun(String runId, Map<String, String> values) {
-        // A folder owns the definition, but not its runs.
-        ObjectNode json = inFormat() ? JobFormatWriter.EXACT.write(jobs).without("source") : jobsToJson();
-        json.put("id", runId);
+        var json = StoredForm.ofRun(this).put("id", runId);
         values.forEach((name, value) -> json.withObjectProperty("env").put(name, value));
         return json;
-    }
-
-    /** Returns what {@link #readEither} reads, in the definition's own syntax. */
-    public ObjectNode storedForm() {
-        return inFormat() ? JobFormatWriter.EXACT.write(this) : toJson();
     }
 
     /** Returns the definition in the older syntax. */
@@ -151,7 +133,7 @@ public record StoredDefinition(String id, List<Parameter> parameters, List<JobDe
         return array;
     }
 
-    private ObjectNode jobsToJson() {
+    ObjectNode jobsToJson() {
         return jobs.getFirst().step().isPresent()
                 ? JobWriter.writeWorkflow(id, jobs)
                 : JobWriter.write(jobs.getFirst());

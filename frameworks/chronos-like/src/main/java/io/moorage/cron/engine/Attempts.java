@@ -5,7 +5,6 @@ import io.moorage.api.TaskStatus;
 import io.moorage.cron.engine.HistoryEntry.Ended;
 import io.moorage.cron.engine.HistoryEntry.Outcome;
 import io.moorage.cron.engine.Instance.Stop;
-import io.moorage.cron.model.FormatSettings;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.Evictions;
 import io.moorage.workload.task.TaskEnd;
@@ -15,7 +14,6 @@ import java.util.Optional;
 
 /** Handles the end of an attempt: records it, and retries or finishes its run. */
 final class Attempts {
-    private static final int START_RETRIES_MIN = 2;
     private static final Duration START_PAUSE = Duration.ofSeconds(2);
 
     private final CronState state;
@@ -44,11 +42,12 @@ final class Attempts {
             return;
         }
         var end = TaskEnd.of(status, instance.location());
+        var rule = job.get().definition().behavior().retry();
         if (instance.stopping().isEmpty()
                 && end.cause() == TaskEnd.Cause.PREEMPTION
                 && (rerunPreempted
                         || instance.revocable()
-                        || job.get().definition().format().isPresent())) {
+                        || !rule.countsDisruptions())) {
             if (instance.revocable()) {
                 evictions.count(turn);
             }
@@ -72,46 +71,34 @@ final class Attempts {
             state.put(instance.run().anew(turn.entropy().hex()));
             return;
         }
-        var format = job.get().definition().format();
-        if (format.isPresent()) {
-            endedInFormat(turn, job.get(), instance, status, format.get());
-            return;
-        }
-        boolean disrupted = instance.stopping().isEmpty() && end.disrupted();
-        var outcome = disrupted ? Outcome.LOST : outcome(instance, end);
-        var message = replaced(instance, outcome) ? Ended.REPLACED : status.message();
-        var entry = record(job.get(), instance, outcome, status.exit(), message, status.timestamp());
-        if ((outcome == Outcome.FAILED || outcome == Outcome.LOST) && canRetry(job.get(), instance, 0)) {
-            state.put(instance.run().again(disrupted ? turn.now() : turn.now().plus(retryAfter)));
-        } else {
-            finish(turn, job.get(), instance, entry);
-        }
-    }
-
-    /** Applies the retry rule that a job in the format {@code moorage: 1} also has without a schedule. */
-    private void endedInFormat(Turn turn, Job job, Instance instance, TaskStatus status, FormatSettings format) {
-        var end = TaskEnd.of(status, instance.location());
         boolean neverRan = end.result() == TaskEnd.Result.DROPPED
                 || (end.result() == TaskEnd.Result.MISSING && !instance.running());
-        if (instance.stopping().isEmpty() && (neverRan || end.disrupted())) {
+        if (instance.stopping().isEmpty() && !rule.countsDisruptions() && (neverRan || end.disrupted())) {
             var next = instance.run().anew(turn.entropy().hex());
             state.put(end.disrupted() ? next : next.at(turn.now().plus(START_PAUSE)));
             return;
         }
-        var outcome = outcome(instance, end);
-        var entry = record(
-                job,
-                instance,
-                outcome,
-                status.exit(),
-                replaced(instance, outcome) ? Ended.REPLACED : status.message(),
-                status.timestamp());
+        retryOrFinish(turn, job.get(), instance, status, end);
+    }
+
+    /** Handles an end that uses an attempt. */
+    private void retryOrFinish(Turn turn, Job job, Instance instance, TaskStatus status, TaskEnd end) {
+        var rule = job.definition().behavior().retry();
+        boolean disrupted = instance.stopping().isEmpty() && end.disrupted();
+        var outcome = disrupted ? Outcome.LOST : outcome(instance, end);
+        var message = replaced(instance, outcome) ? Ended.REPLACED : status.message();
+        var entry = record(job, instance, outcome, status.exit(), message, status.timestamp());
+        boolean retries = switch (outcome) {
+            case SUCCEEDED -> false;
+            case FAILED, LOST -> true;
+            case KILLED -> rule.killed();
+            case TIMED_OUT -> rule.timedOut();
+        };
         boolean notStarted = end.result() == TaskEnd.Result.INVALID || end.cause() == TaskEnd.Cause.START_FAILURE;
-        if (outcome != Outcome.SUCCEEDED
-                && (outcome != Outcome.TIMED_OUT || format.retryTimedOut())
-                && canRetry(job, instance, notStarted ? START_RETRIES_MIN : 0)) {
-            state.put(instance.run()
-                    .again(turn.now().plus(notStarted && format.backoff().isZero() ? START_PAUSE : format.backoff())));
+        int retriesMin = notStarted ? rule.startRetriesMin() : 0;
+        if (retries && canRetry(job, instance, retriesMin)) {
+            var backoff = disrupted ? Duration.ZERO : rule.backoff().orElse(retryAfter);
+            state.put(instance.run().again(turn.now().plus(retriesMin > 0 && backoff.isZero() ? START_PAUSE : backoff)));
         } else {
             finish(turn, job, instance, entry);
         }
@@ -147,7 +134,7 @@ final class Attempts {
         state.job(instance.run().job()).ifPresent(job -> {
             var entry = record(job, instance, Outcome.LOST, Optional.empty(), why, turn.now());
             if (job.policy().unreachable().retry()
-                    && canRetry(job, instance, job.definition().format().isPresent() ? 1 : 0)
+                    && canRetry(job, instance, job.definition().behavior().retry().lostRetriesMin())
                     && instance.stagedAt().isAfter(state.restoredAt())) {
                 state.put(instance.run().again(turn.now()));
             } else {

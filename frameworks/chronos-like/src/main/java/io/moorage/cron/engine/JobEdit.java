@@ -31,9 +31,9 @@ final class JobEdit {
         return job.with(progress.with(counters).retainParents(job.parents()).imageDigests(digests));
     }
 
-    /** Chronos runs a new job whose start has passed by less than its epsilon. No other job runs for a time before it existed. */
+    /** Returns how long before its creation a job's first slot may be. */
     private static Duration lookBack(JobDefinition job) {
-        return job.format().isEmpty()
+        return job.behavior().startsLate()
                         && job.trigger() instanceof Scheduled scheduled
                         && scheduled.schedule() instanceof RepeatingInterval
                 ? scheduled.epsilon()

@@ -3,6 +3,7 @@ package io.moorage.cron.engine;
 import io.moorage.api.Offer;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskInfo;
+import io.moorage.cron.model.Behavior;
 import io.moorage.cron.model.FormatVariable;
 import io.moorage.cron.model.JobDefinition;
 import io.moorage.cron.model.JobDefinition.Demand;
@@ -152,7 +153,7 @@ final class RunPlacement implements Placement<Run, Demand, TaskCandidate> {
 
     private static TaskCommand command(JobDefinition job) {
         var given = job.spec().command();
-        if (job.format().isEmpty()) {
+        if (job.behavior().start() == Behavior.Start.DOWNLOADS_URL) {
             return UrlCommand.resolve(given);
         }
         return given.shell() && SandboxCommand.entersSandbox(job.spec())
@@ -190,7 +191,7 @@ final class RunPlacement implements Placement<Run, Demand, TaskCandidate> {
             };
             value.ifPresent(set -> environment.put(variable.key(), set.toString()));
         }
-        if (job.format().isPresent()) {
+        if (job.behavior().jobVariables()) {
             Stream.of(FormatVariable.values())
                     .forEach(variable -> environment.put(variable.name(), value(variable, run)));
         }

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Keeps a job in the format {@code moorage: 1} on the images of its first successful run, until its work changes. Until then, each
+ * Keeps a job that pins its images on those of its first successful run, until its work changes. Until then, each
  * run resolves the tags, so a corrected image is found. After a failover, the next successful run counts as the first.
  */
 final class ScheduleImages {
@@ -19,7 +19,7 @@ final class ScheduleImages {
     private final Map<TaskId, Trial> trials = new HashMap<>();
 
     TaskInfo pin(Job job, TaskInfo task) {
-        if (job.definition().format().isEmpty()) {
+        if (!job.definition().behavior().pinsImages()) {
             return task;
         }
         var digest = Optional.ofNullable(launch(job, task.taskId()).get(ImageTag.NO_STEP));

@@ -18,7 +18,8 @@ final class SharedJobParts {
                 parts.one(share(job.spec())),
                 parts.one(job.policy()),
                 parts.one(job.labels()),
-                parts.one(job.format()));
+                parts.one(job.behavior()),
+                parts.one(job.batchWork()));
     }
 
     private TaskSpec share(TaskSpec spec) {

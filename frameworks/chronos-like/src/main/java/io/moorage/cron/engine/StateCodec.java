@@ -17,11 +17,10 @@ import io.moorage.cron.engine.HistoryEntry.Reason;
 import io.moorage.cron.engine.Waves.Wave;
 import io.moorage.cron.model.JobDefinition;
 import io.moorage.cron.model.JobFormatReader;
-import io.moorage.cron.model.JobFormatWriter;
 import io.moorage.cron.model.JobName;
 import io.moorage.cron.model.JobReader;
-import io.moorage.cron.model.JobWriter;
 import io.moorage.cron.model.RunInput;
+import io.moorage.cron.model.StoredForm;
 import io.moorage.framework.model.ExitStatusJson;
 import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.state.StoredJson;
@@ -47,7 +46,7 @@ final class StateCodec {
 
     static ObjectNode write(JobDefinition job) {
         var json = begin(VERSION);
-        json.set("definition", job.format().isPresent() ? JobFormatWriter.write(job) : JobWriter.write(job));
+        json.set("definition", StoredForm.of(job));
         job.batchWork()
                 .ifPresent(work -> work.authorRoles()
                         .forEach(role -> json.withArrayProperty("authorRoles").add(role.value())));

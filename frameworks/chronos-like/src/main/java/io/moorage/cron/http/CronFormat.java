@@ -14,6 +14,7 @@ import io.moorage.cron.model.JobReader;
 import io.moorage.cron.model.Trigger.Scheduled;
 import io.moorage.cron.schedule.RepeatingInterval;
 import io.moorage.framework.http.Routes;
+import io.moorage.framework.model.Syntax;
 import io.moorage.workload.Turn;
 import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.format.Values;
@@ -138,7 +139,7 @@ record CronFormat(CronEngine engine, BatchChecks checks, Duration retryAfter) im
 
     private Described describe(JobDefinition job) {
         var lost = new ArrayList<String>();
-        return job.format().isPresent()
+        return Syntax.of(job.spec()) == Syntax.FORMAT
                 ? new Described(JobFormatWriter.write(job))
                 : new Described(JobFormatWriter.convert(job, retryAfter, lost::add), true, lost);
     }

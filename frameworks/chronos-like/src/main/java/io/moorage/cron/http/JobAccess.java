@@ -20,7 +20,6 @@ import io.moorage.workload.Turn;
 import io.moorage.workload.http.Call;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.spec.Admission;
-import io.moorage.workload.spec.Origin;
 import io.moorage.workload.spec.ParameterProblem;
 import io.moorage.workload.spec.TaskFields;
 import java.util.List;
@@ -50,21 +49,13 @@ record JobAccess(CronState state, Requester caller) {
         return job(String.join("/", call.rest()));
     }
 
-    /** Reads a job in Chronos' syntax. That syntax can only suspend and resume a job in the format {@code moorage: 1}. */
+    /** Reads a job in Chronos' syntax. */
     Result<JobDefinition> read(ObjectNode body, Supplier<Result<JobDefinition>> reader) {
-        var stored = JobName.parse(body.path("name").asText())
+        return JobName.parse(body.path("name").asText())
                 .toOptional()
                 .flatMap(name -> state.job(caller, name))
-                .filter(job -> job.definition().format().isPresent());
-        if (stored.isEmpty()) {
-            return reader.get();
-        }
-        var job = stored.get().definition();
-        if (!ShownJob.matches(stored.get(), body)) {
-            return Result.refused(
-                    Kind.CONFLICT, "%s", Origin.olderSyntaxError(job.name().value()));
-        }
-        return new Result.Ok<>(body.path("disabled").asBoolean() ? job.asDisabled() : job.asEnabled());
+                .flatMap(stored -> ImportedEdit.apply(stored, body))
+                .orElseGet(reader);
     }
 
     /** Returns the definition to store. An unchanged task is exempt, so that a stored job can be disabled. */

@@ -9,6 +9,7 @@ import io.moorage.cron.engine.HistoryEntry.Missed;
 import io.moorage.cron.engine.Job;
 import io.moorage.cron.model.JobWriter;
 import io.moorage.framework.model.ExitStatusJson;
+import io.moorage.framework.model.Syntax;
 import io.moorage.framework.model.Timestamps;
 import io.moorage.workload.Turn;
 import io.moorage.workload.format.FieldTable;
@@ -44,7 +45,9 @@ final class JobJson {
         engine.explain(job, now).forEach(sentences::add);
         engine.state().blockedWebhook(turn.caller(), job.definition()).ifPresent(sentences::add);
         ours.put("finished", job.finished());
-        job.definition().format().ifPresent(format -> ours.put(FieldTable.MARKER, FieldTable.VERSION));
+        if (Syntax.of(job.definition().spec()) == Syntax.FORMAT) {
+            ours.put(FieldTable.MARKER, FieldTable.VERSION);
+        }
         if (job.definition().claim().revocable()) {
             ours.put("revocable", true).put("evictions", engine.state().evictions(job.name()));
         }

@@ -12,19 +12,27 @@ import io.moorage.workload.spec.TaskFields;
 import io.moorage.workload.spec.TaskSpec;
 import io.moorage.workload.spec.UnreachablePolicy;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
  * What a user wants to have run, with every default filled in.
  *
  * @param labels fields that are kept and shown but decide nothing: owner, ownerName, description, and runAsUser as written
- * @param format present if the job is defined in the format {@code moorage: 1}
+ * @param batchWork the work that the batch framework runs; empty if this framework launches the task
  */
 public record JobDefinition(
-        JobName name, Trigger trigger, TaskSpec spec, Policy policy, Labels labels, Optional<FormatSettings> format) {
-    private static final Duration LOST_AFTER_DEFAULT = Duration.ofMinutes(10);
+        JobName name,
+        Trigger trigger,
+        TaskSpec spec,
+        Policy policy,
+        Labels labels,
+        Behavior behavior,
+        Optional<BatchWork> batchWork) {
 
     /**
      * When a run is begun, ended and begun again.
@@ -58,9 +66,14 @@ public record JobDefinition(
      * The fields that are stored and returned, but have no effect.
      *
      * @param persistentVolumes the entries of {@code container.volumes} that have Marathon's {@code persistent}; never modified
+     * @param byName the field {@code labels}
      */
     public record Labels(
-            String owner, String ownerName, String description, String runAsUser, List<JsonNode> persistentVolumes) {}
+            String owner, String ownerName, String description, String runAsUser, List<JsonNode> persistentVolumes, Map<String, String> byName) {
+        public Labels {
+            byName = Collections.unmodifiableMap(new TreeMap<>(byName));
+        }
+    }
 
     /** What an agent must have for a run: of jobs that are alike in this, what does not fit for one fits for none. */
     public record Demand(
@@ -84,11 +97,6 @@ public record JobDefinition(
                 spec.dependsOnPeers() ? Optional.of(name) : Optional.empty());
     }
 
-    /** Returns the work that the batch framework runs, or empty if this framework launches the task. */
-    public Optional<BatchWork> batchWork() {
-        return format.flatMap(FormatSettings::batch);
-    }
-
     /** Returns whether both run the same tasks, whatever their schedules. */
     public boolean hasSameWorkAs(JobDefinition other) {
         return spec.equals(other.spec) && batchWork().equals(other.batchWork());
@@ -98,7 +106,7 @@ public record JobDefinition(
     public Optional<Duration> lostAfter() {
         return policy.unreachable()
                 .timeout()
-                .or(() -> Optional.of(LOST_AFTER_DEFAULT).filter(any -> format.isEmpty()));
+                .or(behavior.retry()::lostAfter);
     }
 
     /** Returns the named volumes of the task, or of all steps. */
@@ -122,7 +130,7 @@ public record JobDefinition(
     }
 
     public JobDefinition with(Trigger changed) {
-        return new JobDefinition(name, changed, spec, policy, labels, format);
+        return new JobDefinition(name, changed, spec, policy, labels, behavior, batchWork);
     }
 
     public JobDefinition asDisabled() {
@@ -151,7 +159,8 @@ public record JobDefinition(
                         policy.webhook,
                         policy.dataProcessing),
                 labels,
-                format);
+                behavior,
+                batchWork);
     }
 
     /** Returns a copy with another specification, whose user is stored as {@code runAsUser}. */
@@ -161,7 +170,8 @@ public record JobDefinition(
                 labels.ownerName(),
                 labels.description(),
                 changed.user().orElse(labels.runAsUser()),
-                labels.persistentVolumes());
-        return new JobDefinition(name, trigger, changed, policy, named, format);
+                labels.persistentVolumes(),
+                labels.byName());
+        return new JobDefinition(name, trigger, changed, policy, named, behavior, batchWork);
     }
 }

@@ -66,8 +66,10 @@ public final class JobFormatReader {
                                 labels.getOrDefault("ownerName", ""),
                                 labels.getOrDefault("description", ""),
                                 spec.user().orElse(""),
-                                List.of()),
-                        Optional.of(new FormatSettings(labels, attempts.backoff(), attempts.retryTimedOut(), batch))))
+                                List.of(),
+                                labels),
+                        Behavior.standard(RetryRule.standard(attempts.backoff(), attempts.retryTimedOut())),
+                        batch))
                 .filter(any -> job.isValid());
     }
 

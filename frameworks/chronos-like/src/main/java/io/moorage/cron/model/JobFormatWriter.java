@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
@@ -25,10 +25,10 @@ public final class JobFormatWriter {
 
     /** Writes a job that is defined in the format. */
     public static ObjectNode write(JobDefinition job) {
-        var settings = job.format().orElseThrow();
-        var json = settings.batch()
+        var json = job.batchWork()
                 .map(BatchWork::definition)
-                .orElseGet(() -> task(job, settings, job.policy().unreachable(), message -> {}));
+                .orElseGet(() -> task(
+                        job, job.labels().byName(), job.behavior().retry(), job.policy().unreachable(), message -> {}));
         TaskFields.writeOwner(json, job.spec());
         job.spec().options().notifications().ifPresent(spec -> NotifyField.write(json, spec));
         return json.set("schedule", schedule(job));
@@ -52,11 +52,10 @@ public final class JobFormatWriter {
         labels.values().removeIf(String::isEmpty);
         boolean retries = policy.retries() > 0;
         var backoff = retries ? Duration.ofSeconds(Math.ceilDiv(retryAfter.toMillis(), 1000)) : Duration.ZERO;
-        var settings = new FormatSettings(
-                labels, backoff, !retries || policy.completionMax().isEmpty(), Optional.empty());
+        var retry = RetryRule.standard(backoff, !retries || policy.completionMax().isEmpty());
         var unreachable = new UnreachablePolicy(
                 job.lostAfter(), retries && policy.unreachable().retry());
-        var json = task(job.withSpec(job.spec().withCommand(olderCommand(job.spec()))), settings, unreachable, lost);
+        var json = task(job.withSpec(job.spec().withCommand(olderCommand(job.spec()))), labels, retry, unreachable, lost);
         policy.webhook().ifPresent(any -> lost.accept("'webhook': use 'notify', whose messages differ."));
         if (policy.async()) {
             lost.accept("'async': a run ends when its task exits.");
@@ -78,7 +77,7 @@ public final class JobFormatWriter {
     }
 
     private static ObjectNode task(
-            JobDefinition job, FormatSettings settings, UnreachablePolicy unreachable, Consumer<String> lost) {
+            JobDefinition job, Map<String, String> labels, RetryRule retry, UnreachablePolicy unreachable, Consumer<String> lost) {
         var json = BundledFields.job().begin(job.name().value());
         var policy = job.policy();
         TaskFields.write(json, job.spec(), lost);
@@ -86,13 +85,12 @@ public final class JobFormatWriter {
                         policy.completionMax(),
                         policy.retries(),
                         new TreeSet<>(),
-                        settings.retryTimedOut(),
+                        retry.timedOut(),
                         true,
-                        settings.backoff(),
+                        retry.backoff().orElseThrow(),
                         unreachable)
                 .write(json);
-        settings.labels()
-                .forEach((name, value) -> json.withObjectProperty("labels").put(name, value));
+        new TreeMap<>(labels).forEach((name, value) -> json.withObjectProperty("labels").put(name, value));
         return json.put("priority", policy.highPriority() ? 1 : 0);
     }
 

@@ -16,6 +16,7 @@ import io.moorage.workload.spec.UnreachablePolicy;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -77,7 +78,8 @@ public final class JobReader {
                 job.text("ownerName", "", JobLimits.TEXT_LENGTH_MAX),
                 job.text("description", "", JobLimits.TEXT_LENGTH_MAX),
                 job.text("runAsUser", "", JobLimits.NAME_LENGTH_MAX),
-                persistent);
+                persistent,
+                Map.of());
         int chars = job.node().toString().length()
                 + persistent.stream()
                         .mapToInt(volume -> volume.get("persistent").toString().length())
@@ -90,7 +92,7 @@ public final class JobReader {
         return Result.unless(
                 firstProblem(job),
                 () -> new JobDefinition(
-                        name.orElseThrow(), trigger.orElseThrow(), spec, policy, labels, Optional.empty()));
+                        name.orElseThrow(), trigger.orElseThrow(), spec, policy, labels, Behavior.CHRONOS, Optional.empty()));
     }
 
     private static Policy readPolicy(Cursor job) {

@@ -209,12 +209,10 @@ public final class AppReader {
     }
 
     private static void checkWhole(Cursor app, TaskSpec spec) {
-        if (!app.has("cmd")
-                && spec.command().arguments().isEmpty()
-                && spec.image().isEmpty()) {
+        if (spec.image().isEmpty()) {
             if (app.get("container").hasNonNull("appc")) {
                 app.invalidAt("container/appc", "APPC images are not supported. Use container.docker.image.");
-            } else {
+            } else if (!app.has("cmd") && spec.command().arguments().isEmpty()) {
                 app.invalid("AppDefinition must either contain one of 'cmd' or 'args', and/or a 'container'.");
             }
         }

@@ -231,4 +231,11 @@ class AppReaderTest {
         assertThat(read(app.replace("$", "front")).networking().ports()).hasSize(1);
         assertThat(refuse(app.replace("$", "back")).details().get(0).error()).contains("first network", "'front'");
     }
+
+    @Test
+    void shouldNotRunTheCommandOfAnAppcImageOnTheHost() {
+        var refusal = refuse("{'id':'a','cmd':'x','container':{'type':'MESOS','appc':{'image':'a'}}}");
+
+        assertThat(refusal.details().getFirst().path()).isEqualTo("/container/appc");
+    }
 }
