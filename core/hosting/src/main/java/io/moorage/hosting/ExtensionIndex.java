@@ -105,6 +105,9 @@ final class ExtensionIndex {
         var undeclared = new HashSet<>(settings.keySet());
         own.forEach(extension -> undeclared.removeAll(keys(extension)));
         var kept = new HashMap<>(settings);
+        if (classes.stream().anyMatch(ExtensionKind.SCHEDULER::includes) && undeclared.remove(ExtensionKind.MAX_HEAP)) {
+            kept.remove(ExtensionKind.MAX_HEAP);
+        }
         for (var type : classes) {
             if (!undeclared.isEmpty() && !kind.includes(type) && Configurable.class.isAssignableFrom(type)) {
                 keys(instantiate(type)).stream().filter(undeclared::contains).forEach(kept::remove);

@@ -9,9 +9,7 @@ import io.moorage.api.resource.ResourceType;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.api.secret.SecretStore;
 import io.moorage.api.store.ObjectStore;
-import io.moorage.codec.DiskFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.Set;
 
 /** The groups of extension points that are loaded together. */
@@ -23,6 +21,9 @@ public enum ExtensionKind {
     OBJECT_STORE,
     /** Isolators, resource types, resource estimators and QoS controllers. */
     AGENT;
+
+    /** The setting that limits the heap of a scheduler's process. The master reads it, so no plugin declares it. */
+    public static final String MAX_HEAP = "max-heap";
 
     /** Returns the kinds that a zip holds, at least one, without running any of its code. */
     public static Set<ExtensionKind> in(PluginZip zip) throws IOException, PluginRefusedException {
@@ -43,15 +44,11 @@ public enum ExtensionKind {
     }
 
     private static <T> T inspect(PluginZip zip, Inspection<T> inspection) throws IOException, PluginRefusedException {
-        var scratch = Files.createTempDirectory("moor-plugin-");
-        try {
-            ZipUnpacking.unpackTemporarily(zip.file(), scratch);
-            try (var pf4j = new SoloPf4j(scratch)) {
+        return ZipUnpacking.inspect(zip.file(), folder -> {
+            try (var pf4j = new SoloPf4j(folder)) {
                 return inspection.of(pf4j.index());
             }
-        } finally {
-            DiskFiles.deleteTree(scratch);
-        }
+        });
     }
 
     static boolean isolates(Class<?> type) {

@@ -51,7 +51,7 @@ public final class LoadedPlugin implements Closeable {
             var risky = origin == Origin.RESTRICTED ? RiskyCalls.in(plugin.folder) : Optional.<String>empty();
             if (risky.isPresent()) {
                 throw new PluginRefusedException(
-                        "%s, which can terminate or escape the master's process. Fix the plugin, or allow it with --trust %s."
+                        "%s, which can terminate or escape its process. Fix the plugin, or allow it with --trust %s."
                                 .formatted(risky.get(), zip.id().value()));
             }
             plugin.pf4j.start();

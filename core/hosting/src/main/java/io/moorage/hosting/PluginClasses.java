@@ -78,7 +78,7 @@ final class PluginClasses extends URLClassLoader {
         }
     }
 
-    private static boolean shared(String name) {
+    static boolean shared(String name) {
         if (PF4J.contains(name)) {
             return true;
         }

@@ -48,10 +48,21 @@ public final class ZipUnpacking {
         }
     }
 
-    /** Unpacks into an empty directory that the caller deletes again, so nothing is synced. */
-    static void unpackTemporarily(Path zip, Path directory) throws IOException, PluginRefusedException {
+    /** Reads the files of an unpacked zip. */
+    interface Reader<T> {
+        T read(Path folder) throws IOException, PluginRefusedException;
+    }
+
+    /** Unpacks into a temporary directory, which is not synced, and deletes it after it was read. */
+    static <T> T inspect(Path zip, Reader<T> reader) throws IOException, PluginRefusedException {
         checkSize(zip);
-        new ZipUnpacking(BYTES_MAX).copy(zip, directory);
+        var folder = Files.createTempDirectory("moor-plugin-");
+        try {
+            new ZipUnpacking(BYTES_MAX).copy(zip, folder);
+            return reader.read(folder);
+        } finally {
+            DiskFiles.deleteTree(folder);
+        }
     }
 
     static void checkSize(Path zip) throws IOException, PluginRefusedException {

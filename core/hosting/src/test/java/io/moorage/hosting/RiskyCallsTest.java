@@ -118,7 +118,7 @@ class RiskyCallsTest {
 
     @Test
     void shouldRefuseAClassThatIsTooLarge() throws IOException {
-        Files.write(dir.resolve("Large.class"), new byte[RiskyCalls.CLASS_BYTES_MAX + 1]);
+        Files.write(dir.resolve("Large.class"), new byte[ClassScan.CLASS_BYTES_MAX + 1]);
         assertThatThrownBy(() -> RiskyCalls.in(dir))
                 .isInstanceOf(PluginRefusedException.class)
                 .hasMessageContaining("exceeds the limit of 16777216 bytes");
@@ -132,7 +132,7 @@ class RiskyCallsTest {
                 jar.write(new byte[1000]);
             }
         }
-        assertThat(RiskyCalls.in(dir, 2000)).isEmpty();
-        assertThatThrownBy(() -> RiskyCalls.in(dir, 1999)).hasMessageContaining("limit of 1999 bytes");
+        ClassScan.visit(dir, 2000, (path, type) -> {});
+        assertThatThrownBy(() -> ClassScan.visit(dir, 1999, (path, type) -> {})).hasMessageContaining("limit of 1999 bytes");
     }
 }

@@ -1,22 +1,18 @@
 package io.moorage.master;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.moorage.testing.Await;
+import io.moorage.master.zipped.TrimmingPlugin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.scheduler.Batch;
-import io.moorage.api.scheduler.Delivery;
-import io.moorage.api.scheduler.Request;
-import io.moorage.api.scheduler.Scheduler;
 import io.moorage.api.scheduler.SchedulerCall;
-import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.api.scheduler.SchedulerEvent;
-import io.moorage.api.scheduler.SchedulerFactory;
-import io.moorage.api.scheduler.Start;
-import io.moorage.api.scheduler.StateLimitListener;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -68,10 +64,15 @@ class FullStateTest {
         }
     }
 
-    @Test
-    void shouldLetASchedulerTrimItsHistoryAndAcceptRequests(@TempDir Path data) throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldLetASchedulerTrimItsHistoryAndAcceptRequests(boolean installed, @TempDir Path data) throws IOException {
+        if (installed) {
+            PluginZips.of("notes", TrimmingPlugin.class).writeTo(data.resolve("plugins/notes.zip"));
+        }
         System.setProperty(LIMIT, "2500");
-        try (var master = RunningMaster.start(data, Map.of("notes", new Trimming()))) {
+        try (var master = RunningMaster.start(data, installed ? Map.of() : Map.of("notes", new TrimmingPlugin()))) {
+            Await.eventually("it runs", () -> master.plugin("notes").getString("state").equals("RUNNING"));
             // The history makes room for the third note.
             for (var name : new String[] {"history", "a", "b", "c"}) {
                 assertThat(send(master, "PUT", name).statusCode()).isEqualTo(200);
@@ -85,36 +86,5 @@ class FullStateTest {
     private static HttpResponse<String> send(RunningMaster master, String method, String name) {
         return master.send(HttpRequest.newBuilder(master.uri("/notes/" + name))
                 .method(method, HttpRequest.BodyPublishers.ofString("x".repeat(1_000))));
-    }
-
-    /** Stores what is PUT as history, and accepts PATCH at the limit. */
-    private final class Trimming implements SchedulerFactory, StateLimitListener {
-        private Scheduler scheduler = delivery -> Batch.NOTHING;
-
-        @Override
-        public SchedulerDescription describe() {
-            return notes.describe();
-        }
-
-        @Override
-        public Scheduler create(Start start) {
-            scheduler = notes.create(start);
-            return this;
-        }
-
-        @Override
-        public Batch on(Delivery delivery) {
-            return scheduler.on(delivery);
-        }
-
-        @Override
-        public Batch trimHistory(Instant now, long entropy, boolean urgent) {
-            return Batch.of(new SchedulerCall.Delete("/notes/history"));
-        }
-
-        @Override
-        public boolean acceptsWhenFull(Request request, Instant now) {
-            return request.method().equals("PATCH");
-        }
     }
 }

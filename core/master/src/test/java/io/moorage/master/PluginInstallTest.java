@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Plugins come, go and change while the master runs. */
 @Tag("slow")
 class PluginInstallTest {
-    private static final int UPGRADES = Boolean.getBoolean("moorage.test.full") ? 40 : 10;
+    private static final int UPGRADES = Boolean.getBoolean("moorage.test.full") ? 40 : 3;
 
     @TempDir
     private Path data;
@@ -245,7 +245,7 @@ class PluginInstallTest {
         // when
         try (var master = RunningMaster.start(RunningMaster.shortTimeouts(data, Map.of()))) {
             // then
-            assertThat(rows(master, "keeping")).singleElement().asString().startsWith("UNRESPONSIVE");
+            assertThat(master.plugin("keeping").getJsonArray("stops").encode()).contains("has not returned within");
         }
     }
 
@@ -324,6 +324,24 @@ class PluginInstallTest {
             // then
             assertThat(master.get("/keeping").body()).isEqualTo("1.0.0 has [a]");
             assertThat(data.resolve("plugins")).isEmptyDirectory();
+        }
+    }
+
+    @Test
+    void shouldRefuseAZipThatDoesNotLinkAndKeepTheOldVersion() throws IOException {
+        try (var master = RunningMaster.start(data, Map.of())) {
+            install(master, zip("keeping-1.zip", "1.0.0"));
+            var newer = PluginZips.of("keeping", KeepingPlugin.class).version("2.0.0");
+            var dropped = PluginZips.of("good", GoodPlugin.class);
+
+            var refused = install(master, newer.renaming("utf8", "utf9").writeTo(data.resolve("plugins/new.zip")));
+            dropped.renaming("utf8", "utf9").writeTo(data.resolve("plugins/good.zip"));
+
+            var missing = "method Blob io.moorage.api.Blob.utf9(String) is missing";
+            assertThat(refused.statusCode()).isEqualTo(400);
+            assertThat(refused.body()).contains(missing);
+            assertThat(master.get("/keeping").body()).startsWith("1.0.0");
+            Await.eventually("it is listed", () -> rows(master, "good").toString().contains(missing));
         }
     }
 

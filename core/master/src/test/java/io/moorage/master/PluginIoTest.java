@@ -28,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,8 +46,6 @@ class PluginIoTest {
     }
 
     @Test
-    @Tag("full")
-    @Tag("scenarios")
     void shouldPerformIoOutOfProcess() throws IOException {
         exercise(true);
     }
@@ -72,9 +69,9 @@ class PluginIoTest {
         server.createContext("/", this::serve);
         server.start();
         var origin = "http://127.0.0.1:" + server.getAddress().getPort();
-        PluginZips.of("relay", RelayPlugin.class).writeTo(data.resolve("plugins/relay.zip"));
+        PluginZips.of("relay", RelayPlugin.class).writeTo(data.resolve("bundled/relay.zip"));
         var plugins = new MasterConfig.Plugins(
-                List.of(),
+                List.of(data.resolve("bundled")),
                 Map.of(),
                 Map.of(),
                 Set.of(),

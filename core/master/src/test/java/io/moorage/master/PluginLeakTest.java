@@ -60,6 +60,12 @@ class PluginLeakTest {
 
             // then
             Await.eventually("their class loaders are collected", () -> loaders() == others);
+            Await.eventually(
+                    "their processes have exited",
+                    () -> ProcessHandle.current()
+                            .children()
+                            .noneMatch(child ->
+                                    child.info().commandLine().orElse("").contains(data.toString())));
             Await.eventually("their threads have ended", () -> threads().equals(threads));
             assertThat(openFiles()).isEmpty();
             assertThat(data.resolve("plugins-unpacked")).isEmptyDirectory();

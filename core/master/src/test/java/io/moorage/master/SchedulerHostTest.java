@@ -230,7 +230,7 @@ class SchedulerHostTest {
             // then
             assertThat(host.ended.get(20, TimeUnit.SECONDS))
                     .contains(
-                            "Plugin 'good' is already running in the master's process. Move it out with 'moor plugin restart good --out-of-process'.");
+                            "The master already runs plugin 'good'. Use another ID, or install the zip to replace it.");
             assertThat(master.get("/good").body()).isEqualTo("\"here\"");
         }
     }
@@ -365,7 +365,7 @@ class SchedulerHostTest {
                     "a newer format",
                     newer,
                     "not a hello",
-                    HostProtocol.FROM_HOST.encode(new FromHost.Created(1)),
+                    HostProtocol.FROM_HOST.encode(new FromHost.Created(1, Optional.empty())),
                     "far too long",
                     new byte[512 * 1024]);
             for (var first : firsts.entrySet()) {
@@ -409,7 +409,7 @@ class SchedulerHostTest {
             }
             // when: another call was asked, or an answer is no answer
             for (var answer : new FromHost[] {
-                bad, new FromHost.Created(99), new FromHost.Failed(98, "x"), new FromHost.Returned(0, Batch.NOTHING)
+                bad, new FromHost.Created(99, Optional.empty()), new FromHost.Failed(98, "x"), new FromHost.Returned(0, Batch.NOTHING)
             }) {
                 try (var host = FakeHost.hosting(master.port(), "mad", framework, "p2" + answer.hashCode())) {
                     host.await(ToHost.Create.class);

@@ -5,7 +5,7 @@ import java.time.Instant;
 
 /**
  * A scheduler that helps to keep the stored state of all plugins within the master's limit. Both methods are called in
- * sequence with all events, under the rules of {@link Scheduler#on}, and only in the master's own process.
+ * sequence with all events, under the rules of {@link Scheduler#on}.
  */
 @Experimental
 public interface StateLimitListener extends Scheduler {

@@ -51,7 +51,8 @@ public final class PageAppliers {
                             plugin.wanted(),
                             plugin.outOfProcess(),
                             plugin.settings(),
-                            plugin.exemption()));
+                            plugin.exemption(),
+                            Optional.of(plugin.removed())));
             int number = 0;
             for (var entries : plugin.entries().pages()) {
                 if (!entries.isEmpty()) {
@@ -350,7 +351,7 @@ public final class PageAppliers {
     private static ClusterState withPlugin(ClusterState state, StatePage.Plugin page) {
         var entries = state.decided().plugin(page.id()).entries();
         var plugin = new PluginState(
-                page.frameworkId(), entries, page.wanted(), page.outOfProcess(), page.settings(), page.exemption());
+                page.frameworkId(), entries, page.wanted(), page.outOfProcess(), page.settings(), page.exemption(), page.removed().orElse(false));
         return new ClusterState(state.decided().with(page.id(), plugin), state.live());
     }
 

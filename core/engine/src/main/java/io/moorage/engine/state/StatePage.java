@@ -140,9 +140,11 @@ public sealed interface StatePage {
             Optional<WantedPlugin> wanted,
             boolean outOfProcess,
             Map<String, String> settings,
-            Optional<PolicyExemption> exemption)
+            Optional<PolicyExemption> exemption,
+            Optional<Boolean> removed)
             implements StatePage {
         public Plugin {
+            removed = removed == null ? Optional.empty() : removed;
             exemption = exemption == null ? Optional.empty() : exemption;
             settings = settings == null ? Map.of() : Collections.unmodifiableSortedMap(new TreeMap<>(settings));
         }

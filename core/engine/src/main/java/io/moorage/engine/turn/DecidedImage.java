@@ -145,6 +145,11 @@ public final class DecidedImage implements CommittedImage {
                                 .ifPresent(
                                         at -> changes.add(new DurableChange.FrameworkDisconnected(framework.id(), at)));
                     });
+            if (plugin.removed()) {
+                changes.add(new DurableChange.PluginWanted(pluginId, "", ""));
+                changes.add(new DurableChange.PluginUnwanted(pluginId, true));
+                changes.add(new DurableChange.PluginForgotten(pluginId));
+            }
             plugin.wanted().ifPresent(wanted -> {
                 changes.add(new DurableChange.PluginWanted(pluginId, wanted.version(), wanted.sha256()));
                 if (wanted.standing() != WantedPlugin.Standing.WANTED) {

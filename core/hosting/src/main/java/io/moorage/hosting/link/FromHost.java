@@ -1,5 +1,7 @@
 package io.moorage.hosting.link;
 
+import java.util.Optional;
+import io.moorage.api.format.Compatible;
 import io.moorage.api.PluginId;
 import io.moorage.api.format.TypeName;
 import io.moorage.api.scheduler.Batch;
@@ -36,9 +38,25 @@ public sealed interface FromHost {
         }
     }
 
-    /** The scheduler is made. */
+    /**
+     * The scheduler is made.
+     *
+     * @param listensToStateLimit true if it is a {@code StateLimitListener}
+     */
     @TypeName("Created")
-    record Created(long call) implements FromHost {}
+    record Created(
+            long call,
+            @Compatible("An older master ignores it, and an older host is never asked.") Optional<Boolean> listensToStateLimit)
+            implements FromHost {
+        public Created {
+            listensToStateLimit = listensToStateLimit == null ? Optional.empty() : listensToStateLimit;
+        }
+    }
+
+    /** The response to {@link ToHost.AcceptsWhenFull}. */
+    @Compatible("Only a master that asks receives it.")
+    @TypeName("Decided")
+    record Decided(long call, boolean accepts) implements FromHost {}
 
     /** What the scheduler answers to the event of that call. */
     @TypeName("Returned")

@@ -1,5 +1,8 @@
 package io.moorage.hosting.link;
 
+import io.moorage.api.scheduler.Request;
+import java.time.Instant;
+import io.moorage.api.format.Compatible;
 import io.moorage.api.Blob;
 import io.moorage.api.format.TypeName;
 import io.moorage.api.scheduler.Delivery;
@@ -42,4 +45,14 @@ public sealed interface ToHost {
     /** The result of a call that the current scheduler made. */
     @TypeName("DeliverIo")
     record DeliverIo(long call, IoDelivery delivery) implements ToHost {}
+
+    /** Calls {@code StateLimitListener.trimHistory}. */
+    @Compatible("Sent only to a host that has reported a listener.")
+    @TypeName("TrimHistory")
+    record TrimHistory(long call, Instant now, long entropy, boolean urgent) implements ToHost {}
+
+    /** Calls {@code StateLimitListener.acceptsWhenFull}. */
+    @Compatible("Sent only to a host that has reported a listener.")
+    @TypeName("AcceptsWhenFull")
+    record AcceptsWhenFull(long call, Request request, Instant now) implements ToHost {}
 }

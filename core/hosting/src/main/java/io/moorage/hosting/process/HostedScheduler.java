@@ -1,5 +1,7 @@
 package io.moorage.hosting.process;
 
+import io.moorage.api.scheduler.StateLimitListener;
+import java.util.Optional;
 import io.moorage.api.Blob;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.Scheduler;
@@ -19,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Does what the master's calls say with the scheduler of one link. Whatever the plugin throws becomes an answer. One thread's. */
 public final class HostedScheduler {
+    private static final System.Logger LOG = System.getLogger(HostedScheduler.class.getName());
+
     private final SchedulerFactory factory;
     private final Map<String, String> settings;
     private SortedMap<String, Blob> pages = new TreeMap<>();
@@ -48,7 +52,7 @@ public final class HostedScheduler {
                     said.entropy(),
                     SettingChanges.overlay(said.config(), settings));
             scheduler = Objects.requireNonNull(factory.create(start), "create() returned null");
-            return new FromHost.Created(create.call());
+            return new FromHost.Created(create.call(), Optional.of(scheduler instanceof StateLimitListener));
         } catch (Throwable e) {
             return failed(create.call(), e);
         }
@@ -62,13 +66,33 @@ public final class HostedScheduler {
         return invoke(deliver.call(), deliver.delivery()::deliverTo);
     }
 
+    public FromHost trimHistory(ToHost.TrimHistory trim) {
+        return invoke(
+                trim.call(),
+                target -> ((StateLimitListener) target).trimHistory(trim.now(), trim.entropy(), trim.urgent()));
+    }
+
+    public FromHost acceptsWhenFull(ToHost.AcceptsWhenFull ask) {
+        return respond(
+                ask.call(),
+                target -> new FromHost.Decided(
+                        ask.call(), ((StateLimitListener) target).acceptsWhenFull(ask.request(), ask.now())));
+    }
+
     private FromHost invoke(long call, Function<Scheduler, Batch> callback) {
+        return respond(
+                call,
+                target -> new FromHost.Returned(
+                        call, Objects.requireNonNull(callback.apply(target), "on() returned null")));
+    }
+
+    private FromHost respond(long call, Function<Scheduler, FromHost> callback) {
         var target = scheduler;
         if (target == null) {
             return new FromHost.Failed(call, "There is no scheduler for this event.");
         }
         try {
-            return new FromHost.Returned(call, Objects.requireNonNull(callback.apply(target), "on() returned null"));
+            return callback.apply(target);
         } catch (Throwable e) {
             return failed(call, e);
         } finally {
@@ -77,6 +101,7 @@ public final class HostedScheduler {
     }
 
     private static FromHost failed(long call, Throwable thrown) {
+        LOG.log(System.Logger.Level.ERROR, "A callback of the plugin failed.", PluginFailure.of(thrown));
         return new FromHost.Failed(call, HostProtocol.shortened(PluginFailure.sentence(thrown)));
     }
 }

@@ -115,12 +115,14 @@ public final class PluginProcess implements AutoCloseable {
     public static PluginProcess open(Settings settings, Consumer<String> say, Runnable onStuck)
             throws IOException, PluginRefusedException {
         var zip = PluginZip.read(settings.zip());
+        var unpacked = new UnpackedZips(settings.unpackDir());
+        unpacked.close(); // deletes nothing from now on: another process may be running the same zip
         var loaded = LoadedPlugin.load(
                 zip,
                 ExtensionKind.SCHEDULER,
                 settings.values(),
                 LoadedPlugin.Origin.of(false, settings.trusted()),
-                new UnpackedZips(settings.unpackDir()));
+                unpacked);
         return new PluginProcess(zip, loaded.extensions(SchedulerFactory.class).getFirst(), settings, say, onStuck);
     }
 
@@ -184,6 +186,8 @@ public final class PluginProcess implements AutoCloseable {
                 case ToHost.State page -> scheduler.keep(page);
                 case ToHost.Create create -> connection.send(scheduler.create(create));
                 case ToHost.DeliverIo deliver -> connection.send(scheduler.deliverIo(deliver));
+                case ToHost.TrimHistory trim -> connection.send(scheduler.trimHistory(trim));
+                case ToHost.AcceptsWhenFull ask -> connection.send(scheduler.acceptsWhenFull(ask));
                 case ToHost.Deliver deliver -> connection.send(scheduler.deliver(deliver));
             }
         }

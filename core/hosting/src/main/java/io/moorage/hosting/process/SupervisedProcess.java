@@ -1,5 +1,7 @@
 package io.moorage.hosting.process;
 
+import io.moorage.hosting.PluginRefusedException;
+import java.util.List;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.moorage.hosting.HostTimeZones;
 import io.moorage.hosting.PluginFailure;
@@ -52,7 +54,8 @@ public final class SupervisedProcess {
                 secret,
                 authority,
                 new ObjectMapper().readerForMapOf(String.class).readValue(values));
-        new Thread(() -> endWith(in), "parent-watch").start();
+        var main = Thread.currentThread();
+        new Thread(() -> endWith(in, main), "parent-watch").start();
         HostCertificates.install();
         HostTimeZones.install();
         System.exit(run(settings));
@@ -69,13 +72,17 @@ public final class SupervisedProcess {
         } catch (InterruptedException e) {
             return OK;
         } catch (Throwable e) {
-            System.out.println(PluginFailure.sentence(e));
+            if (!(e instanceof PluginRefusedException) || e.getCause() != null) {
+                PluginFailure.of(e).printStackTrace(System.out);
+            }
+            // The master reports the last line.
+            System.out.println(PluginFailure.sentence(e).replace('\n', ' '));
             return REFUSED;
         }
     }
 
     /** Not by exit, which waits for whatever hangs. */
-    private static void endWith(BufferedReader in) {
+    private static void endWith(BufferedReader in, Thread main) {
         try {
             while (in.readLine() != null) {
                 // the master says nothing after the settings
@@ -83,6 +90,15 @@ public final class SupervisedProcess {
         } catch (IOException e) {
             // as good as its end
         }
-        Runtime.getRuntime().halt(OK);
+        try {
+            var stack = List.of(main.getStackTrace());
+            if (stack.stream().anyMatch(frame -> frame.getClassName().equals(HostedScheduler.class.getName()))) {
+                System.out.println("The plugin was stopped in this callback:");
+                stack.forEach(frame -> System.out.println("    at " + frame));
+            }
+            ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
+        } finally {
+            Runtime.getRuntime().halt(OK);
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.moorage.hosting.process;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Blob;
@@ -75,8 +76,8 @@ class HostedSchedulerTest {
         var second = hosted.create(create(2, "e"));
 
         // then
-        assertThat(first).isEqualTo(new FromHost.Created(1));
-        assertThat(second).isEqualTo(new FromHost.Created(2));
+        assertThat(first).isEqualTo(new FromHost.Created(1, Optional.of(false)));
+        assertThat(second).isEqualTo(new FromHost.Created(2, Optional.of(false)));
         assertThat(starts.get(0).state()).containsOnlyKeys("a", "b", "c", "d");
         assertThat(starts.get(1).state()).containsOnlyKeys("e");
     }

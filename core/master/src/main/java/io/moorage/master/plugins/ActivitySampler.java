@@ -14,6 +14,9 @@ final class ActivitySampler {
     /** A thread that waits for a lock is as active as its owner, who may wait for another lock. */
     private static final int LOCK_OWNERS_MAX = 8;
 
+    /** The CPU time that a new JVM may use for loading classes before it counts against the plugin's first deadlines. */
+    private static final long START_CPU_NANOS = Duration.ofSeconds(5).toNanos();
+
     private final Thread thread;
     private volatile Optional<Path> procDirectory = Optional.empty();
     private long sampledAt = System.nanoTime();
@@ -33,16 +36,18 @@ final class ActivitySampler {
         }
     }
 
-    /** Samples the child process if there is one, otherwise the thread. */
-    PluginClock.Sample sample(Optional<Long> childPid) {
+    /** Samples the child process if there is one, otherwise the thread. {@code starting} is true until the scheduler exists. */
+    PluginClock.Sample sample(Optional<Long> childPid, boolean starting) {
         long now = System.nanoTime();
         long cpu = childPid.map(ActivitySampler::processCpuNanos)
                 .orElseGet(() -> ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.threadId()));
         long loaded = ManagementFactory.getClassLoadingMXBean().getTotalLoadedClassCount();
-        boolean runnable =
-                childPid.map(pid -> cpu > cpuNanos || hasRunnableThread(pid)).orElseGet(this::isRunnable);
-        var sample = new PluginClock.Sample(
-                now - sampledAt, cpu - cpuNanos, runnable, childPid.isEmpty() && loaded > classes);
+        // The thread also works for a process: it encodes the calls and decodes the responses.
+        boolean runnable = childPid.filter(pid -> cpu > cpuNanos || hasRunnableThread(pid))
+                        .isPresent()
+                || isRunnable();
+        boolean loading = childPid.isPresent() ? starting && cpu < START_CPU_NANOS : loaded > classes;
+        var sample = new PluginClock.Sample(now - sampledAt, cpu - cpuNanos, runnable, loading);
         sampledAt = now;
         cpuNanos = cpu;
         classes = loaded;

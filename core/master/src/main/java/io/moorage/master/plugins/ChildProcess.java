@@ -1,203 +1,180 @@
 package io.moorage.master.plugins;
 
+import io.moorage.hosting.ExtensionKind;
+import io.moorage.hosting.link.HostProtocol;
 import io.moorage.hosting.process.SupervisedProcess;
-import io.moorage.link.ExponentialBackoff;
 import io.moorage.master.server.BoundedLog;
-import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The process of one plugin, started again when it ends, after a pause that doubles from 1 s to 30 s. It lives as long as its
- * standard input is open, so it cannot outlive this process. One thread starts it, keeps what it prints, and waits for its end.
+ * One run of a plugin's JVM. It lives as long as its standard input is open, so it cannot outlive this process. A thread copies
+ * its output to a log.
  */
 final class ChildProcess {
-    static final ExponentialBackoff RESTART = new ExponentialBackoff(Duration.ofSeconds(1), Duration.ofSeconds(30));
-
-    /** One that ran this long is started again as if it were the first time. */
-    static final Duration STEADY = Duration.ofMinutes(1);
-
-    /** The master's own maximum heap, so that the plugin can load any state that the master accepted. */
-    static final String HEAP_FLAG = "-Xmx" + Runtime.getRuntime().maxMemory() / (1024 * 1024) + "m";
-
     /** Flags of the JVM, after ours. */
-    static final String FLAGS_VARIABLE = "MOOR_PLUGIN_JAVA_OPTS";
+    private static final String FLAGS_VARIABLE = "MOOR_PLUGIN_JAVA_OPTS";
+
+    /** The master's start-up cache, and the flags without which a JVM cannot map it. */
+    private static final Pattern INHERITED_FLAGS = Pattern.compile(
+            "-XX:(AOTCache=.*|SharedArchiveFile=.*|ArchiveRelocationMode=.*|[+]UseCompactObjectHeaders"
+                    + "|[+]UnlockDiagnosticVMOptions|-AOTAdapterCaching)|-Xlog:(aot|cds)[*]=off|--sun-misc-unsafe-.*");
 
     private static final Logger LOG = LoggerFactory.getLogger(ChildProcess.class);
     private static final Duration END_MAX = Duration.ofSeconds(2);
-    private static final int LINE_CHARS_MAX = 300;
+    private static final int LINE_BYTES_MAX = 16 * 1024;
+
+    /** The exit status of {@code -XX:+ExitOnOutOfMemoryError}, and the line that comes with it. */
+    private static final int OUT_OF_MEMORY = 3;
+
+    private static final String OUT_OF_MEMORY_LINE = "Terminating due to java.lang.OutOfMemoryError: ";
 
     private final String name;
-    private final List<String> arguments;
-    private final String input;
-    private final Path logFile;
-    private @Nullable Process process;
-    private boolean started;
-    private boolean closed;
-    private boolean refused;
-    private int failures;
+    private final long heapMib;
+    private final Process process;
+    private final CompletableFuture<Exit> exit = new CompletableFuture<>();
+
+    // Used only by the thread that copies the output.
     private String lastLine = "";
-    private String ended = "";
+    private Optional<String> exhausted = Optional.empty();
 
-    /** @param arguments of {@link SupervisedProcess} */
-    ChildProcess(String name, List<String> arguments, String input, Path logFile) {
+    /**
+     * How the process exited.
+     *
+     * @param refused whether it reported that the plugin cannot run, so that another attempt is useless
+     */
+    record Exit(String cause, boolean refused) {}
+
+    private ChildProcess(String name, long heapMib, Process process) {
         this.name = name;
-        this.arguments = List.copyOf(arguments);
-        this.input = input;
-        this.logFile = logFile;
+        this.heapMib = heapMib;
+        this.process = process;
     }
 
-    /** Once; further calls do nothing. */
-    synchronized void start() {
-        if (!started && !closed) {
-            started = true;
-            Thread.ofPlatform().daemon().name("plugin-process-" + name).start(this::run);
-        }
-    }
-
-    private void run() {
-        try {
-            var pause = RESTART.first();
-            while (!isClosed()) {
-                long since = System.nanoTime();
-                live();
-                boolean steady = System.nanoTime() - since > STEADY.toNanos();
-                pause = steady ? RESTART.first() : pause;
-                if (!sleep(pause, steady)) {
-                    return;
-                }
-                pause = RESTART.after(pause);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private void live() throws InterruptedException {
-        try (var log = new BoundedLog(logFile)) {
-            var child = spawn();
-            if (child == null) {
-                return;
-            }
-            try (var in = new BufferedReader(new InputStreamReader(child.getInputStream(), StandardCharsets.UTF_8))) {
-                for (var line = in.readLine(); line != null; line = in.readLine()) {
-                    log.write(line);
-                    keep(line);
-                }
-            }
-            over(child.waitFor());
-        } catch (IOException | UncheckedIOException e) {
-            failed("Cannot start the plugin process or write its log: %s".formatted(e));
-        }
-    }
-
-    private synchronized @Nullable Process spawn() throws IOException {
-        if (closed) {
-            return null;
-        }
-        var builder = new ProcessBuilder(command()).redirectErrorStream(true);
+    /** Starts {@link SupervisedProcess} with these arguments and this input. */
+    static ChildProcess start(String name, long heapMib, List<String> arguments, String input, Path logFile)
+            throws IOException {
+        var builder = new ProcessBuilder(command(heapMib, arguments)).redirectErrorStream(true);
         builder.environment().remove("MOOR_TOKEN"); // whoever started this master did not mean it for plugins
-        var child = builder.start();
-        process = child;
-        var in = child.getOutputStream();
-        in.write(input.getBytes(StandardCharsets.UTF_8));
-        in.flush();
-        LOG.info("Plugin '{}' is running in process {}.", name, child.pid());
+        var child = new ChildProcess(name, heapMib, builder.start());
+        Thread.ofPlatform().daemon().name("plugin-process-" + name).start(() -> child.follow(logFile));
+        try {
+            child.process.getOutputStream().write(input.getBytes(StandardCharsets.UTF_8));
+            child.process.getOutputStream().flush();
+        } catch (IOException e) {
+            LOG.debug("The process of plugin '{}' exited before it read its settings.", name, e);
+        }
+        LOG.info("Plugin '{}' is starting in process {} with a heap of at most {} MiB.", name, child.pid(), heapMib);
         return child;
     }
 
-    private List<String> command() {
+    private static List<String> command(long heapMib, List<String> arguments) {
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of(
-                "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xms16m", HEAP_FLAG, "-XX:+ExitOnOutOfMemoryError"));
+        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .filter(INHERITED_FLAGS.asMatchPredicate())
+                .forEach(command::add);
+        // The heap's limit is also that of direct buffers.
+        command.addAll(List.of("-Xms16m", "-Xmx" + heapMib + "m", "-XX:MaxMetaspaceSize=256m"));
+        command.addAll(List.of("-XX:+ExitOnOutOfMemoryError", "-XX:+UseSerialGC"));
+        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:-UsePerfData"));
         var more = System.getenv(FLAGS_VARIABLE);
         if (more != null && !more.isBlank()) {
-            command.addAll(List.of(more.strip().split("\\s+")));
+            command.addAll(List.of(more.strip().split("\\s+", -1)));
         }
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), SupervisedProcess.class.getName()));
         command.addAll(arguments);
         return command;
     }
 
-    private synchronized void keep(String line) {
-        lastLine = line.length() > LINE_CHARS_MAX ? line.substring(0, LINE_CHARS_MAX) : line;
+    private void follow(Path logFile) {
+        var output = process.getInputStream();
+        try (var log = new BoundedLog(logFile)) {
+            copy(output, log);
+        } catch (IOException e) {
+            LOG.warn("Cannot write the log of plugin '{}': {}", name, e.toString());
+            discard(output);
+        }
+        exit.complete(describe(process.onExit().join().exitValue()));
     }
 
-    private synchronized void over(int status) {
-        process = null;
-        refused = status == SupervisedProcess.REFUSED;
-        failed("The plugin process exited with status %d%s"
-                .formatted(status, lastLine.isEmpty() ? "." : ". Last output: " + lastLine));
-        lastLine = "";
-    }
-
-    private synchronized void failed(String sentence) {
-        failures++;
-        ended = failures == 1 ? sentence : "%s It has failed %d times in a row.".formatted(sentence, failures);
-        if (!closed) {
-            LOG.warn("Plugin '{}': {}", name, ended);
+    /** Splits long lines, so that a plugin cannot fill the master's heap by printing. */
+    private void copy(InputStream output, BoundedLog log) throws IOException {
+        var line = new ByteArrayOutputStream();
+        for (int next = output.read(); next >= 0 || line.size() > 0; next = output.read()) {
+            boolean ends = next < 0 || next == '\n';
+            if (!ends) {
+                line.write(next);
+            }
+            if (ends || line.size() == LINE_BYTES_MAX) {
+                lastLine = line.toString(StandardCharsets.UTF_8);
+                line.reset();
+                if (lastLine.startsWith(OUT_OF_MEMORY_LINE)) {
+                    exhausted = Optional.of(lastLine.substring(OUT_OF_MEMORY_LINE.length()));
+                }
+                log.write(lastLine);
+            }
         }
     }
 
-    /** False if it is not to be started again. */
-    private synchronized boolean sleep(Duration pause, boolean afresh) throws InterruptedException {
-        failures = afresh ? 0 : failures;
-        long end = System.nanoTime() + pause.toNanos();
-        for (long left = pause.toMillis(); left > 0 && !closed; left = (end - System.nanoTime()) / 1_000_000) {
-            wait(left);
-        }
-        return !closed;
-    }
-
-    private synchronized boolean isClosed() {
-        return closed;
-    }
-
-    synchronized Optional<Long> pid() {
-        return Optional.ofNullable(process).map(Process::pid);
-    }
-
-    /** How it ended last, and how often; empty if it never did. */
-    synchronized Optional<String> ended() {
-        return ended.isEmpty() ? Optional.empty() : Optional.of(ended);
-    }
-
-    /** Whether it said itself that it cannot run, so that the next will hardly fare better. */
-    synchronized boolean refused() {
-        return refused;
-    }
-
-    /** Ends it. Does not wait: whatever it does, it is killed soon. */
-    void close() {
-        Process child;
-        synchronized (this) {
-            closed = true;
-            child = process;
-            notifyAll();
-        }
-        if (child == null) {
-            return;
-        }
+    /** A process would block on a full pipe. */
+    private void discard(InputStream output) {
         try {
-            child.getOutputStream().close();
+            output.transferTo(OutputStream.nullOutputStream());
+        } catch (IOException e) {
+            LOG.debug("Cannot read the output of plugin '{}'.", name, e);
+        }
+    }
+
+    private Exit describe(int status) {
+        var last = HostProtocol.shortened(lastLine);
+        if (status == SupervisedProcess.REFUSED) {
+            return new Exit(last, true);
+        }
+        if (status == OUT_OF_MEMORY && exhausted.isPresent()) {
+            return new Exit(
+                    "The plugin ran out of memory (%s; its heap limit is %d MiB). Fix its leak, or run 'moor plugin restart %s --set %s=%dMiB'."
+                            .formatted(exhausted.get(), heapMib, name, ExtensionKind.MAX_HEAP, 2 * heapMib),
+                    false);
+        }
+        return new Exit(
+                "The plugin process exited with status %d.%s"
+                        .formatted(status, last.isEmpty() ? "" : " Last output: " + last),
+                false);
+    }
+
+    long pid() {
+        return process.pid();
+    }
+
+    CompletableFuture<Exit> exit() {
+        return exit;
+    }
+
+    /** Makes the process exit, and kills it soon if it does not. Does not wait. */
+    void close() {
+        try {
+            process.getOutputStream().close();
         } catch (IOException e) {
             LOG.debug("The process of plugin '{}' has already exited.", name, e);
         }
-        child.onExit().orTimeout(END_MAX.toMillis(), TimeUnit.MILLISECONDS).exceptionally(late -> {
-            child.destroyForcibly();
-            return child;
+        process.onExit().orTimeout(END_MAX.toMillis(), TimeUnit.MILLISECONDS).exceptionally(late -> {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            return process.destroyForcibly();
         });
     }
 }

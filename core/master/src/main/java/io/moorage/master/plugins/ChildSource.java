@@ -1,57 +1,50 @@
 package io.moorage.master.plugins;
 
 import io.moorage.api.PluginId;
+import io.moorage.hosting.ExtensionKind;
 import io.moorage.hosting.PluginRefusedException;
 import io.moorage.hosting.PluginZip;
 import io.moorage.hosting.SpiVersions;
 import io.moorage.hosting.UnpackedZips;
 import io.moorage.hosting.process.SupervisedProcess;
-import io.moorage.master.plugins.status.AwaitedException;
+import io.moorage.master.plugins.runtime.StateLimit;
 import io.moorage.master.plugins.status.PluginSource;
+import io.moorage.workload.format.Units;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.util.HexFormat;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** A zip in a process of its own, which this master starts, and ends when nobody opens the source any more. */
+/** A zip in a process that this master starts. Each {@link #open} starts a process, which exits when it is released. */
 final class ChildSource implements PluginSource {
-    private static final Logger LOG = LoggerFactory.getLogger(ChildSource.class);
-    private static final int SECRET_BYTES = 16;
+    /** The heap of a plugin without stored state, unless its setting says otherwise. */
+    private static final long HEAP_MIB = 256;
+
+    private static final long HEAP_MIB_MIN = 32;
+    private static final long HEAP_MIB_MAX = 1024 * 1024;
+
+    private static final Duration CHECK_EXIT_EVERY = Duration.ofMillis(20);
+
+    /** How long after its disconnect a process may take to exit, which tells the real cause. */
+    private static final Duration EXIT_MAX = Duration.ofSeconds(2);
 
     private final PluginZip zip;
     private final UnpackedZips unpacked;
     private final boolean bundled;
-    private final boolean trusted;
-    private final HostLinks links;
+    private final PluginHost host;
     private final Map<String, String> settings;
-    private final HostPlace place;
-    private @Nullable ChildProcess process;
-    private @Nullable Path folder;
-    private boolean closed;
+    private volatile @Nullable ChildProcess latest;
 
-    ChildSource(
-            PluginZip zip,
-            UnpackedZips unpacked,
-            boolean bundled,
-            boolean trusted,
-            HostLinks links,
-            Map<String, String> settings) {
+    ChildSource(PluginZip zip, UnpackedZips unpacked, boolean bundled, PluginHost host, Map<String, String> settings) {
         this.zip = zip;
         this.unpacked = unpacked;
         this.bundled = bundled;
-        this.trusted = trusted;
-        this.links = links;
+        this.host = host;
         this.settings = settings;
-        var secret = new byte[SECRET_BYTES];
-        new SecureRandom().nextBytes(secret);
-        this.place = links.expect(zip.id(), HexFormat.of().formatHex(secret), zip.sha256());
     }
 
     PluginZip zip() {
@@ -95,70 +88,99 @@ final class ChildSource implements PluginSource {
 
     @Override
     public Optional<Long> childPid() {
-        return Optional.ofNullable(child()).flatMap(ChildProcess::pid);
-    }
-
-    private synchronized @Nullable ChildProcess child() {
-        return process;
+        return Optional.ofNullable(latest)
+                .filter(child -> !child.exit().isDone())
+                .map(ChildProcess::pid);
     }
 
     @Override
     public Opened open(Consumer<String> lost) throws Exception {
         SpiVersions.check(zip.requires());
-        var child = started();
-        if (child.refused()) {
-            throw new PluginRefusedException(child.ended().orElse("The plugin process failed to start."));
+        long heapMib = heapMib();
+        var folder = unpacked.take(zip);
+        var place = host.hosts().expectChild(id(), zip.sha256());
+        AutoCloseable forget = () -> {
+            host.hosts().expectNoMore(place);
+            unpacked.giveBack(folder, bundled);
+        };
+        ChildProcess child;
+        try {
+            child = start(place, heapMib);
+        } catch (IOException e) {
+            forget.close();
+            lost.accept("Cannot start the plugin process: %s.".formatted(e));
+            throw e;
         }
-        return RemoteSource.opened(
-                place,
-                lost,
-                child.ended().map("%s Restarting the process."::formatted).orElse("The plugin process is starting."),
-                () -> {});
+        latest = child;
+        AutoCloseable release = () -> {
+            child.close();
+            forget.close();
+        };
+        try {
+            var session = awaitSession(place, child, lost);
+            session.explainDisconnect(fallback -> child.exit()
+                    .thenApply(ChildProcess.Exit::cause)
+                    .completeOnTimeout(fallback, EXIT_MAX.toMillis(), TimeUnit.MILLISECONDS));
+            return RemoteFactory.opened(place, session, lost, release);
+        } catch (InterruptedException | PluginRefusedException e) {
+            release.close();
+            throw e;
+        }
     }
 
-    private synchronized ChildProcess started() throws IOException, PluginRefusedException, AwaitedException {
-        if (closed) {
-            throw new PluginRefusedException(
-                    "Plugin '%s' is no longer configured to run in this process.".formatted(id().value()));
+    /** By default, the heap grows with the stored state, so that a plugin can load whatever the master has accepted. */
+    private long heapMib() throws PluginRefusedException {
+        var given = settings.get(ExtensionKind.MAX_HEAP);
+        if (given == null) {
+            return HEAP_MIB + (StateLimit.HEAP_PER_STORED_BYTE * host.led().entries(id()).bytes() >> 20);
         }
-        var child = process;
-        if (child == null) {
-            if (links.address().isEmpty()) {
-                throw new AwaitedException("The master is not listening yet.");
+        return Units.mib(given)
+                .filter(mib -> mib >= HEAP_MIB_MIN && mib <= HEAP_MIB_MAX)
+                .map(Math::round)
+                .orElseThrow(() -> new PluginRefusedException(
+                        "Setting '%s' is invalid: expected a size from %s to %s, such as 512MiB."
+                                .formatted(
+                                        ExtensionKind.MAX_HEAP,
+                                        Units.size((double) HEAP_MIB_MIN),
+                                        Units.size((double) HEAP_MIB_MAX))));
+    }
+
+    private ChildProcess start(HostPlace place, long heapMib) throws IOException {
+        var links = host.hosts();
+        return ChildProcess.start(
+                id().value(),
+                heapMib,
+                List.of(
+                        zip.file().toString(),
+                        unpacked.folder().toString(),
+                        links.address(),
+                        host.isTrusted(this) ? "trusted" : "untrusted",
+                        links.authority()),
+                SupervisedProcess.input(place.secret(), settings),
+                links.logDir().resolve(id().value() + ".log"));
+    }
+
+    /** The watchdog interrupts this if the process takes too long. */
+    private static HostSession awaitSession(HostPlace place, ChildProcess child, Consumer<String> lost)
+            throws InterruptedException, PluginRefusedException {
+        while (!child.exit().isDone()) {
+            var session = place.await(CHECK_EXIT_EVERY);
+            if (session.isPresent()) {
+                return session.get();
             }
-            folder = unpacked.take(zip);
-            child = new ChildProcess(
-                    id().value(),
-                    List.of(
-                            zip.file().toString(),
-                            unpacked.folder().toString(),
-                            links.address(),
-                            bundled || trusted ? "trusted" : "untrusted",
-                            links.authority()),
-                    SupervisedProcess.input(place.secret(), settings),
-                    links.logDir().resolve(id().value() + ".log"));
-            process = child;
-            child.start();
         }
-        return child;
+        var exit = child.exit().join();
+        if (!exit.refused()) {
+            lost.accept(exit.cause()); // another process may fare better
+        }
+        throw new PluginRefusedException(exit.cause());
     }
 
     @Override
-    public synchronized void close() {
-        if (closed) {
-            return;
-        }
-        closed = true;
-        links.expectNoMore(place);
-        if (process != null) {
-            process.close();
-        }
-        if (folder != null) {
-            try {
-                unpacked.giveBack(folder, bundled);
-            } catch (IOException e) {
-                LOG.warn("Cannot delete the unpacked files of plugin '{}'.", id().value(), e);
-            }
+    public void close() {
+        var child = latest;
+        if (child != null) {
+            child.close();
         }
     }
 }

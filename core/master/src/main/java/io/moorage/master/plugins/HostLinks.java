@@ -1,5 +1,6 @@
 package io.moorage.master.plugins;
 
+import java.util.UUID;
 import io.moorage.api.PluginId;
 import io.moorage.hosting.SpiVersions;
 import io.moorage.hosting.link.FromHost;
@@ -22,6 +23,9 @@ public final class HostLinks {
     /** Links at a time, before and after their first message. */
     static final int SESSIONS_MAX = 128;
 
+    /** Starts the secret of a process that a master started, which must never be taken for one that was started by hand. */
+    private static final String CHILD_PREFIX = "supervised:";
+
     private final Vertx vertx;
     private final PluginHost plugins;
     private final Times times;
@@ -34,6 +38,10 @@ public final class HostLinks {
             (token, fromOwner) -> Optional.of(() -> true);
 
     private final Set<HostSession> sessions = ConcurrentHashMap.newKeySet();
+    /** A plugin has two while it is replaced. */
+    private final Set<HostPlace> children = ConcurrentHashMap.newKeySet();
+
+    /** For the processes that are started by hand. */
     private final Map<PluginId, HostPlace> places = new ConcurrentHashMap<>();
 
     /**
@@ -105,22 +113,22 @@ public final class HostLinks {
         return logDir;
     }
 
-    /** Expects a process that knows this secret and runs this zip, and no other; one that somebody starts by hand if they are empty. */
-    HostPlace expect(PluginId id, String secret, String sha256) {
-        var place = new HostPlace(id, secret, sha256);
-        places.put(id, place);
+    /** Expects a process of this master that runs this zip. The place has the secret that identifies the process. */
+    HostPlace expectChild(PluginId id, String sha256) {
+        var place = new HostPlace(id, CHILD_PREFIX + UUID.randomUUID(), sha256);
+        children.add(place);
         return place;
     }
 
     void expectNoMore(HostPlace place) {
+        children.remove(place);
         places.remove(place.id(), place);
         place.close("Plugin '%s' is no longer hosted by this process."
                 .formatted(place.id().value()));
     }
 
     /** On the session's event loop: its first message. */
-    Optional<ToHost.Refused> hello(HostSession session, FromHost.Hello said) {
-        var hello = said;
+    Optional<ToHost.Refused> hello(HostSession session, FromHost.Hello hello) {
         if (hello.protocolVersion() != HostProtocol.VERSION) {
             return Optional.of(new ToHost.Refused(
                     "This master uses scheduler host protocol version %d, but the host uses version %d. Upgrade whichever is older."
@@ -133,31 +141,34 @@ public final class HostLinks {
                             .formatted(SpiVersions.CURRENT, hello.spiVersion()),
                     true));
         }
+        if (hello.secret().startsWith(CHILD_PREFIX)) {
+            return children.stream()
+                    .filter(place -> place.isFor(hello))
+                    .findAny()
+                    .map(place -> place.take(session, hello, Optional.empty()))
+                    .orElse(Optional.of(new ToHost.Refused("This master does not expect the process.", true)));
+        }
+        var admitted = bringers.apply(hello.secret(), session.fromOwner());
+        if (admitted.isEmpty()) {
+            return Optional.of(new ToHost.Refused(
+                    "Authentication required: set MOOR_TOKEN to a token that is authorized to manage plugins.", true));
+        }
+        session.keepWhile(admitted.get());
+        return hostByHand(session, hello.withoutSecret());
+    }
+
+    private Optional<ToHost.Refused> hostByHand(HostSession session, FromHost.Hello hello) {
         synchronized (places) {
-            var place = places.get(hello.id());
-            if (place == null || place.secret().isEmpty()) {
-                var admitted = bringers.apply(hello.secret(), session.fromOwner());
-                if (admitted.isEmpty()) {
-                    return Optional.of(new ToHost.Refused(
-                            "Authentication required: set MOOR_TOKEN to a token that is authorized to manage plugins.",
-                            true));
-                }
-                session.keepWhile(admitted.get());
-                hello = hello.withoutSecret();
+            if (!places.containsKey(hello.id()) && plugins.has(hello.id())) {
+                return Optional.of(new ToHost.Refused(
+                        "The master already runs plugin '%s'. Use another ID, or install the zip to replace it."
+                                .formatted(hello.id().value()),
+                        true));
             }
-            if (place == null) {
-                if (plugins.has(hello.id())) {
-                    return Optional.of(new ToHost.Refused(
-                            "Plugin '%s' is already running in the master's process. Move it out with 'moor plugin restart %s --out-of-process'."
-                                    .formatted(hello.id().value(), hello.id().value()),
-                            true));
-                }
-                place = expect(hello.id(), "", "");
-            }
+            var place = places.computeIfAbsent(hello.id(), id -> new HostPlace(id, "", ""));
             var refused = place.take(session, hello, plugins.failure(hello.id()));
-            if (refused.isEmpty() && place.secret().isEmpty()) {
-                var taken = place;
-                plugins.hostedByHand(place, () -> expectNoMore(taken));
+            if (refused.isEmpty()) {
+                plugins.hostedByHand(place, () -> expectNoMore(place));
             }
             return refused;
         }

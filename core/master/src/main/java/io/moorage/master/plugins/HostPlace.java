@@ -41,6 +41,10 @@ final class HostPlace {
         return secret;
     }
 
+    boolean isFor(FromHost.Hello said) {
+        return id.equals(said.id()) && MessageDigest.isEqual(bytes(secret), bytes(said.secret()));
+    }
+
     /** What the last process told of itself. */
     synchronized FromHost.@Nullable Hello hello() {
         return hello;
@@ -56,12 +60,6 @@ final class HostPlace {
      * @param failure why the plugin cannot run, if so: the process that was told is refused, the next one may try
      */
     synchronized Optional<ToHost.Refused> take(HostSession taker, FromHost.Hello said, Optional<String> failure) {
-        if (!MessageDigest.isEqual(bytes(secret), bytes(said.secret()))) {
-            return Optional.of(new ToHost.Refused(
-                    "The process of plugin '%s' is managed by the master. See 'moor plugin list'."
-                            .formatted(id.value()),
-                    true));
-        }
         if (!sha256.isEmpty() && !sha256.equals(said.sha256())) {
             return Optional.of(new ToHost.Refused(
                     "The process is running a zip with SHA-256 %s; expected %s.".formatted(said.sha256(), sha256),

@@ -1,5 +1,7 @@
 package io.moorage.master.plugins;
 
+import java.io.IOException;
+import java.util.function.Function;
 import io.moorage.codec.CodecException;
 import io.moorage.hosting.RemoteFailureException;
 import io.moorage.hosting.link.FromHost;
@@ -37,6 +39,10 @@ final class HostSession {
     private final String peer;
     private final boolean fromOwner;
     private final CompletableFuture<String> ended = new CompletableFuture<>();
+    /** Why the link ended. It may be known a little after the end. */
+    private final CompletableFuture<String> cause = new CompletableFuture<>();
+
+    private volatile Function<String, CompletableFuture<String>> explanation = CompletableFuture::completedFuture;
     private volatile CompletableFuture<Buffer> answer = new CompletableFuture<>();
     private volatile boolean asked;
     private volatile BooleanSupplier withinDeadline = () -> false;
@@ -87,6 +93,8 @@ final class HostSession {
                 : told == null || told.isEmpty() ? "The plugin process at %s disconnected.".formatted(peer) : told;
         if (ended.complete(why)) {
             LOG.info("The scheduler host at {} disconnected: {}", peer, why);
+            var explained = closeReason.isEmpty() ? explanation.apply(why) : ended;
+            explained.thenAccept(cause::complete);
         }
         answer.completeExceptionally(new RemoteFailureException(why));
     }
@@ -107,7 +115,7 @@ final class HostSession {
         } else if (!authorized.getAsBoolean()) {
             violate("The host's token was revoked, or is no longer authorized to manage plugins.");
         } else {
-            socket.writePing(Buffer.buffer()).onFailure(error -> violate("The scheduler host is unreachable."));
+            socket.writePing(Buffer.buffer()).onFailure(this::failed);
         }
     }
 
@@ -157,8 +165,8 @@ final class HostSession {
 
     /** A message in pieces that is too large together is dropped by Vert.x, and the link would go on without it. */
     private void failed(Throwable error) {
-        if (error instanceof HttpClosedException) {
-            closeReason = closeReason.isEmpty() ? error.toString() : closeReason;
+        if (error instanceof HttpClosedException || error instanceof IOException) {
+            closed();
         } else {
             violate("The connection failed: %s".formatted(error.getMessage()));
         }
@@ -202,7 +210,7 @@ final class HostSession {
         answer = expected;
         asked = true;
         if (ended.isDone()) {
-            throw new RemoteFailureException(ended.join());
+            throw new RemoteFailureException(cause.join());
         }
         context.runOnContext(nothing -> socket.writeBinaryMessage(bytes));
         var said = await(expected);
@@ -235,6 +243,9 @@ final class HostSession {
         try {
             return future.get(links.times().callMax().toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
+            if (!open()) {
+                throw new RemoteFailureException(cause.join());
+            }
             throw new RemoteFailureException(String.valueOf(
                     e.getCause() == null ? e.getMessage() : e.getCause().getMessage()));
         } catch (TimeoutException e) {
@@ -267,7 +278,12 @@ final class HostSession {
 
     /** Calls, perhaps at once, with why the link ended. */
     void whenEnded(Consumer<String> told) {
-        ended.thenAccept(told);
+        cause.thenAccept(told);
+    }
+
+    /** Sets the source of a better cause for a link that the host has closed. Its result must complete soon. */
+    void explainDisconnect(Function<String, CompletableFuture<String>> better) {
+        explanation = better;
     }
 
     void close(String sentence) {

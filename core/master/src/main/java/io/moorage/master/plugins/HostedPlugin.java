@@ -49,6 +49,7 @@ final class HostedPlugin {
     private Optional<Command> pin = Optional.empty();
     private boolean open;
     private boolean everOpened;
+    private boolean everLost;
     private boolean reopening;
     private boolean waiting;
     private boolean failed;
@@ -104,17 +105,35 @@ final class HostedPlugin {
             return;
         }
         synchronized (this) {
+            runners.dropFallback(runner);
             if (closed || !runners.isPresent(runner)) {
                 return;
             }
-            stop(why);
-            endCreation();
-            reason = why;
-            open = false;
-            reopenLater();
+            everLost = true;
+            if (runners.underWay() && runners.next() == null && !stage.runs()) {
+                giveWay(why);
+            } else {
+                restart(why);
+            }
         }
         runner.close();
         host.changed();
+    }
+
+    private void restart(String why) {
+        if (!stage.runs()) {
+            stops.add(host.clock().read().wall(), why);
+        }
+        stop(why);
+        endCreation();
+        reason = why;
+        open = false;
+        reopenLater();
+    }
+
+    /** Whether the code runs in a process that ends with its runner. */
+    private boolean isSupervised() {
+        return source() instanceof ChildSource;
     }
 
     private synchronized boolean isNext(PluginRunner runner) {
@@ -122,10 +141,11 @@ final class HostedPlugin {
     }
 
     private void reopenLater() {
+        var pause = isSupervised() ? backoff.stopped(host.clock().instant()) : REOPEN_AFTER;
         var runner = new PluginRunner(source(), this, host);
         runners.reopen(runner);
         reopening = true;
-        host.timers().schedule(() -> startIfPresent(runner), REOPEN_AFTER.toMillis(), TimeUnit.MILLISECONDS);
+        host.timers().schedule(() -> startIfPresent(runner), pause.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private synchronized void startIfPresent(PluginRunner runner) {
@@ -199,10 +219,6 @@ final class HostedPlugin {
                 reason = sentence;
                 failed = false;
                 reopenLater();
-            } else if (runners.isNext(runner) && runners.mayAwaitNext()) {
-                runners.openNextAgain(new PluginRunner(runner.source(), this, host));
-            } else {
-                notOpened(runner, sentence);
             }
         }
         host.changed();
@@ -274,9 +290,11 @@ final class HostedPlugin {
         return !closed && stage.runs(incarnation);
     }
 
-    synchronized void failed(String eventName, String sentence) {
-        errors++;
-        reason = "Failed to handle '%s': %s".formatted(eventName, sentence);
+    synchronized void failed(PluginRunner runner, String eventName, String sentence) {
+        if (runners.isPresent(runner)) {
+            errors++;
+            reason = "Failed to handle '%s': %s".formatted(eventName, sentence);
+        }
     }
 
     // ---- from the loop
@@ -384,7 +402,9 @@ final class HostedPlugin {
                 next.close();
                 notOpened(next, sentence);
             } else if (runners.present().becameLate(timeout)) {
-                if (!stage.runs() && runners.underWay()) {
+                if (isSupervised()) {
+                    lost(runners.present(), sentence);
+                } else if (!stage.runs() && runners.underWay()) {
                     giveWay(sentence);
                 } else {
                     punish(sentence);
@@ -503,6 +523,7 @@ final class HostedPlugin {
     /** Whether the plugin is still expected to claim its paths. */
     synchronized boolean pathsPending() {
         return !everOpened
+                && !everLost
                 && !failed
                 && (source().bundled() || !runners.present().late());
     }

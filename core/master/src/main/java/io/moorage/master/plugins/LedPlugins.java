@@ -83,9 +83,14 @@ public final class LedPlugins {
                 .toList();
     }
 
-    /** Whether an operator wants it in a process of its own. */
+    /** Whether an operator wants the bundled plugin in a process of its own, as an installed one always is. */
     boolean outOfProcess(PluginId id) {
         return decided().plugin(id).outOfProcess();
+    }
+
+    /** Whether the plugin was removed and has not been installed since. */
+    boolean removed(PluginId id) {
+        return decided().plugin(id).removed();
     }
 
     /** The settings that operators stored in the registry. */
@@ -102,7 +107,7 @@ public final class LedPlugins {
     boolean isPlaced(PluginSource source) {
         boolean fromZip = source instanceof ZipSource || source instanceof ChildSource;
         return !fromZip
-                || (source instanceof ChildSource == outOfProcess(source.id())
+                || (source instanceof ChildSource == (!source.bundled() || outOfProcess(source.id()))
                         && source.settings().equals(settings(source.id(), SettingChanges.NONE)));
     }
 

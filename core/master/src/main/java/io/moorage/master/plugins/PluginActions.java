@@ -47,6 +47,7 @@ final class PluginActions {
             var source = zips.source(zip, false, host.led().outOfProcess(id), changes);
             claim(id, answer);
             wanted.forgetFailure(id);
+            wanted.settleSoon();
             boolean isThere = isStored(id, stored)
                     && hosted.filter(plugin -> plugin.hearsAs(zip.sha256())).isPresent();
             var running = isThere
@@ -94,6 +95,14 @@ final class PluginActions {
                 return;
             }
             if (host.led().wanted(id).isEmpty()) {
+                var rejected = wanted.notHosted().stream()
+                        .filter(row -> row.id().equals(id.value()))
+                        .findFirst();
+                if (rejected.isPresent() && zips.delete(id, zip -> true)) {
+                    wanted.settleSoon();
+                    wanted.run(() -> answer.complete(rejected.get()));
+                    return;
+                }
                 var unreadable = plugin.isEmpty() ? zips.deleteUnreadable(id.value()) : Optional.<PluginStatus>empty();
                 if (unreadable.isPresent()) {
                     wanted.settleSoon();
@@ -126,6 +135,12 @@ final class PluginActions {
                         .map(PluginStatus::reason)
                         .findFirst();
                 throw why.isEmpty() ? unknown(id) : new PluginActionException(RefusalCode.CALLER_STALE, why.get());
+            }
+            if (outOfProcess.equals(Optional.of(false)) && !hosted.source().bundled()) {
+                throw new PluginActionException(
+                        RefusalCode.CALLER_INVALID,
+                        "Cannot move plugin '%s' into the master: only bundled plugins run there. Omit --in-process."
+                                .formatted(id.value()));
             }
             boolean outside = outOfProcess.orElse(host.led().outOfProcess(id));
             var stored = changes.applyTo(host.led().storedSettings(id));

@@ -16,6 +16,9 @@ final class PluginClock {
     /** A thread that is deadlocked in class initialization looks runnable, so the clock never stops entirely. */
     private static final int SLOWDOWN_MAX = 60;
 
+    /** A process can be killed safely, so a running scheduler in one misses its deadline after at most this multiple of it. */
+    private static final int PROCESS_SLOWDOWN_MAX = 3;
+
     /** Loading and listing take longer with more state. Each such amount adds the length of a deadline to it. */
     private static final long STATE_BYTES_PER_DEADLINE = 16L * 1024 * 1024;
 
@@ -29,10 +32,12 @@ final class PluginClock {
      */
     record Sample(long elapsedNanos, long cpuNanos, boolean runnable, boolean loading) {}
 
-    synchronized void advance(Sample sample, long stateBytes) {
+    /** Adds the plugin's part of a sample. {@code strict} is for the events of a scheduler in a process of this master. */
+    synchronized void advance(Sample sample, long stateBytes, boolean strict) {
         long elapsed = Math.min(sample.elapsedNanos(), GAP_NANOS_MAX);
         long computed = sample.loading() ? 0 : sample.cpuNanos();
-        long charged = sample.runnable() ? Math.clamp(computed, elapsed / SLOWDOWN_MAX, elapsed) : elapsed;
+        long least = elapsed / (strict ? PROCESS_SLOWDOWN_MAX : SLOWDOWN_MAX);
+        long charged = sample.runnable() ? Math.clamp(computed, least, elapsed) : elapsed;
         nanos += charged / (1 + stateBytes / STATE_BYTES_PER_DEADLINE);
     }
 

@@ -229,6 +229,7 @@ public final class PluginHost implements AutoCloseable {
     public void ended() {
         led.ended();
         byId.values().forEach(HostedPlugin::end);
+        wanted.settleSoon();
     }
 
     /** Lets the loaded plugins warm up in the background. */

@@ -1,5 +1,6 @@
 package io.moorage.master.plugins;
 
+import io.moorage.api.scheduler.SchedulerCall;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.moorage.api.Blob;
 import io.moorage.api.scheduler.Batch;
@@ -59,6 +60,7 @@ final class PluginRunner {
     private volatile @Nullable SchedulerDescription description;
     private volatile String version;
     private volatile PluginSource.@Nullable Opened opened;
+    private volatile boolean starting = true;
     private volatile boolean closed;
 
     // The thread's own.
@@ -121,7 +123,9 @@ final class PluginRunner {
             return false;
         } catch (Throwable e) {
             var sentence = "Cannot load plugin '%s': %s".formatted(source.id().value(), PluginFailure.sentence(e));
-            LOG.warn("{}", sentence, PluginFailure.of(e));
+            if (!closed) {
+                LOG.warn("{}", sentence, PluginFailure.of(e));
+            }
             owner.notOpened(this, sentence);
             return false;
         }
@@ -138,6 +142,7 @@ final class PluginRunner {
         if (closed || !owner.wants(this, incarnation)) {
             return;
         }
+        starting = true;
         boolean previousMasters = host.reportsPreviousMasters(source.id());
         try {
             var step = owner.conversation().clock().restart(incarnation);
@@ -153,6 +158,7 @@ final class PluginRunner {
             owner.notCreated(this, incarnation, sentence);
             return;
         }
+        starting = false;
         owner.created(this, incarnation, Objects.requireNonNull(description), previousMasters);
     }
 
@@ -242,17 +248,27 @@ final class PluginRunner {
                     event.getClass().getSimpleName(),
                     PluginFailure.of(e));
             submit(deliver.incarnation());
-            owner.failed(event.getClass().getSimpleName(), PluginFailure.sentence(e));
+            owner.failed(this, event.getClass().getSimpleName(), PluginFailure.sentence(e));
             return false;
         } finally {
             underWay.set(null);
         }
+        countFailedRequests(batch);
         var paced = owner.conversation().paced(deliver.incarnation(), batch);
         if (!gathered.hasRoom(paced)) {
             submit(deliver.incarnation());
         }
         gathered.add(paced);
         return true;
+    }
+
+    /** A scheduler that catches an exception in a request responds with status 500. */
+    private void countFailedRequests(Batch batch) {
+        for (var call : batch.calls()) {
+            if (call instanceof SchedulerCall.Respond respond && respond.response().status() == 500) {
+                owner.failed(this, "Requested", "it responded with status 500. Its log has the cause.");
+            }
+        }
     }
 
     private Instant now() {
@@ -360,9 +376,11 @@ final class PluginRunner {
     /** Advances the clock of the plugin's deadlines, unless the plugin is idle. Called by the watchdog only. */
     void advanceClock() {
         if (guard.lasts(Duration.ZERO) || work.size() > 0) {
+            var child = source.childPid();
             clock.advance(
-                    sampler.sample(source.childPid()),
-                    host.led().entries(source.id()).bytes());
+                    sampler.sample(child, starting),
+                    host.led().entries(source.id()).bytes(),
+                    child.isPresent() && !starting);
         }
     }
 
@@ -371,7 +389,8 @@ final class PluginRunner {
         if (!guard.becameLate(timeout)) {
             return false;
         }
-        LOG.warn("Plugin '{}' is stuck in a callback:{}", source.id().value(), guard.stack());
+        LOG.warn("Plugin '{}' is stuck in a callback:{}", source.id().value(),
+                source instanceof ChildSource ? " its own log has the stack." : guard.stack());
         return true;
     }
 

@@ -1,5 +1,7 @@
 package io.moorage.master.plugins;
 
+import java.util.HashMap;
+import io.moorage.hosting.ApiLinkage;
 import io.moorage.api.PluginId;
 import io.moorage.engine.effect.RefusalCode;
 import io.moorage.hosting.PluginFolder;
@@ -32,7 +34,7 @@ final class PluginZips implements AutoCloseable {
 
     private final PluginHost host;
     private final UnpackedZips unpacked;
-    private final Set<PluginId> trusted;
+    private final Map<PluginZip, Optional<String>> linkage = new HashMap<>();
     private final PluginFolder operators;
     private final List<PluginFolder> brought;
     private final Map<PluginId, PluginZip> bundled = new LinkedHashMap<>();
@@ -40,7 +42,6 @@ final class PluginZips implements AutoCloseable {
     PluginZips(PluginHost host, PluginHostConfig config) {
         this.host = host;
         this.unpacked = new UnpackedZips(config.unpackDir());
-        this.trusted = config.trusted();
         this.operators = new PluginFolder(config.pluginsDir(), LinkOption.NOFOLLOW_LINKS);
         this.brought = config.bundledDirs().stream()
                 .map(dir -> new PluginFolder(dir, LinkOption.NOFOLLOW_LINKS))
@@ -108,9 +109,9 @@ final class PluginZips implements AutoCloseable {
 
     PluginSource source(PluginZip zip, boolean isBundled, boolean outOfProcess, SettingChanges changes) {
         var settings = host.led().settings(zip.id(), changes);
-        return outOfProcess
-                ? new ChildSource(zip, unpacked, isBundled, trusted.contains(zip.id()), host.hosts(), settings)
-                : new ZipSource(zip, unpacked, isBundled, trusted, settings);
+        return outOfProcess || !isBundled
+                ? new ChildSource(zip, unpacked, isBundled, host, settings)
+                : new ZipSource(zip, unpacked, settings);
     }
 
     /** The same zip once more, in the master or out of it. */
@@ -171,10 +172,31 @@ final class PluginZips implements AutoCloseable {
                         RefusalCode.CALLER_STALE,
                         "'%s' has SHA-256 %s; expected %s. Copy the file again.".formatted(file, zip.sha256(), sha256));
             }
+            ApiLinkage.check(zip);
             return zip;
         } catch (PluginRefusedException e) {
             throw new PluginActionException(
                     RefusalCode.CALLER_INVALID, "Cannot install '%s': %s".formatted(name, e.getMessage()));
+        }
+    }
+
+    /** Returns why a zip that no one has installed is not installed automatically, if there is a reason. */
+    Optional<String> rejection(PluginZip zip) {
+        if (host.led().removed(zip.id())) {
+            return Optional.of(
+                    "The plugin was removed, but its zip is on this master. Delete it with 'moor plugin remove %s', or run 'moor plugin install %s'."
+                            .formatted(zip.id().value(), zip.file()));
+        }
+        linkage.keySet().retainAll(Set.copyOf(operators.zips()));
+        return linkage.computeIfAbsent(zip, PluginZips::linkageProblem);
+    }
+
+    private static Optional<String> linkageProblem(PluginZip zip) {
+        try {
+            ApiLinkage.check(zip);
+            return Optional.empty();
+        } catch (IOException | PluginRefusedException e) {
+            return Optional.of("Cannot load plugin '%s': %s".formatted(zip.id().value(), e.getMessage()));
         }
     }
 

@@ -1,5 +1,12 @@
 package io.moorage.master.plugins;
 
+import io.moorage.api.scheduler.StateLimitListener;
+import io.moorage.api.scheduler.Request;
+import java.time.Instant;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.Objects;
+import java.util.function.Consumer;
+import io.moorage.master.plugins.status.PluginSource;
 import io.moorage.api.Blob;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.Delivery;
@@ -31,6 +38,23 @@ final class RemoteFactory implements SchedulerFactory {
         this.session = session;
     }
 
+    /** Returns the plugin of a connected process. */
+    static PluginSource.Opened opened(
+            HostPlace place, HostSession session, Consumer<String> lost, AutoCloseable release) {
+        var hello = Objects.requireNonNull(place.hello());
+        var released = new AtomicBoolean();
+        session.whenEnded(why -> {
+            if (!released.get()) {
+                lost.accept(why);
+            }
+        });
+        return new PluginSource.Opened(hello.version(), new RemoteFactory(hello.description(), session), () -> {
+            released.set(true);
+            session.close("The master is no longer hosting the plugin. Run 'moor plugin list' for the reason.");
+            release.close();
+        });
+    }
+
     @Override
     public SchedulerDescription describe() {
         return description;
@@ -51,23 +75,55 @@ final class RemoteFactory implements SchedulerFactory {
         }
         var last = new Start(start.incarnation(), page, start.now(), start.entropy(), start.config());
         long call = ++calls;
-        switch (session.ask(new ToHost.Create(call, last))) {
-            case FromHost.Created created when created.call() == call -> {}
+        return switch (session.ask(new ToHost.Create(call, last))) {
+            case FromHost.Created created
+            when created.call() == call ->
+                new RemoteScheduler(created.listensToStateLimit().orElse(false));
             case FromHost.Failed failed when failed.call() == call -> throw failure(failed);
             case FromHost other -> throw unexpected(other);
-        }
-        return new IoListener() {
-            @Override
-            public Batch on(Delivery delivery) {
-                return deliver(delivery);
-            }
-
-            @Override
-            public Batch onIo(IoDelivery delivery) {
-                long number = ++calls;
-                return batch(number, session.ask(new ToHost.DeliverIo(number, delivery)));
-            }
         };
+    }
+
+    /** Has every interface that a scheduler can have, so the master calls it exactly as it calls a scheduler in its own process. */
+    final class RemoteScheduler implements IoListener, StateLimitListener {
+        private final boolean listensToStateLimit;
+
+        private RemoteScheduler(boolean listensToStateLimit) {
+            this.listensToStateLimit = listensToStateLimit;
+        }
+
+        @Override
+        public Batch on(Delivery delivery) {
+            return deliver(delivery);
+        }
+
+        @Override
+        public Batch onIo(IoDelivery delivery) {
+            long call = ++calls;
+            return batch(call, session.ask(new ToHost.DeliverIo(call, delivery)));
+        }
+
+        @Override
+        public Batch trimHistory(Instant now, long entropy, boolean urgent) {
+            if (!listensToStateLimit) {
+                return Batch.NOTHING;
+            }
+            long call = ++calls;
+            return batch(call, session.ask(new ToHost.TrimHistory(call, now, entropy, urgent)));
+        }
+
+        @Override
+        public boolean acceptsWhenFull(Request request, Instant now) {
+            if (!listensToStateLimit) {
+                return false;
+            }
+            long call = ++calls;
+            return switch (session.ask(new ToHost.AcceptsWhenFull(call, request, now))) {
+                case FromHost.Decided decided when decided.call() == call -> decided.accepts();
+                case FromHost.Failed failed when failed.call() == call -> throw failure(failed);
+                case FromHost other -> throw unexpected(other);
+            };
+        }
     }
 
     /** Offers that exceed one message become several events, whose calls form one batch. */

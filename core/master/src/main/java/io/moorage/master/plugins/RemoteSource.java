@@ -1,13 +1,11 @@
 package io.moorage.master.plugins;
 
 import io.moorage.api.PluginId;
-import io.moorage.hosting.link.FromHost;
 import io.moorage.master.plugins.status.AwaitedException;
 import io.moorage.master.plugins.status.PluginSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /** A plugin in a process that somebody starts by hand, wherever it can reach this master from. */
@@ -62,12 +60,12 @@ final class RemoteSource implements PluginSource {
 
     @Override
     public Opened open(Consumer<String> lost) throws AwaitedException, InterruptedException {
-        return opened(
-                place,
-                lost,
-                "No process has hosted the plugin since %s. Start one with 'moor plugin host FILE'."
-                        .formatted(awaitedSince()),
-                this::ended);
+        var session = place.await(WAIT_MAX)
+                .orElseThrow(() -> new AwaitedException(
+                        "No process has hosted the plugin since %s. Start one with 'moor plugin host FILE'."
+                                .formatted(awaitedSince())));
+        session.whenEnded(why -> ended());
+        return RemoteFactory.opened(place, session, lost, () -> {});
     }
 
     private synchronized Instant awaitedSince() {
@@ -76,24 +74,6 @@ final class RemoteSource implements PluginSource {
 
     private synchronized void ended() {
         awaitedSince = clock.instant();
-    }
-
-    /** What comes out of a place, whoever started the process. */
-    static Opened opened(HostPlace place, Consumer<String> lost, String awaited, Runnable onEnd)
-            throws AwaitedException, InterruptedException {
-        var session = place.await(WAIT_MAX).orElseThrow(() -> new AwaitedException(awaited));
-        FromHost.Hello hello = java.util.Objects.requireNonNull(place.hello());
-        var released = new AtomicBoolean();
-        session.whenEnded(why -> {
-            onEnd.run();
-            if (!released.get()) {
-                lost.accept(why);
-            }
-        });
-        return new Opened(hello.version(), new RemoteFactory(hello.description(), session), () -> {
-            released.set(true);
-            session.close("The master is no longer hosting the plugin. Run 'moor plugin list' for the reason.");
-        });
     }
 
     @Override

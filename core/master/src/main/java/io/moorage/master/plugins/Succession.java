@@ -2,7 +2,6 @@ package io.moorage.master.plugins;
 
 import io.moorage.hosting.PluginRefusedException;
 import io.moorage.master.plugins.status.PluginSource;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -11,12 +10,8 @@ import org.jspecify.annotations.Nullable;
  * to until the present one has made its scheduler. Not thread-safe; guarded by its plugin.
  */
 final class Succession {
-    /** How long a replacement may take to be there. */
-    private static final Duration AWAIT_NEXT = Duration.ofSeconds(30);
-
     private PluginRunner present;
     private @Nullable PluginRunner next;
-    private long nextSince;
     private @Nullable PluginRunner fallback;
     private @Nullable PluginSource retired;
     private CompletableFuture<Void> ending = CompletableFuture.completedFuture(null);
@@ -57,20 +52,8 @@ final class Succession {
     /** The same of one that is to take over. */
     CompletableFuture<Void> begin(PluginRunner candidate) {
         next = candidate;
-        nextSince = System.nanoTime();
         candidate.start();
         return begin();
-    }
-
-    /** False if the next one has been waited for long enough. */
-    boolean mayAwaitNext() {
-        return System.nanoTime() - nextSince < AWAIT_NEXT.toNanos();
-    }
-
-    /** The next one is opened again by this runner. */
-    void openNextAgain(PluginRunner runner) {
-        next = runner;
-        runner.start();
     }
 
     /** The present one's source is to be opened again by this runner, which its caller starts. */
@@ -110,6 +93,14 @@ final class Succession {
             retired = null;
         }
         ending.complete(null);
+    }
+
+    /** There is nothing to fall back to if that is this runner. */
+    void dropFallback(PluginRunner lost) {
+        if (fallback == lost) {
+            lost.close();
+            fallback = null;
+        }
     }
 
     /** Back to the one before; false if there is none. */

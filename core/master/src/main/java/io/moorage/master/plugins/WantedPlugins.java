@@ -68,15 +68,17 @@ final class WantedPlugins implements AutoCloseable {
 
     private boolean isOverridden(PluginId id) {
         return host.led().wanted(id).isPresent()
-                || zips.operators().stream().anyMatch(zip -> zip.id().equals(id));
+                || zips.operators().stream()
+                        .filter(zip -> zip.id().equals(id))
+                        .anyMatch(zip -> !host.led().leads() || zips.rejection(zip).isEmpty());
     }
 
     /** Returns to the state after {@link #load}, because another leader may replace or remove any plugin. */
     private void standBy() {
         for (var plugin : host.hosted()) {
             var source = plugin.source();
-            boolean fromZip = source instanceof ZipSource || source instanceof ChildSource;
-            if (fromZip && !isClaimed(plugin.id()) && (!source.bundled() || isOverridden(plugin.id()))) {
+            boolean leaves = source instanceof ChildSource || (source instanceof ZipSource && isOverridden(plugin.id()));
+            if (leaves && !isClaimed(plugin.id())) {
                 host.drop(plugin.id());
             }
         }
@@ -163,8 +165,9 @@ final class WantedPlugins implements AutoCloseable {
             hostBundled();
             host.hosted().forEach(this::place);
             if (!settled
-                    && found.keySet().stream()
-                            .allMatch(id -> host.led().wanted(id).isPresent())) {
+                    && found.entrySet().stream()
+                            .allMatch(one -> host.led().wanted(one.getKey()).isPresent()
+                                    || zips.rejection(one.getValue().getFirst()).isPresent())) {
                 settled = true;
                 host.changed();
             }
@@ -185,6 +188,10 @@ final class WantedPlugins implements AutoCloseable {
         if (wanted.isEmpty()) {
             if (!isClaimed(id)) {
                 var zip = found.getFirst();
+                var rejection = zips.rejection(zip);
+                if (rejection.isPresent()) {
+                    return Optional.of(PluginStatus.notHosted(id, zip.version(), zip.sha256(), zip.file(), rejection.get()));
+                }
                 LOG.info("Found plugin '{}' in '{}' and pinned its SHA-256.", id.value(), zip.file());
                 submit(new Command.InstallPlugin(id, zip.version(), zip.sha256()));
             }
@@ -216,7 +223,7 @@ final class WantedPlugins implements AutoCloseable {
                                             || Files.exists(Path.of(
                                                     hosted.get().source().name()))
                                     ? ""
-                                    : "The plugin is running but will not survive a master restart: its zip is no longer in '%s'. Restore it with 'moor plugin install FILE', or remove the plugin with 'moor plugin remove %s'."
+                                    : "The plugin is running but will not survive a restart: its zip is no longer in '%s'. Restore it with 'moor plugin install FILE', or remove the plugin with 'moor plugin remove %s'."
                                             .formatted(zips.path(), id.value()));
             return Optional.empty();
         }
@@ -252,7 +259,7 @@ final class WantedPlugins implements AutoCloseable {
                                 wanted.sha256(),
                                 found.getFirst().file());
         var file = found.isEmpty() ? zips.path() : found.getFirst().file();
-        return PluginStatus.notHosted(id, wanted, file, sentence);
+        return PluginStatus.notHosted(id, wanted.version(), wanted.sha256(), file, sentence);
     }
 
     /** To the zip that was brought along, which goes on with the framework. */

@@ -8,17 +8,15 @@ import io.moorage.hosting.PluginZip;
 import io.moorage.hosting.UnpackedZips;
 import io.moorage.master.plugins.status.PluginSource;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 
-/**
- * A zip whose classes run in this process.
- *
- * @param trusted plugins that may call what ends or leaves the process; bundled ones always may
- */
-record ZipSource(
-        PluginZip zip, UnpackedZips unpacked, boolean bundled, Set<PluginId> trusted, Map<String, String> settings)
-        implements PluginSource {
+/** A bundled zip, whose classes run in this process. */
+record ZipSource(PluginZip zip, UnpackedZips unpacked, Map<String, String> settings) implements PluginSource {
+    @Override
+    public boolean bundled() {
+        return true;
+    }
+
     @Override
     public PluginId id() {
         return zip.id();
@@ -41,8 +39,7 @@ record ZipSource(
 
     @Override
     public Opened open(Consumer<String> lost) throws Exception {
-        var origin = LoadedPlugin.Origin.of(bundled, trusted.contains(id()));
-        var loaded = LoadedPlugin.load(zip, ExtensionKind.SCHEDULER, settings, origin, unpacked);
+        var loaded = LoadedPlugin.load(zip, ExtensionKind.SCHEDULER, settings, LoadedPlugin.Origin.BUNDLED, unpacked);
         return new Opened(
                 zip.version(), loaded.extensions(SchedulerFactory.class).getFirst(), loaded);
     }

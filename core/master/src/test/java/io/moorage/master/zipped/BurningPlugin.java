@@ -1,55 +1,62 @@
 package io.moorage.master.zipped;
 
-import io.moorage.api.Blob;
-import io.moorage.api.FrameworkInfo;
-import io.moorage.api.Role;
-import io.moorage.api.scheduler.Batch;
+import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.Scheduler;
-import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.api.scheduler.Start;
-import java.time.Duration;
+import io.moorage.workload.Turn;
+import io.moorage.workload.TurnScheduler;
+import io.moorage.workload.http.Answer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
+import java.util.concurrent.Semaphore;
 import org.pf4j.Extension;
 
-/** Takes all of a processor or of the heap when it is asked to. */
+/** Misbehaves in the way that a request's path names, and otherwise reports its heap limit in MiB. */
 @Extension
 public final class BurningPlugin implements SchedulerFactory {
     @Override
     public SchedulerDescription describe() {
-        return new SchedulerDescription(
-                new FrameworkInfo("burning", "", List.of(Role.DEFAULT), Duration.ofHours(1), Set.of(), "", ""),
-                List.of("/burning"));
+        return TurnScheduler.describe("burning", List.of("/burning"));
     }
 
     @Override
     public Scheduler create(Start start) {
-        return delivery -> {
-            if (!(delivery.event() instanceof SchedulerEvent.Requested requested)) {
-                return Batch.NOTHING;
-            }
-            var query = requested.request().query();
-            if (query.containsKey("burn")) {
-                burn(query.get("burn").getFirst());
-            }
-            return Batch.of(
-                    new SchedulerCall.Respond(requested.requestId(), new Response(200, Map.of(), Blob.utf8("fine"))));
-        };
+        return new Burning();
     }
 
-    private static void burn(String what) {
-        var heap = new ArrayList<long[]>();
-        while (true) {
-            if (what.equals("heap")) {
-                // One request for the whole heap, which is as large as the master's and slow to fill.
-                heap.add(new long[(int) Math.min(Runtime.getRuntime().maxMemory() / Long.BYTES, Integer.MAX_VALUE)]);
+    private static final class Burning extends TurnScheduler {
+        private final List<byte[]> leaked = new ArrayList<>();
+
+        @Override
+        protected Response answer(Turn turn, Request request) {
+            while (request.path().endsWith("/leak")) {
+                leaked.add(new byte[1024 * 1024]);
             }
+            while (request.path().endsWith("/spin")) {
+                Thread.onSpinWait();
+            }
+            if (request.path().endsWith("/block")) {
+                new Semaphore(0).acquireUninterruptibly();
+            }
+            if (request.path().endsWith("/throw")) {
+                throw new IllegalStateException("on purpose, after %d leaks".formatted(leaked.size()));
+            }
+            return Answer.text(200, Long.toString(Runtime.getRuntime().maxMemory() >> 20));
         }
+
+        @Override
+        protected Response failure() {
+            return Answer.empty(500);
+        }
+
+        @Override
+        protected void on(Turn turn, SchedulerEvent event) {}
+
+        @Override
+        protected void settle(Turn turn) {}
     }
 }

@@ -1,5 +1,6 @@
 package io.moorage.server.plugins;
 
+import io.moorage.hosting.ApiLinkage;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.hosting.ExtensionKind;
@@ -21,6 +22,7 @@ public record InstallableZip(PluginZip zip, Set<ExtensionKind> kinds) {
     public static InstallableZip find(String name, Surroundings surroundings) {
         try {
             var zip = Files.isRegularFile(Path.of(name)) ? PluginZip.read(Path.of(name)) : shipped(name, surroundings);
+            ApiLinkage.check(zip);
             return new InstallableZip(zip, ExtensionKind.in(zip));
         } catch (IOException | PluginRefusedException e) {
             throw FailedException.refused(

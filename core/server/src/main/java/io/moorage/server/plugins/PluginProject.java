@@ -1,5 +1,6 @@
 package io.moorage.server.plugins;
 
+import io.moorage.hosting.SpiVersions;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.command.HostVersion;
 import java.io.IOException;
@@ -145,6 +146,7 @@ public record PluginProject(String kind, Path directory) {
                     .replace("{{api}}", kind.equals("scheduler") ? "workload" : "api")
                     .replace("{{Name}}", classPrefix())
                     .replace("{{NAME}}", id().toUpperCase(Locale.ROOT).replace('-', '_'))
+                    .replace("{{spi}}", SpiVersions.CURRENT)
                     .replace("{{version}}", HostVersion.text());
         }
     }

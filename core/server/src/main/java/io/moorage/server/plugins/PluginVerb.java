@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
             "                        agents; replaces a plugin with the same ID, and tasks keep running",
             "remove ID               delete a plugin; for a scheduler, also remove its framework and kill its tasks",
             "restart ID              reload a plugin; its tasks keep running. Use --set to change its settings,",
-            "                        and --out-of-process or --in-process to change where a scheduler runs",
+            "                        and --out-of-process or --in-process to move a bundled scheduler",
             "host FILE               run a plugin zip in this process, in the foreground, connected to a master",
             "new KIND DIR            create a Maven project; KIND is scheduler, isolator, resource-type,",
             "                        node-provider, allocator, estimator, qos-controller or store"
@@ -89,10 +89,10 @@ public final class PluginVerb extends AskingVerb {
 
     @Option(
             names = "--out-of-process",
-            description = "for restart: run the plugin in a separate process started by the master")
+            description = "for restart: run a bundled plugin in its own process, like an installed one")
     private boolean outOfProcess;
 
-    @Option(names = "--in-process", description = "for restart: run the plugin in the master's process")
+    @Option(names = "--in-process", description = "for restart: run a bundled plugin in the master's process again")
     private boolean inProcess;
 
     @Option(

@@ -23,7 +23,7 @@ public record StateLimit(long maxBytes) {
     private static final long RESERVED_BYTES = 96 * MIB;
 
     /** Covers the stored bytes, their copy in the grid, the decoded objects and a response that lists them all. */
-    private static final int HEAP_PER_STORED_BYTE = 12;
+    public static final int HEAP_PER_STORED_BYTE = 12;
 
     private static final Set<String> ALLOWED_METHODS = Set.of("GET", "HEAD", "OPTIONS", "DELETE");
 

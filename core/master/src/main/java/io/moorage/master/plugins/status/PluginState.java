@@ -6,7 +6,7 @@ public enum PluginState {
     /** Loaded; this master does not lead. */
     STANDBY,
     RUNNING,
-    /** A callback has not returned in time; its framework is disconnected until it does. */
+    /** A callback has not returned in time; its framework is disconnected until it does. A supervised process is restarted instead. */
     UNRESPONSIVE,
     /** Stopped, and made anew as soon as that is committed. */
     RESTARTING,

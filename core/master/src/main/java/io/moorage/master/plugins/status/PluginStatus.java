@@ -1,7 +1,6 @@
 package io.moorage.master.plugins.status;
 
 import io.moorage.api.PluginId;
-import io.moorage.engine.state.WantedPlugin;
 import io.moorage.hosting.PluginZip;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -41,14 +40,14 @@ public record PluginStatus(
         return !place.equals(PluginSource.MASTER);
     }
 
-    /** Of a plugin that is wanted but whose zip is not to be loaded. */
-    public static PluginStatus notHosted(PluginId id, WantedPlugin wanted, Path file, String reason) {
+    /** Of a plugin whose zip is missing or rejected. */
+    public static PluginStatus notHosted(PluginId id, String version, String sha256, Path file, String reason) {
         return new PluginStatus(
                 id.value(),
-                wanted.version(),
+                version,
                 file.toString(),
                 false,
-                wanted.sha256(),
+                sha256,
                 PluginSource.MASTER,
                 PluginState.FAILED,
                 reason,
