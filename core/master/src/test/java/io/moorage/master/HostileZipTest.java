@@ -55,15 +55,15 @@ class HostileZipTest {
 
     @ParameterizedTest
     @CsvSource({
-        "blocks-in-constructor, RESTARTING, has not returned within",
-        "blocks-in-describe, RESTARTING, has not returned within",
-        "blocks-in-create, RESTARTING, has not returned within",
-        "blocks-in-on, RESTARTING, has not returned within",
+        "blocks-in-constructor, FAILED, has not returned within",
+        "blocks-in-describe, FAILED, has not returned within",
+        "blocks-in-create, FAILED, has not returned within",
+        "blocks-in-on, FAILED, has not returned within",
         "floods-calls, RUNNING, 'has 10001 calls (limit 10000)'",
         "floods-puts, RUNNING, 'bytes (limit 3145728)'",
         "has-keys-without-end, RUNNING, A key must have 1 to 512 characters",
         "calls-itself, RUNNING, StackOverflowError",
-        "takes-all-memory, RESTARTING, ran out of memory",
+        "takes-all-memory, FAILED, ran out of memory",
         "ends-itself, RUNNING, ThreadDeath",
         "floods-declines, RUNNING, ''",
         "floods-timers, RESTARTING, The plugin did not keep up",

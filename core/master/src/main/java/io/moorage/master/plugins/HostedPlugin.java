@@ -50,6 +50,7 @@ final class HostedPlugin {
     private boolean open;
     private boolean everOpened;
     private boolean everLost;
+    private boolean failsRepeatedly;
     private boolean reopening;
     private boolean waiting;
     private boolean failed;
@@ -142,6 +143,7 @@ final class HostedPlugin {
 
     private void reopenLater() {
         var pause = isSupervised() ? backoff.stopped(host.clock().instant()) : REOPEN_AFTER;
+        failsRepeatedly = isSupervised() && pause.isPositive();
         var runner = new PluginRunner(source(), this, host);
         runners.reopen(runner);
         reopening = true;
@@ -508,7 +510,7 @@ final class HostedPlugin {
         if (runners.present().late()) {
             return PluginState.UNRESPONSIVE;
         }
-        if (failed) {
+        if (failed || (reopening && failsRepeatedly)) {
             return PluginState.FAILED;
         }
         return switch (stage.stage()) {

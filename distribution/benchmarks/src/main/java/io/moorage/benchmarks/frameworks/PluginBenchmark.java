@@ -22,7 +22,6 @@ import java.util.zip.ZipOutputStream;
 /** What plugins cost: to install, to ask, to have, and what a hostile one costs the others. */
 public final class PluginBenchmark {
     private static final String CALM = "calm";
-    private static final int IDLE = 10;
     private static final int BLOCKS = 5;
     private static final long PAUSE_NANOS = 500_000;
 
@@ -39,7 +38,6 @@ public final class PluginBenchmark {
         install(CALM);
         roundTrips(count);
         offers(count);
-        idle(quiet);
         idleProcess(quiet);
     }
 
@@ -58,30 +56,18 @@ public final class PluginBenchmark {
         report.latency("installToOffer", "plugin install to first offer", figures, Commits.of(cluster.master()));
     }
 
-    /** Alternately; after each move as many requests are made unmeasured, for a process of its own begins cold. */
+    /** As many requests are made unmeasured first, because the plugin's process starts cold. */
     private void roundTrips(int count) {
-        var inProcess = new Figures();
-        var outOfProcess = new Figures();
-        for (int block = 1; block <= BLOCKS; block++) {
-            roundTrips(inProcess, count / BLOCKS);
-            move(CALM, "--out-of-process");
-            roundTrips(outOfProcess, count / BLOCKS);
-            move(CALM, "--in-process");
-            report.progress("request batches", block, BLOCKS);
-        }
-        report.latency("roundTripInProcess", "plugin round trip, in process", inProcess);
-        report.latency("roundTripOutOfProcess", "plugin round trip, out of process", outOfProcess);
-    }
-
-    private void roundTrips(Figures figures, int count) {
         for (int i = 0; i < count; i++) {
             ask("/" + CALM);
         }
+        var figures = new Figures();
         for (int i = 0; i < count; i++) {
             long from = System.nanoTime();
             ask("/" + CALM);
             figures.add(System.nanoTime() - from);
         }
+        report.latency("roundTripOutOfProcess", "plugin round trip, out of process", figures);
     }
 
     /** Alternately, so that what else the host does meets all. */
@@ -117,24 +103,9 @@ public final class PluginBenchmark {
         }
     }
 
-    private void idle(Duration quiet) throws IOException {
-        var before = use(quiet);
-        for (int i = 0; i < IDLE; i++) {
-            install("idle" + i);
-        }
-        var after = use(quiet);
-        report.single("idleThreads", "threads per idle plugin", (after.threads - before.threads) / IDLE, "");
-        report.single("idleRssMib", "memory per idle plugin", (after.rssMib - before.rssMib) / IDLE, "MiB");
-        report.single(
-                "idleCpuMillisPerSecond",
-                "CPU per idle plugin",
-                (after.cpuMillisPerSecond - before.cpuMillisPerSecond) / IDLE,
-                "ms/s");
-    }
-
     private void idleProcess(Duration quiet) {
         var before = children();
-        move(CALM, "--out-of-process");
+        cluster.moor("plugin", "restart", CALM);
         ask("/" + CALM);
         var process = children().stream()
                 .filter(pid -> !before.contains(pid))
@@ -159,25 +130,12 @@ public final class PluginBenchmark {
                 .toList();
     }
 
-    private record Use(double threads, double rssMib, double cpuMillisPerSecond) {}
-
-    private Use use(Duration quiet) {
-        var up = cluster.up();
-        double from = up.cpuSeconds();
-        LockSupport.parkNanos(quiet.toNanos());
-        return new Use(up.threads(), up.residentMib(), (up.cpuSeconds() - from) * 1_000 / quiet.toSeconds());
-    }
-
     private void ask(String path) {
         cluster.master().get(path).orFail("The plugin did not respond.", "Check the cluster log.");
     }
 
     private void install(String id) throws IOException {
         cluster.moor("plugin", "install", zip(id).toString());
-    }
-
-    private void move(String id, String where) {
-        cluster.moor("plugin", "restart", id, where);
     }
 
     private void remove(String id) {

@@ -108,7 +108,8 @@ class PluginInstallTest {
         scene.submit(new ForgetPlugin(WEB));
 
         // then
-        assertThat(scene.state().decided().plugins()).doesNotContainKey(WEB);
+        assertThat(plugin().wanted()).isEmpty();
+        assertThat(plugin().removed()).isTrue();
     }
 
     @Test

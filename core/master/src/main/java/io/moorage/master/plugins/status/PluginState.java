@@ -12,6 +12,6 @@ public enum PluginState {
     RESTARTING,
     /** Its framework was torn down; the next leader makes it anew. */
     ENDED,
-    /** It cannot run; the reason says why. */
+    /** It cannot run, or its process keeps failing and waits for its next start; the reason says why. */
     FAILED
 }
