@@ -45,11 +45,15 @@ final class DataDirectory implements AutoCloseable {
     private final Path dir;
     private final FileChannel pid;
     private final boolean lackedLastCommit;
+    private final boolean hadRegistry;
     private final List<HeldPort> ports = new ArrayList<>();
     private int http;
     private int registry;
 
-    private DataDirectory(Path dir, FileChannel pid) {
+    private DataDirectory(Path dir, FileChannel pid) throws IOException {
+        try (var files = Files.list(dir.resolve("registry"))) {
+            hadRegistry = files.findAny().isPresent();
+        }
         this.dir = dir;
         this.pid = pid;
         lackedLastCommit = !Files.exists(lastCommit());
@@ -58,6 +62,11 @@ final class DataDirectory implements AutoCloseable {
     /** Returns whether the directory was new or from before release 0.4 when it was opened. */
     boolean lackedLastCommit() {
         return lackedLastCommit;
+    }
+
+    /** Returns whether the registry had content when the directory was opened. At a first start, a restore has written it. */
+    boolean hadRegistry() {
+        return hadRegistry;
     }
 
     static DataDirectory open(Path dir) throws IOException {

@@ -38,7 +38,9 @@ final class EffectRouter implements LoopOutlet {
     public void began(Epoch epoch) {
         elected = Instant.now();
         features.replication.began(epoch, features.resources.registry().status().appliedIndex());
-        features.archive.ifPresent(archive -> archive.began(epoch));
+        var archive = features.archive.filter(any -> features.archivesLogs());
+        archive.ifPresent(target -> target.began(epoch));
+        features.agents.links().archiveLogsWith(archive.map(target -> target::rotate));
         var defaults = RecordedDefaults.of(
                 features.image.decided(), features.resources.data().lackedLastCommit());
         features.agents.links().began(epoch, defaults);

@@ -8,6 +8,7 @@ import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.Ticket;
 import io.moorage.engine.registry.Registry;
 import io.moorage.engine.state.DecidedRole;
+import io.moorage.master.identity.Authentication;
 import io.moorage.master.loop.FirstReads;
 import io.moorage.master.peers.Peers;
 import io.moorage.master.usage.report.UsageReports;
@@ -88,7 +89,6 @@ public final class Master implements AutoCloseable {
                 : Optional.of(new MasterTrust(
                         ClusterSecret.read(secret.get()),
                         config.http().reachedAs(),
-                        config.http().https().issued(),
                         Clock.systemUTC()));
     }
 
@@ -154,6 +154,11 @@ public final class Master implements AutoCloseable {
 
     public UsageReports usageReports() {
         return features.usageReports();
+    }
+
+    /** Returns what needs credentials from the local owner, as far as this master knows. */
+    public Authentication authentication() {
+        return features.authentication();
     }
 
     /** The masters of this cluster. */

@@ -9,23 +9,26 @@ import io.moorage.engine.state.Decided;
 import io.moorage.grid.RingBounds;
 import io.moorage.hosting.SettingChanges;
 import io.moorage.master.agents.AgentLinkConfig;
-import io.moorage.master.archive.ArchiveConfig;
 import io.moorage.master.backup.BackupConfig;
+import io.moorage.master.backup.SharedFlags;
 import io.moorage.master.history.Chronicle;
 import io.moorage.master.identity.IdentityConfig;
 import io.moorage.master.membership.ListenAddress;
 import io.moorage.master.mesos.operator.OperatorStreams;
-import io.moorage.master.outbound.AllowedDestination;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.plugins.allocator.ChosenAllocator;
 import io.moorage.master.plugins.runtime.PluginHostConfig;
 import io.moorage.master.providers.ProviderZips;
 import io.moorage.master.server.HttpConfig;
+import io.moorage.master.settings.PluginKeys;
+import io.moorage.master.settings.Setting;
+import io.moorage.master.settings.Settings;
 import io.moorage.master.storage.StorePlugins;
-import io.moorage.master.stores.StoreZips;
+import io.moorage.master.stores.StoreConfig;
+import io.moorage.master.stores.StoreLocations;
+import io.moorage.master.stores.StorePurpose;
 import io.moorage.master.zookeeper.ZooKeeperConfig;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -33,9 +36,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The settings of one master.
@@ -51,7 +56,7 @@ import java.util.TreeMap;
  * @param identity who is asked who they are, and what they may
  * @param group the other masters of the cluster and this one; absent if it is alone
  * @param zooKeeper where it publishes itself while it leads
- * @param retention the locations of its stores
+ * @param sharedFlags the flags that backups include
  * @param settings the values of its flags for the cluster's settings, by name
  */
 public record MasterConfig(
@@ -66,7 +71,7 @@ public record MasterConfig(
         IdentityConfig identity,
         Optional<MasterGroup> group,
         Optional<ZooKeeperConfig> zooKeeper,
-        RetentionConfig retention,
+        SharedFlags sharedFlags,
         Map<String, String> settings) {
     public static final int PORT = 5050;
     public static final int REGISTRY_PORT = 5052;
@@ -79,31 +84,17 @@ public record MasterConfig(
      * @param bundled folders of zips that the product brings along
      * @param schedulers hosted from this very process, without a zip
      * @param settings what each plugin gets as its config
-     * @param trusted plugins that may call what ends or leaves the process
      */
     public record Plugins(
             List<Path> bundled,
             Map<PluginId, SchedulerFactory> schedulers,
-            Map<PluginId, Map<String, String>> settings,
-            Set<PluginId> trusted,
-            List<AllowedDestination> destinations) {
-        public static final Plugins NONE = new Plugins(List.of(), Map.of(), Map.of(), Set.of());
+            Map<PluginId, Map<String, String>> settings) {
+        public static final Plugins NONE = new Plugins(List.of(), Map.of(), Map.of());
 
         public Plugins {
             bundled = List.copyOf(bundled);
             schedulers = Map.copyOf(schedulers);
             settings = Map.copyOf(settings);
-            trusted = Set.copyOf(trusted);
-            destinations = List.copyOf(destinations);
-        }
-
-        /** Allows no outbound HTTP. */
-        public Plugins(
-                List<Path> bundled,
-                Map<PluginId, SchedulerFactory> schedulers,
-                Map<PluginId, Map<String, String>> settings,
-                Set<PluginId> trusted) {
-            this(bundled, schedulers, settings, trusted, List.of());
         }
     }
 
@@ -175,7 +166,7 @@ public record MasterConfig(
                 IdentityConfig.OPEN,
                 Optional.empty(),
                 Optional.empty(),
-                RetentionConfig.DEFAULT,
+                SharedFlags.NONE,
                 Map.of());
     }
 
@@ -192,7 +183,7 @@ public record MasterConfig(
                 identity,
                 group,
                 zooKeeper,
-                retention,
+                sharedFlags,
                 settings);
     }
 
@@ -209,7 +200,7 @@ public record MasterConfig(
                 identity,
                 group,
                 zooKeeper,
-                retention,
+                sharedFlags,
                 settings);
     }
 
@@ -226,7 +217,7 @@ public record MasterConfig(
                 identity,
                 group,
                 zooKeeper,
-                retention,
+                sharedFlags,
                 settings);
     }
 
@@ -243,11 +234,11 @@ public record MasterConfig(
                 identity,
                 group,
                 zooKeeper,
-                retention,
+                sharedFlags,
                 settings);
     }
 
-    public MasterConfig retaining(RetentionConfig other) {
+    public MasterConfig sharing(SharedFlags other) {
         return new MasterConfig(
                 dataDir,
                 http,
@@ -277,7 +268,7 @@ public record MasterConfig(
                 identity,
                 group,
                 zooKeeper,
-                retention,
+                sharedFlags,
                 other);
     }
 
@@ -294,7 +285,7 @@ public record MasterConfig(
                 identity,
                 group,
                 zooKeeper,
-                retention,
+                sharedFlags,
                 settings);
     }
 
@@ -311,7 +302,7 @@ public record MasterConfig(
                 identity,
                 group,
                 zooKeeper,
-                retention,
+                sharedFlags,
                 settings);
     }
 
@@ -328,7 +319,7 @@ public record MasterConfig(
                 identity,
                 group,
                 zooKeeper,
-                retention,
+                sharedFlags,
                 settings);
     }
 
@@ -345,7 +336,7 @@ public record MasterConfig(
                 identity,
                 group,
                 other,
-                retention,
+                sharedFlags,
                 settings);
     }
 
@@ -362,7 +353,7 @@ public record MasterConfig(
                 other,
                 group,
                 zooKeeper,
-                retention,
+                sharedFlags,
                 settings);
     }
 
@@ -397,7 +388,7 @@ public record MasterConfig(
                 identity,
                 Optional.of(among),
                 zooKeeper,
-                retention,
+                sharedFlags,
                 settings);
     }
 
@@ -408,10 +399,12 @@ public record MasterConfig(
     }
 
     /** Those of Mesos' flags of which it has something, by their names. */
-    SortedMap<String, String> mesosFlags() {
+    SortedMap<String, String> mesosFlags(Settings cluster) {
         var flags = new TreeMap<String, String>();
-        flags.put("agent_reregister_timeout", seconds(limits.engine().agentReregisterTimeout()));
-        var links = limits.agentLinks();
+        cluster.addTo(flags);
+        var links = cluster.agentLinks(limits.agentLinks());
+        var engine = cluster.engine(limits.engine(), links);
+        flags.put("agent_reregister_timeout", seconds(engine.agentReregisterTimeout()));
         flags.put("agent_ping_timeout", seconds(links.pingInterval()));
         flags.put("max_agent_ping_timeouts", String.valueOf(links.pingsMissedMax()));
         var allocation = limits.engine().allocation();
@@ -420,16 +413,16 @@ public record MasterConfig(
         flags.put("role_sorter", name(allocation.sorters().roles()));
         flags.put("framework_sorter", name(allocation.sorters().frameworks()));
         flags.put("offer_timeout", seconds(limits.engine().offerTimeout()));
-        flags.put("registry_max_agent_age", seconds(limits.engine().unreachableAgentAge()));
+        flags.put("registry_max_agent_age", seconds(engine.unreachableAgentAge()));
         flags.put("allocator", allocator.map(chosen -> chosen.id().value()).orElse("hierarchical"));
         flags.put("max_completed_frameworks", String.valueOf(Decided.TORN_DOWN_MAX));
         flags.put("max_completed_tasks_per_framework", String.valueOf(Chronicle.TASKS_MAX));
         flags.put("max_unreachable_tasks_per_framework", String.valueOf(Chronicle.TASKS_MAX));
         flags.put("max_operator_event_stream_subscribers", String.valueOf(OperatorStreams.STREAMS_MAX));
         if (identity.secret().isPresent()) {
-            flags.put("certificate_ttl", seconds(http.https().issued().ttl()));
+            flags.put("certificate_ttl", seconds(cluster.certificateTtl()));
         }
-        retention.archive().ifPresent(archive -> flags.put("archive_enabled", "true"));
+        var authentication = cluster.authentication(identity);
         flags.put("registry", "replicated_log");
         flags.put("quorum", String.valueOf(group.map(MasterGroup::quorum).orElse(1)));
         zooKeeper.ifPresent(config -> {
@@ -437,9 +430,9 @@ public record MasterConfig(
             flags.put("zk_session_timeout", seconds(config.sessionTimeout()));
         });
         flags.put("work_dir", dataDir.toString());
-        flags.put("authenticate_http_readonly", String.valueOf(identity.readonly()));
-        flags.put("authenticate_http_readwrite", String.valueOf(identity.readwrite()));
-        flags.put("authenticate_http_frameworks", String.valueOf(identity.frameworks()));
+        flags.put("authenticate_http_readonly", String.valueOf(authentication.readonly()));
+        flags.put("authenticate_http_readwrite", String.valueOf(authentication.readwrite()));
+        flags.put("authenticate_http_frameworks", String.valueOf(authentication.frameworks()));
         return flags;
     }
 
@@ -461,53 +454,56 @@ public record MasterConfig(
         return new ProviderZips(data.nodeProviders(), shipped.toList(), data.unpackedProviders(), merged);
     }
 
-    /** Loads the stores that flags name. */
-    StorePlugins openStores(DataDirectory data) throws IOException {
-        boolean hasDefault = Files.exists(data.stores().resolve("directory.zip"))
-                || plugins.bundled().stream().anyMatch(directory -> Files.isDirectory(directory.resolve("stores")));
-        return new StorePlugins(
-                openStore(
-                        data,
-                        retention.archive().map(ArchiveConfig::location),
-                        "archive",
-                        data.hasEarlierStorePlugin("stores")),
-                openStore(
-                        data,
-                        retention
-                                .backups()
-                                .filter(any -> !retention.backsUpToMainStore())
-                                .map(BackupConfig::location),
-                        "backups",
-                        data.hasEarlierStorePlugin("backup-store")),
-                openStore(data, retention.bundles(), "bundles", data.hasEarlierStorePlugin("bundle-store")),
-                location -> openStore(data, location, data.unpackedStore("default")),
-                hasDefault,
-                dataDir);
-    }
-
-    private Optional<StorePlugins.Opened> openStore(
-            DataDirectory data, Optional<String> location, String purpose, boolean usedEarlier) throws IOException {
-        return location.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new StorePlugins.Opened(
-                        location.get(), openStore(data, location.get(), data.unpackedStore(purpose)), usedEarlier));
-    }
-
-    private StoreZips openStore(DataDirectory data, String location, Path unpacked) throws IOException {
+    StorePlugins storePlugins(DataDirectory data) {
         var shipped = plugins.bundled().stream()
                 .map(directory -> directory.resolve("stores"))
                 .toList();
-        return StoreZips.open(location, data.stores(), shipped, unpacked, plugins.settings());
+        var usedEarlier = Stream.of(StorePurpose.values())
+                .filter(purpose -> data.hasEarlierStorePlugin(purpose.earlierPlugin()))
+                .collect(Collectors.toSet());
+        return new StorePlugins(dataDir, data.stores(), shipped, data::unpackedStore, usedEarlier);
     }
 
-    PluginHostConfig pluginHost(DataDirectory data) {
+    /** Returns {@link #settings}, with what {@code --set} says of the stores' plugins. */
+    Map<String, String> settingFlags(StorePlugins stores) {
+        var ofStores = new HashMap<>(plugins.settings());
+        ofStores.keySet().retainAll(stores.ids());
+        var flags = new HashMap<>(settings);
+        if (!ofStores.isEmpty()) {
+            flags.putIfAbsent(Setting.STORE_SETTINGS.name(), PluginKeys.format(ofStores));
+        }
+        return flags;
+    }
+
+    /** The flags name the stores in force, because a restore and a joining host need them before they have a registry. */
+    BackupConfig backups(StoreConfig stores) {
+        var flags = new HashMap<>(sharedFlags.values());
+        stores.archive().ifPresent(location -> flags.put(Setting.ARCHIVE.name(), location));
+        stores.backups().ifPresent(location -> flags.put(Setting.BACKUPS.name(), location));
+        stores.bundles().ifPresent(location -> flags.put(Setting.BUNDLES.name(), location));
+        stores.plugins().ifPresent(inForce -> {
+            var replaced = new HashMap<>(plugins.settings());
+            replaced.keySet().retainAll(inForce.keySet());
+            PluginKeys.flatten(replaced).keySet().forEach(name -> flags.remove("plugin." + name));
+            PluginKeys.flatten(inForce).forEach((name, value) -> flags.put("plugin." + name, value));
+        });
+        var own = StoreLocations.normalized(
+                dataDir.resolve(StorePlugins.DEFAULT_DIRECTORY).toString());
+        return new BackupConfig(
+                stores.backups().or(stores::archive).orElse(own),
+                flags,
+                sharedFlags.files(),
+                stores.backups().isEmpty());
+    }
+
+    PluginHostConfig pluginHost(DataDirectory data, Supplier<Settings> cluster) {
         return new PluginHostConfig(
                 data.plugins(),
                 data.unpacked(),
                 plugins.bundled(),
                 plugins.settings(),
-                plugins.trusted(),
-                plugins.destinations(),
+                () -> cluster.get().trusted(),
+                () -> cluster.get().destinations(),
                 limits.callbackTimeout());
     }
 }

@@ -5,12 +5,14 @@ import io.moorage.api.machine.NodeProvider;
 import io.moorage.endpoints.ProcessLog;
 import io.moorage.endpoints.SteadyClock;
 import io.moorage.engine.allocation.DrfAllocator;
+import io.moorage.engine.change.ClusterRules;
 import io.moorage.engine.command.CapabilityGate;
 import io.moorage.engine.offer.Allocators;
 import io.moorage.engine.state.Decided;
 import io.moorage.engine.turn.DecidedImage;
 import io.moorage.link.previous.PreviousMasters;
 import io.moorage.master.agents.AgentFeature;
+import io.moorage.master.agents.AgentLinkConfig;
 import io.moorage.master.agents.AgentLossWatch;
 import io.moorage.master.alerts.AlertRoutes;
 import io.moorage.master.alerts.Alerts;
@@ -41,8 +43,10 @@ import io.moorage.master.files.TaskFileSource;
 import io.moorage.master.frameworks.FrameworkRoutes;
 import io.moorage.master.history.Chronicle;
 import io.moorage.master.identity.ActiveRules;
+import io.moorage.master.identity.Authentication;
 import io.moorage.master.identity.Authority;
 import io.moorage.master.identity.Gate;
+import io.moorage.master.identity.GroupMapping;
 import io.moorage.master.identity.Visible;
 import io.moorage.master.lists.ClockProblem;
 import io.moorage.master.lists.ListRoutes;
@@ -95,7 +99,6 @@ import io.moorage.master.server.RouterBuilder;
 import io.moorage.master.server.Standby;
 import io.moorage.master.settings.Settings;
 import io.moorage.master.settings.SettingsFeature;
-import io.moorage.master.settings.StoredSettings;
 import io.moorage.master.setup.SetupRoutes;
 import io.moorage.master.snapshots.SnapshotArea;
 import io.moorage.master.snapshots.SnapshotGate;
@@ -104,10 +107,12 @@ import io.moorage.master.state.StateRoute;
 import io.moorage.master.status.Readiness;
 import io.moorage.master.status.StatusRoutes;
 import io.moorage.master.storage.ClusterStores;
+import io.moorage.master.storage.StoreChanges;
 import io.moorage.master.storage.StoreReplacement;
 import io.moorage.master.storage.StoreRoutes;
 import io.moorage.master.storecopy.StoreCopies;
 import io.moorage.master.storecopy.StoreCopyRoutes;
+import io.moorage.master.stores.EncryptedStore;
 import io.moorage.master.stores.Grants;
 import io.moorage.master.stores.PeerStoreRoutes;
 import io.moorage.master.stores.StoreArea;
@@ -138,15 +143,19 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Creates the loop and the features of a master in the order of their dependencies. */
 final class MasterFeatures {
+    private static final Logger LOG = LoggerFactory.getLogger(Master.class);
     private static final long TOKEN_CHECK_MILLIS = 1_000;
+    private static final long TLS_CHECK_MILLIS = 1_000;
 
     /** Late enough not to slow down the start. */
     private static final long WARM_UP_MILLIS = 5_000;
@@ -162,6 +171,7 @@ final class MasterFeatures {
     final PluginFeature plugins;
     final UsageHistory usage;
     final TaskHistory history;
+    final ClusterStores stores;
     final Optional<Archive> archive;
     final RuleUpdates rules;
     final SettingsFeature settingsFeature;
@@ -179,7 +189,7 @@ final class MasterFeatures {
     private final AutomaticCertificates automaticCertificates;
     private final Bundles bundles;
     private final Optional<AutomaticBackups> backups;
-    private final ClusterStores stores;
+    private final boolean hasStore;
     private final StoreCopies storeCopies;
     private final StoreThreads storeThreads;
     private final StoreGate storeGate;
@@ -190,6 +200,9 @@ final class MasterFeatures {
     private final UsageReports usageReports;
     private final Readiness readiness;
     private volatile int port;
+
+    /** The settings when this master was last elected, or else its flags. */
+    private volatile Settings elected;
 
     /** Starts no thread. {@code onFailure} receives the reason when the loop cannot go on. */
     MasterFeatures(MasterConfig config, MasterResources resources, Consumer<String> onFailure) {
@@ -205,11 +218,17 @@ final class MasterFeatures {
         membership = new Membership(resources.registry(), this::configuredAddress, resources.trust(), onFailure);
         var peers = membership.peers();
         peers.onChange(() -> resources.lastCommit().setShared(!peers.others().isEmpty()));
+        var stored = resources.settings();
+        elected = stored.in(ClusterRules.NONE);
         var loop = new MasterLoop(
                 resources.registry(),
                 image,
                 codec,
-                limits.engine().enforcing(config.identity().launchPolicy()),
+                () -> {
+                    elected = stored.in(image.decided().rules());
+                    return elected.engine(limits.engine(), agentLinks())
+                            .enforcing(config.identity().launchPolicy());
+                },
                 CapabilityGate.among(membership::commonCapabilities),
                 this::allocators,
                 new SteadyClock(clock),
@@ -217,19 +236,16 @@ final class MasterFeatures {
         allocator = resources.allocator().map(zip -> new AllocatorHost(zip, data.unpacked(), loop));
         streams = new FrameworkStreams(loop);
         operators = new OperatorStreams(loop);
-        var stored = new StoredSettings(config.settings(), resources.ruleFlags(), resources.storeKeys());
         var activeRules = new ActiveRules(
                 config.identity(),
                 loop,
                 image::decided,
                 (version, acls) -> stored.in(version).limit(acls));
         settings = () -> stored.in(activeRules.current().stored());
-        var retention = config.retention();
+        resources.trust().ifPresent(trust -> trust.issueFor(() -> settings.get().certificateTtl()));
+        hasStore = resources.stores().any();
         history = new TaskHistory(
-                data.history(),
-                () -> settings.get().history(),
-                retention.archive().isPresent(),
-                clock);
+                data.history(), () -> settings.get().history(archivesLogs()), this::archivesLogs, clock);
         chronicle = new Chronicle((source, happening) -> {
             operators.tell(source, happening);
             history.recorder().heard(happening);
@@ -239,7 +255,7 @@ final class MasterFeatures {
                 vertx,
                 loop,
                 peers,
-                new Gate(config.identity(), resources.tokens(), authority, loop, clock),
+                new Gate(resources.trust().isPresent(), this::authentication, resources.tokens(), authority, loop, clock),
                 new Visible(loop, authority),
                 new PendingTickets(vertx, loop, authority, limits.commitTimeout()),
                 resources.audit(),
@@ -254,19 +270,19 @@ final class MasterFeatures {
                 resources.secretStores(),
                 new TaskTokens(
                         resources.tokens(),
-                        config.identity().renewedTokenTtl(),
+                        () -> settings.get().renewedTokenTtl(),
                         resources.trust(),
                         config.http(),
                         peers::members));
         agents = new AgentFeature(
                 context,
-                limits.agentLinks(),
+                this::agentLinks,
                 resources.trust(),
                 secrets.resolver(),
                 () -> settings.get().renewsExpired());
         plugins = new PluginFeature(
                 context,
-                config.pluginHost(data),
+                config.pluginHost(data, settings),
                 data.pluginLogs(),
                 new PendingResponses(vertx, limits.answerTimeout(), limits.commitTimeout()),
                 replication.changes(),
@@ -285,7 +301,7 @@ final class MasterFeatures {
                         config.http(),
                         peers::members,
                         resources.trust(),
-                        config.identity().readonly() || config.identity().readwrite(),
+                        () -> authentication().coversAgents(),
                         limits.agentLinks().mesh().isPresent()),
                 NodeProvider.TIMEOUT);
         rules = new RuleUpdates(context, resources.ruleFlags(), plugins.host(), plugins.responses()::ask);
@@ -295,8 +311,6 @@ final class MasterFeatures {
                 config.dataDir(),
                 config.http().shown().cluster(),
                 () -> settings.get().alerts());
-        settingsFeature =
-                new SettingsFeature(context, stored, retention.archive().isPresent(), membership::otherCapabilities);
         usage = new UsageHistory(data.usage(), clock);
         usageReports = new UsageReports(usage.store());
         agents.links().usage().observe((agentId, report) -> {
@@ -306,31 +320,34 @@ final class MasterFeatures {
         stores = new ClusterStores(
                 context,
                 resources.stores(),
-                resources.storeKeys(),
-                () -> !PreviousMasters.canLead(membership.otherCapabilities(), PluginHost.enginesIn(image.decided())),
-                () -> retention.backsUpToArchive() || !history.archivedBytes().isEmpty());
-        archive = retention
-                .archive()
-                .map(target -> new Archive(
+                () -> settings.get().stores(),
+                raw -> new EncryptedStore(raw, resources.storeKeys(), () -> !PreviousMasters.canLead(membership.otherCapabilities(), PluginHost.enginesIn(image.decided()))),
+                () -> settings.get().stores().backsUpToArchive()
+                        || !history.archivedBytes().isEmpty());
+        settingsFeature = new SettingsFeature(
+                context,
+                stored,
+                resources.trust().isPresent(),
+                new StoreChanges(stores)::check,
+                membership::otherCapabilities);
+        archive = hasStore
+                ? Optional.of(new Archive(
                         context,
-                        target,
+                        this::archivesLogs,
+                        () -> settings.get().archiveWait(),
                         stores.archive(),
                         history,
-                        agents.links().files()));
-        archive.ifPresent(target -> agents.links().archiveLogsWith(target::rotate));
+                        agents.links().files()))
+                : Optional.empty();
         var grants = new Grants(resources.tokens(), clock);
         storeThreads = new StoreThreads(vertx);
         bundles = new Bundles(context, () -> settings.get().bundles(), stores.bundles(), grants, storeThreads);
-        backups = retention
-                .backups()
-                .filter(target -> stores.exists() || !target.byDefault())
-                .map(this::startBackups);
+        backups = hasStore ? Optional.of(startBackups()) : Optional.empty();
         // Until the registry is replayed, the stored limits are unknown.
         history.keepAllWhile(() -> committed().map(Decided::held).orElse(true));
         snapshots = new SnapshotArea(
                 loop,
-                stores.exists() ? Optional.of(snapshotStore()) : Optional.empty(),
-                stores.mainName(),
+                hasStore ? Optional.of(snapshotStore()) : Optional.empty(),
                 storeThreads);
         storeCopies = new StoreCopies(
                 context,
@@ -363,6 +380,36 @@ final class MasterFeatures {
                 config.needsAgent(),
                 this::otherLeader,
                 membership::reachesLeader);
+        stores.onChange(this::resetStoreAreas);
+    }
+
+    Authentication authentication() {
+        return settings.get().authentication(config.identity());
+    }
+
+    /** Fixed for a leadership, because agents and plugins are told when they connect. */
+    boolean archivesLogs() {
+        return hasStore && elected.archivesLogs();
+    }
+
+    private AgentLinkConfig agentLinks() {
+        return elected.agentLinks(config.limits().agentLinks());
+    }
+
+    private BackupConfig backupConfig() {
+        return config.backups(settings.get().stores());
+    }
+
+    private void followTlsVersion(HttpEndpoint endpoint) {
+        var applied = new AtomicBoolean();
+        Runnable follow = () -> {
+            boolean allowed = settings.get().allowsTls12();
+            if (applied.getAndSet(allowed) != allowed) {
+                endpoint.allowTls12(allowed).onFailure(error -> LOG.error("Cannot apply 'tls-min-version'.", error));
+            }
+        };
+        follow.run();
+        context.vertx().setPeriodic(TLS_CHECK_MILLIS, timer -> follow.run());
     }
 
     private SnapshotStore snapshotStore() {
@@ -376,18 +423,18 @@ final class MasterFeatures {
                 Clock.systemUTC());
     }
 
-    private AutomaticBackups startBackups(BackupConfig target) {
+    private AutomaticBackups startBackups() {
 
         var sources = new BackupSources(
                 config.dataDir(),
                 backupKeys(),
                 history,
                 bundles,
-                config.retention().backsUpToBundleStore(),
+                () -> settings.get().stores().backsUpToBundleStore(),
                 resources.lastCommit()::index);
         var started = new AutomaticBackups(
                 context,
-                target,
+                this::backupConfig,
                 () -> settings.get().backups(),
                 new BackupRepository(stores.backups(), resources.recoveryKey()),
                 sources);
@@ -428,7 +475,11 @@ final class MasterFeatures {
         var standby =
                 new Standby(vertx, () -> context.loop().published().leads(), this::otherLeader, trust, lateWrites);
         var router = new RouterBuilder(context, standby, features(log));
-        port = HttpEndpoint.open(vertx, http, router.build(http), trust).port();
+        var endpoint = HttpEndpoint.open(vertx, http, router.build(http), trust);
+        port = endpoint.port();
+        if (trust.isPresent()) {
+            followTlsVersion(endpoint);
+        }
         streams.listening(http.hostname(), InetAddress.getByName(http.localHost()), port);
         plugins.links()
                 .listening(
@@ -463,7 +514,7 @@ final class MasterFeatures {
                 secrets.resolver(),
                 automaticCertificates);
         var disks = new MasterDisks(context, config.dataDir());
-        var namedVolumes = new VolumeViews(config.limits().engine(), stores.exists());
+        var namedVolumes = new VolumeViews(config.limits().engine(), hasStore);
         var sources = new Lists.Sources(
                 loop,
                 chronicle,
@@ -488,6 +539,7 @@ final class MasterFeatures {
                 excluded);
         var lists = new Lists(vertx, sources);
         alerts.checkWith(lists::alerts);
+        Supplier<GroupMapping> groups = authority.rules()::groups;
         return List.of(
                 new MesosFeature(context, describe(log), chronicle, streams, operators, secrets, log),
                 agents,
@@ -511,17 +563,19 @@ final class MasterFeatures {
                 automaticCertificates.start(),
                 new KeyRotation(context, secrets),
                 new TokenRoutes(issuer),
-                new RenewalRoutes(resources.tokens(), config.identity().renewedTokenTtl(), Clock.systemUTC()),
+                new RenewalRoutes(resources.tokens(), () -> settings.get().renewedTokenTtl(), Clock.systemUTC()),
                 new LoginRoutes(
                         context,
                         resources.tokens(),
-                        config.identity().oidc().map(authority.rules()::withStoredGroups),
+                        () -> settings.get().oidc(groups),
                         Clock.systemUTC()),
                 ruleRoutes,
                 settingsFeature,
                 new SetupRoutes(
                         resources.trust().map(MasterTrust::secret),
-                        config.retention().backups().filter(target -> !target.byDefault() || archive.isPresent()),
+                        () -> Optional.of(backupConfig())
+                                .filter(target -> !target.byDefault()
+                                        || settings.get().stores().archive().isPresent()),
                         ruleRoutes,
                         issuer,
                         Clock.systemUTC()),
@@ -585,7 +639,7 @@ final class MasterFeatures {
         config.plugins().schedulers().forEach(host::register);
         host.reachedAt(config.http().hostname(), this::port);
         host.describeMaster(
-                resources.scheme(), config.limits().engine().allocation().domain(), archive.isPresent());
+                resources.scheme(), config.limits().engine().allocation().domain(), this::archivesLogs);
         host.readOtherMastersFrom(membership::otherCapabilities);
         host.load();
     }
@@ -672,9 +726,6 @@ final class MasterFeatures {
     /** As Mesos' operators know a master. */
     private ThisMaster describe(ProcessLog log) throws IOException {
         var host = config.http().localHost();
-        var flags = config.mesosFlags();
-        log.file()
-                .ifPresent(file -> flags.put("log_dir", file.resolveSibling("").toString()));
         return new ThisMaster(
                 config.http().hostname(),
                 config.http().shown().cluster(),
@@ -683,9 +734,11 @@ final class MasterFeatures {
                 Instant.now(),
                 effects::elected,
                 () -> {
-                    var all = new TreeMap<>(flags);
-                    settings.get().addTo(all);
-                    return all;
+                    var flags = config.mesosFlags(settings.get());
+                    log.file()
+                            .ifPresent(file ->
+                                    flags.put("log_dir", file.resolveSibling("").toString()));
+                    return flags;
                 },
                 context.loop().statistics(),
                 context.loop()::depth,

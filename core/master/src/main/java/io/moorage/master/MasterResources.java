@@ -7,6 +7,9 @@ import io.moorage.master.plugins.allocator.AllocatorZip;
 import io.moorage.master.rules.FlagFiles;
 import io.moorage.master.secrets.ExternalStores;
 import io.moorage.master.server.AuditLog;
+import io.moorage.master.settings.Setting;
+import io.moorage.master.settings.Settings;
+import io.moorage.master.settings.StoredSettings;
 import io.moorage.master.storage.StorePlugins;
 import io.moorage.trust.Keyring;
 import io.moorage.trust.MasterTrust;
@@ -22,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +37,7 @@ record MasterResources(
         Keyring keys,
         Keyring storeKeys,
         FlagFiles ruleFlags,
+        StoredSettings settings,
         Optional<AllocatorZip> allocator,
         ExternalStores secretStores,
         StorePlugins stores,
@@ -56,10 +61,19 @@ record MasterResources(
         try {
             var allocator = allocator(config, data);
             var keys = data.keyring(config.identity().secret());
+            var objectStores = config.storePlugins(data);
+            var flags = config.settingFlags(objectStores);
+            // Before the flags are recorded, so that an invalid location does not count as an edit.
+            objectStores.load(new Settings(flags).stores());
+            // A backup names the stores of the former cluster, which a restore may have replaced by copies.
+            var afterRestore = Setting.OF_STORES.stream()
+                    .map(Setting::name)
+                    .filter(any -> data.hadRegistry())
+                    .collect(Collectors.toSet());
             var ruleFlags =
-                    FlagFiles.open(data.ruleFlags(), config.identity().ruleFlags(), config.settings(), Instant.now());
+                    FlagFiles.open(data.ruleFlags(), config.identity().ruleFlags(), flags, afterRestore, Instant.now());
             stores.load(data.secretStores(), config.plugins().settings());
-            var objectStores = config.openStores(data);
+            
             var recoveryKey = RecoveryKey.of(data.secret(config.identity().secret()));
             var storeKeys = Keyring.ofStore(recoveryKey, config.dataDir().resolve(BackupIndex.STORE_KEYS));
             var tokens = new Tokens(
@@ -81,6 +95,7 @@ record MasterResources(
                     keys,
                     storeKeys,
                     ruleFlags,
+                    new StoredSettings(flags, ruleFlags, storeKeys),
                     allocator,
                     stores,
                     objectStores,
@@ -105,7 +120,7 @@ record MasterResources(
                         config.allocator().get(),
                         data.plugins(),
                         config.plugins().bundled(),
-                        config.plugins().trusted(),
+                        new Settings(config.settings()).trusted(),
                         config.plugins().settings()));
     }
 

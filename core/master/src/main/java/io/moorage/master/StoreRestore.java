@@ -148,7 +148,7 @@ public final class StoreRestore {
 
     private void restoreFiles(List<BackupIndex.Entry> entries, Path data) throws IOException {
         try (var history =
-                new TaskHistory(data.resolve("history"), () -> HistoryConfig.DEFAULT, false, InstantSource.system())) {
+                new TaskHistory(data.resolve("history"), () -> HistoryConfig.DEFAULT, () -> false, InstantSource.system())) {
             for (var entry : entries) {
                 try {
                     if (entry.path().startsWith(BackupIndex.HISTORY)) {
@@ -176,7 +176,7 @@ public final class StoreRestore {
             warnings.addAll(copy.warnings());
             objects = copy.all();
         } else if (!index.flags().containsKey("archive") && !index.flags().containsKey("backups") && from.isPresent()) {
-            objects = new StoreDirectory(from.get()).list();
+            objects = new StoreDirectory(from.get()).listWithLogs();
         }
         for (var object : trial ? List.<StoreDirectory.Stored>of() : objects) {
             var path = StorePlugins.DEFAULT_DIRECTORY + "/" + object.key();

@@ -3,11 +3,8 @@ package io.moorage.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.master.identity.IdentityConfig;
-import io.moorage.master.server.HttpConfig;
-import io.moorage.master.server.HttpsConfig;
 import io.moorage.testing.Await;
 import io.moorage.trust.Authority;
-import io.moorage.trust.CertificatePolicy;
 import io.moorage.trust.Certificates;
 import io.moorage.trust.ClusterSecret;
 import io.moorage.trust.Identity;
@@ -30,7 +27,6 @@ import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -56,9 +52,7 @@ class CertificateRenewalTest {
         vertx = Vertx.vertx();
         authority = Authority.of(ClusterSecret.create(data.resolve("secret")));
         var config = RunningMaster.config(data.resolve("master"), Map.of());
-        var https = new HttpsConfig(Optional.empty(), false, new CertificatePolicy(TTL));
-        master = Master.start(config.listeningOn(new HttpConfig(
-                        "127.0.0.1", 0, false, Set.of(), config.http().shown(), https))
+        master = Master.start(config.withSettings(Map.of("certificate-ttl", TTL.toSeconds() + "s"))
                 .asking(IdentityConfig.OPEN.with(data.resolve("secret"))));
         master.ready().get(60, TimeUnit.SECONDS);
     }

@@ -3,15 +3,20 @@ package io.moorage.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.moorage.api.PluginId;
 import io.moorage.master.identity.Acls;
 import io.moorage.master.identity.Credentials;
 import io.moorage.master.identity.IdentityConfig;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.server.HttpConfig;
+import io.moorage.protocol.api.LoginApi;
 import io.moorage.testing.Await;
 import io.moorage.testing.LiveFiles;
 import io.moorage.testing.Ports;
+import io.moorage.trust.Authority;
+import io.moorage.trust.Certificates;
 import io.moorage.trust.ClusterSecret;
+import io.moorage.trust.KnownAuthorities;
 import io.moorage.trust.RecoveryKey;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -20,12 +25,17 @@ import java.net.InetSocketAddress;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -176,6 +186,75 @@ class ClusterSettingsTest {
             assertThat(next.json("/moorage/v1/alerts").getBoolean("enabled")).isTrue();
         } finally {
             masters.forEach(RunningMaster::close);
+        }
+    }
+
+    @Test
+    void shouldKeepProtectionsAndTimeoutsWithoutTheirFlags() throws IOException {
+        var open = RunningMaster.config(data, Map.of());
+        var flags = Map.of(
+                "authenticate", "true",
+                "agent-reregister-timeout", "600",
+                "allow-http", "relay=https://hooks.invalid/",
+                "oidc-issuer", "https://idp.invalid",
+                "oidc-client-id", "moorage");
+        try (var master = RunningMaster.start(open.withSettings(flags))) {
+            Await.eventually(
+                    "the flags are stored",
+                    () -> master.master.features.image.decided().rules().version() > 0);
+        }
+
+        try (var master = RunningMaster.start(open)) {
+            var features = master.master.features;
+            assertThat(master.get("/moorage/v1/state").statusCode()).isEqualTo(401);
+            assertThat(master.get(LoginApi.GET_LOGIN_METHODS.url()).body()).contains("true");
+            assertThat(features.context.loop().config().agentReregisterTimeout()).hasMinutes(10);
+            assertThat(features.plugins.host().outbound().allowedFor(new PluginId("relay")))
+                    .contains("hooks.invalid");
+        }
+    }
+
+    @Test
+    void shouldSayWhatAChangeNeedsAndRejectAConflict() throws IOException {
+        try (var master = start("m", Map.of())) {
+            var ops = Asker.basic(master, "ops");
+
+            assertThat(set(ops, "agent-ping-timeout", "5")).startsWith("200").contains("Restart the leader");
+            assertThat(set(ops, "oidc-issuer", "https://idp.invalid"))
+                    .startsWith("400")
+                    .contains("oidc-client-id");
+            assertThat(set(ops, "tls-min-version", "1.2")).startsWith("400").contains("--cluster-secret");
+            assertThat(set(ops, "oidc-client-secret", "k4711")).startsWith("200");
+            assertThat(ops.ask("GET", SETTINGS, "").body()).doesNotContain("k4711");
+        }
+    }
+
+    @Test
+    void shouldKeepTheSettingsOfTlsWithoutTheirFlags() throws IOException {
+        var secret = ClusterSecret.create(data.resolve("cluster.secret"));
+        var secure = RunningMaster.config(data.resolve("m"), Map.of())
+                .asking(IdentityConfig.OPEN.with(data.resolve("cluster.secret")));
+        var flags = Map.of("tls-min-version", "1.2", "certificate-ttl", "1d");
+        try (var master = RunningMaster.start(secure.withSettings(flags))) {
+            Await.eventually(
+                    "the flags are stored",
+                    () -> master.master.features.image.decided().rules().version() > 0);
+        }
+
+        try (var master = RunningMaster.start(secure)) {
+            var authority = Authority.of(secret).certificate();
+            var sockets = new KnownAuthorities(Set.of(Certificates.fingerprint(authority)), InstantSource.system())
+                    .context()
+                    .getSocketFactory();
+            Await.eventually("a handshake with TLS 1.2 shows a certificate for one day", () -> {
+                try (var socket = (SSLSocket) sockets.createSocket("127.0.0.1", master.port())) {
+                    socket.setEnabledProtocols(new String[] {"TLSv1.2"});
+                    var presented = (X509Certificate) socket.getSession().getPeerCertificates()[0];
+                    return presented.getNotAfter().toInstant().isBefore(Instant.now().plus(Duration.ofDays(1)));
+                } catch (IOException notYet) {
+                    return false;
+                }
+            });
         }
     }
 

@@ -2,9 +2,12 @@ package io.moorage.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.master.identity.Acls;
 import io.moorage.master.identity.Credentials;
 import io.moorage.master.identity.IdentityConfig;
+import io.moorage.master.identity.RuleContent;
+import io.moorage.master.identity.RuleKind;
 import io.moorage.master.login.FakeProvider;
 import io.moorage.testing.Await;
 import io.moorage.trust.ClusterSecret;
@@ -15,7 +18,9 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -46,11 +51,14 @@ class LoginTest {
         var acls = Acls.parse("""
                 {"update_weights": [{"principals": {"values": ["%s"]}, "roles": {"values": ["open"]}},
                   {"principals": {"type": "NONE"}, "roles": {"type": "ANY"}}]}""".formatted(ANN));
-        return IdentityConfig.asking(Credentials.parse("ops opssecret"), acls).signingInWith(provider.config());
+        var groups = RuleContent.parse(RuleKind.OIDC_GROUPS, FakeProvider.GROUPS_FILE, Optional.empty());
+        var credentials = Credentials.parse("ops opssecret");
+        return new IdentityConfig(
+                true, true, true, credentials, acls, Optional.empty(), LaunchPolicy.NONE, List.of(groups));
     }
 
     private RunningMaster startMaster() throws IOException {
-        return RunningMaster.start(RunningMaster.config(data, Map.of()).asking(identity()));
+        return RunningMaster.start(RunningMaster.config(data, Map.of()).asking(identity()).withSettings(provider.settings()));
     }
 
     private static JsonObject begin(RunningMaster master) {
@@ -223,7 +231,7 @@ class LoginTest {
                     data.resolve("secret"),
                     Files.createDirectories(config.dataDir()).resolve("secret"),
                     StandardCopyOption.COPY_ATTRIBUTES);
-            return config.asking(identity());
+            return config.asking(identity()).withSettings(provider.settings());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

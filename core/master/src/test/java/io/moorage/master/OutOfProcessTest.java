@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,7 +58,7 @@ class OutOfProcessTest {
     private MasterConfig config() throws IOException {
         PluginZips.of("keeping", KeepingPlugin.class).version("1.0.0").writeTo(data.resolve("bundled/keeping.zip"));
         return RunningMaster.config(data, Map.of())
-                .withPlugins(new MasterConfig.Plugins(List.of(data.resolve("bundled")), Map.of(), Map.of(), Set.of()));
+                .withPlugins(new MasterConfig.Plugins(List.of(data.resolve("bundled")), Map.of(), Map.of()));
     }
 
     private RunningMaster startWithBurning() throws IOException {

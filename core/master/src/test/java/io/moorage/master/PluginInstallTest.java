@@ -18,7 +18,6 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -303,7 +302,7 @@ class PluginInstallTest {
         var bundled = data.resolve("bundled");
         PluginZips.of("keeping", KeepingPlugin.class).version("1.0.0").writeTo(bundled.resolve("keeping.zip"));
         var config = RunningMaster.config(data, Map.of())
-                .withPlugins(new MasterConfig.Plugins(List.of(bundled), Map.of(), Map.of(), Set.of()));
+                .withPlugins(new MasterConfig.Plugins(List.of(bundled), Map.of(), Map.of()));
         try (var master = RunningMaster.start(config)) {
             master.get("/keeping?put=a");
             assertThat(remove(master, "keeping").body()).contains("it is bundled with Moorage");

@@ -9,7 +9,6 @@ import io.moorage.api.PluginId;
 import io.moorage.api.RelayMark;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoEvent;
-import io.moorage.master.outbound.AllowedDestination;
 import io.moorage.master.outbound.OutboundHttp;
 import io.moorage.master.zipped.RelayPlugin;
 import java.io.IOException;
@@ -26,7 +25,6 @@ import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -53,14 +51,14 @@ class PluginIoTest {
     @Test
     void shouldAllowNoDestinationByDefault() throws IOException {
         try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                var outbound = new OutboundHttp(MasterConfig.Plugins.NONE.destinations())) {
+                var outbound = new OutboundHttp(List::of)) {
             var url = "http://127.0.0.1:" + server.getLocalPort();
             var failed =
                     (IoEvent.HttpFailed) outbound.send(new PluginId("relay"), IoCall.SendHttp.get("id", url + "/key"))
                             .join();
 
             assertThat(failed.cause()).isEqualTo(IoEvent.FailureCause.NOT_ALLOWED);
-            assertThat(failed.message()).endsWith("--allow-http relay=" + url);
+            assertThat(failed.message()).endsWith("'allow-http': relay=" + url);
         }
     }
 
@@ -72,12 +70,10 @@ class PluginIoTest {
         PluginZips.of("relay", RelayPlugin.class).writeTo(data.resolve("bundled/relay.zip"));
         var plugins = new MasterConfig.Plugins(
                 List.of(data.resolve("bundled")),
-                Map.of(),
-                Map.of(),
-                Set.of(),
-                List.of(AllowedDestination.parse("relay=" + origin + "/hook")));
+                Map.of(), Map.of());
+        var allowed = Map.of("allow-http", "relay=" + origin + "/hook");
         try (var master =
-                RunningMaster.start(RunningMaster.config(data, Map.of()).withPlugins(plugins))) {
+                RunningMaster.start(RunningMaster.config(data, Map.of()).withPlugins(plugins).withSettings(allowed))) {
             restart(master, outOfProcess);
             assertThat(master.get("/relay?metric=a%22b").body()).isEqualTo("java.xml");
             assertThat(master.get("/metrics/prometheus").body())

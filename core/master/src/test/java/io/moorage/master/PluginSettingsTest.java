@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,7 +29,7 @@ class PluginSettingsTest {
     private MasterConfig config() throws IOException {
         var settings = Map.of(new PluginId("greeting"), Map.of("times", "2"));
         return RunningMaster.config(data, Map.of())
-                .withPlugins(new MasterConfig.Plugins(List.of(data.resolve("bundled")), Map.of(), settings, Set.of()));
+                .withPlugins(new MasterConfig.Plugins(List.of(data.resolve("bundled")), Map.of(), settings));
     }
 
     private Path zip(String file) throws IOException {

@@ -2,7 +2,6 @@ package io.moorage.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.api.PluginId;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.master.zipped.EndingPlugin;
@@ -17,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -140,8 +138,7 @@ class PluginZipTest {
         }
 
         // when
-        var trusting = new MasterConfig.Plugins(List.of(), Map.of(), Map.of(), Set.of(new PluginId("ending")));
-        try (var master = RunningMaster.start(config.withPlugins(trusting))) {
+        try (var master = RunningMaster.start(config.withSettings(Map.of("trust", "ending")))) {
             // then
             Await.eventually(
                     "it runs", () -> master.plugin("ending").getString("state").equals("RUNNING"));

@@ -9,9 +9,9 @@ import io.moorage.master.zipped.StuckProvider;
 import io.moorage.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,8 +47,8 @@ class ProviderHostingTest {
 
     private RunningMaster start(Set<PluginId> trusted) throws IOException {
         PluginZips.of("renting", RentingPlugin.class).writeTo(data.resolve("plugins/renting.zip"));
-        var plugins = new MasterConfig.Plugins(List.of(), Map.of(), Map.of(), trusted);
-        return RunningMaster.start(RunningMaster.config(data, Map.of()).withPlugins(plugins));
+        var settings = trusted.stream().collect(Collectors.toMap(id -> "trust", PluginId::value));
+        return RunningMaster.start(RunningMaster.config(data, Map.of()).withSettings(settings));
     }
 
     private static String call(RunningMaster master, String query, String awaited) {

@@ -88,7 +88,6 @@ class RightsRouteTest {
                 Acls.NONE,
                 Optional.empty(),
                 LaunchPolicy.NONE,
-                Optional.empty(),
                 List.of());
         try (var master =
                 RunningMaster.start(RunningMaster.config(data, Map.of()).asking(identity))) {

@@ -331,7 +331,6 @@ class RulesTest {
                     Acls.NONE,
                     Optional.empty(),
                     LaunchPolicy.NONE,
-                    Optional.empty(),
                     List.of(content));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -187,9 +187,9 @@ class CommandLineTest {
 
         // then
         assertThat(fromFile.exitCode()).isEqualTo(2);
-        assertThat(fromFile.errors()).contains("Invalid value for --agent-reregister-timeout: 0.");
+        assertThat(fromFile.errors()).contains("Invalid value for --agent-reregister-timeout.");
         assertThat(fromFlag.exitCode()).isEqualTo(2);
-        assertThat(fromFlag.errors()).contains("Invalid value for --agent-ping-timeout: 100000.", "1 to 86400 seconds");
+        assertThat(fromFlag.errors()).contains("Invalid value for --agent-ping-timeout.", "1 to 86400");
         assertThat(ofAgent.exitCode()).isEqualTo(2);
     }
 

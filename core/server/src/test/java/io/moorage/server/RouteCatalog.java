@@ -26,7 +26,7 @@ final class RouteCatalog {
     static List<String> ofMaster(Path data) throws IOException {
         try (var master = Master.start(MasterConfig.in(data)
                 .listeningOn(HttpConfig.on("127.0.0.1", 0))
-                .withPlugins(new MasterConfig.Plugins(List.of(), Map.of(), Map.of(), Set.of())))) {
+                .withPlugins(new MasterConfig.Plugins(List.of(), Map.of(), Map.of())))) {
             return master.operations().stream()
                     .flatMap(operation -> (operation.method().equals(Operation.ANY_METHOD)
                                     ? METHODS

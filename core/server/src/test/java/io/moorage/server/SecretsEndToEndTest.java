@@ -43,7 +43,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -98,7 +97,7 @@ class SecretsEndToEndTest {
         var bundled = Stream.of("marathon-like", "chronos-like", "batch")
                 .map(name -> Path.of("../../frameworks", name, "target"))
                 .toList();
-        var plugins = new MasterConfig.Plugins(bundled, Map.of(), Map.of(), Set.of());
+        var plugins = new MasterConfig.Plugins(bundled, Map.of(), Map.of());
         master = Master.start(MasterConfig.in(home.resolve("m"))
                 .needingAgent(true)
                 .listeningOn(HttpConfig.on("127.0.0.1", Ports.freeForMaster()))

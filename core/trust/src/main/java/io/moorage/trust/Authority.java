@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Date;
 import java.util.HexFormat;
+import java.util.function.Supplier;
 import org.bouncycastle.asn1.nist.NISTObjectIdentifiers;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
@@ -58,14 +59,14 @@ public final class Authority {
     private static final Instant BEGINNING = Instant.parse("2026-01-01T00:00:00Z");
 
     private final ECPrivateKeyParameters key;
-    private final Duration life;
+    private final Supplier<Duration> life;
     private final X500Name name;
     private final byte[] keyId;
     private final X509Certificate certificate;
     private final SecureRandom random = new SecureRandom();
 
     private Authority(
-            ECPrivateKeyParameters key, SubjectPublicKeyInfo publicKey, AuthorityFormat format, Duration life) {
+            ECPrivateKeyParameters key, SubjectPublicKeyInfo publicKey, AuthorityFormat format, Supplier<Duration> life) {
         this.life = life;
         this.key = key;
         keyId = keyId(publicKey).getKeyIdentifier();
@@ -86,11 +87,11 @@ public final class Authority {
     }
 
     public static Authority of(ClusterSecret secret) {
-        return of(secret, LIFE);
+        return of(secret, () -> LIFE);
     }
 
     /** Returns the CA, which issues certificates with the given lifetime. */
-    static Authority of(ClusterSecret secret, Duration life) {
+    static Authority of(ClusterSecret secret, Supplier<Duration> life) {
         var curve = ECNamedCurveTable.getParameterSpec(CURVE);
         // More bits than the order has, so that no key is likelier than another (FIPS 186-5, A.2.1).
         var bits = new BigInteger(1, secret.derive("authority"))
@@ -127,7 +128,7 @@ public final class Authority {
                 name,
                 new BigInteger(127, random).add(BigInteger.ONE),
                 Date.from(now.minus(Identity.BACKDATING)),
-                Date.from(now.plus(life)),
+                Date.from(now.plus(life.get())),
                 new X500Name("CN=Moorage " + peer.role().word()),
                 subjectKey);
         var names = new ArrayList<GeneralName>();

@@ -1,10 +1,12 @@
 package io.moorage.trust;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What a master has by the cluster secret: its authority, and a certificate of its own that it makes anew long before the last one ends. */
@@ -14,20 +16,23 @@ public final class MasterTrust {
     private final List<String> hosts;
     private final InstantSource clock;
     private final IdentityKeys keys = new IdentityKeys(this::identity);
+    private volatile Supplier<Duration> lifetime = () -> TrustedPeers.CERTIFICATE_LIFE;
     private @Nullable Identity identity;
+    private Duration issuedFor = Duration.ZERO;
 
     /** @param hosts names and addresses of this master, for browsers and other clients that know nothing of roles */
     public MasterTrust(ClusterSecret secret, Collection<String> hosts, InstantSource clock) {
-        this(secret, hosts, CertificatePolicy.DEFAULT, clock);
-    }
-
-    public MasterTrust(ClusterSecret secret, Collection<String> hosts, CertificatePolicy policy, InstantSource clock) {
         this.secret = secret;
-        this.authority = Authority.of(secret, policy.ttl());
+        this.authority = Authority.of(secret, () -> lifetime.get());
         this.hosts = List.copyOf(hosts);
         this.clock = clock;
         // The first one that dials should not have to wait for it.
         identity();
+    }
+
+    /** Sets the source of the lifetime of new certificates. The master replaces its own when the value changes. */
+    public void issueFor(Supplier<Duration> source) {
+        lifetime = source;
     }
 
     public ClusterSecret secret() {
@@ -59,7 +64,8 @@ public final class MasterTrust {
     private synchronized Identity identity() {
         Instant now = clock.instant();
         var present = identity;
-        if (present == null || present.ages(now)) {
+        if (present == null || present.ages(now) || !issuedFor.equals(lifetime.get())) {
+            issuedFor = lifetime.get();
             var key = Identity.newKey();
             var certificate = authority.issue(key.getPublic(), new Peer(PeerRole.MASTER, "master"), hosts, now);
             present = new Identity(key.getPrivate(), certificate, authority.certificate());

@@ -18,7 +18,7 @@ import javax.net.ssl.SSLSession;
  */
 public final class TrustedPeers extends CertificateCheck {
     /** Defined here so that clients do not load {@link Authority}, which needs Bouncy Castle. */
-    static final Duration CERTIFICATE_LIFE = Duration.ofDays(90);
+    public static final Duration CERTIFICATE_LIFE = Duration.ofDays(90);
 
     private final X509Certificate authority;
     private final Set<PeerRole> roles;

@@ -87,7 +87,7 @@ final class HistoryBenchmark extends BenchCommand {
     private void fill(Path directory, Report report) throws IOException {
         var now = Instant.now();
         var random = new Random(1);
-        try (var store = new TaskHistory(directory, () -> HistoryConfig.DEFAULT, false, InstantSource.system())) {
+        try (var store = new TaskHistory(directory, () -> HistoryConfig.DEFAULT, () -> false, InstantSource.system())) {
             for (int from = 0; from < history; from += BATCH_SIZE) {
                 int to = Math.min(history, from + BATCH_SIZE);
                 store.add(IntStream.range(from, to)

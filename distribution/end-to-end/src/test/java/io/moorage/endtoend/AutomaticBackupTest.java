@@ -123,8 +123,6 @@ class AutomaticBackupTest {
                         home + "/mount/store",
                         "acls",
                         home + "/new/restored/acls",
-                        "trust",
-                        "a,b",
                         "cluster",
                         "a#\\b"));
         assertThat(home.resolve("new/restored/acls")).hasContent("{}");

@@ -151,7 +151,7 @@ class NewPluginTest {
             shell.output(MOOR + "down && " + UP + " --archive mine://$PWD/archive");
             shell.output(MOOR + "batch run -- echo kept");
 
-            shell.await("grep -r kept archive && echo found || true", "found");
+            shell.await("find archive/tasks -name 'stdout.*' | grep . && echo found || true", "found");
         }
     }
 

@@ -214,8 +214,8 @@ class TransferTest {
                 .isZero();
         try (var blocked = new BackgroundCommand(moor, "bundles --force --remove " + id)) {
             assertThat(blocked.exitCode()).isEqualTo(3);
-            assertThat(blocked.errors()).contains("The store in --archive has not responded");
-            assertThat(operator.run("doctor").text()).contains("The store in --archive has not responded");
+            assertThat(blocked.errors()).contains("The store for bundles has not responded");
+            assertThat(operator.run("doctor").text()).contains("The store for bundles has not responded");
         } finally {
             var pipe = FileChannel.open(manifest, StandardOpenOption.READ, StandardOpenOption.WRITE);
             Files.move(saved, manifest, StandardCopyOption.REPLACE_EXISTING);

@@ -285,7 +285,7 @@ record VolumeRequests(
 
     private Result snapshot(NamedVolume volume) {
         if (!hasStore) {
-            return conflict("the masters have no store, or have just started. Give them one with --archive");
+            return conflict("the masters have just started, or lack the plugin of their store");
         }
         return volume.state() == State.READY
                         && VolumeFacts.holder(view.state(), volume).isPresent()

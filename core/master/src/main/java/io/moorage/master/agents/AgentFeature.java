@@ -11,6 +11,7 @@ import io.moorage.trust.PeerRole;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Enrols, connects, lists and drains agents. */
 public final class AgentFeature implements Feature {
@@ -21,7 +22,7 @@ public final class AgentFeature implements Feature {
 
     public AgentFeature(
             MasterContext master,
-            AgentLinkConfig config,
+            Supplier<AgentLinkConfig> config,
             Optional<MasterTrust> trust,
             SecretResolver secrets,
             BooleanSupplier renewsExpired) {

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +32,7 @@ public final class AgentLinks {
 
     private final Vertx vertx;
     private final MasterLoop loop;
-    private final AgentLinkConfig config;
+    private final Supplier<AgentLinkConfig> config;
     private final String masterVersion;
     private final AgentFiles files;
     private final AgentWithdrawals withdrawals;
@@ -55,12 +56,12 @@ public final class AgentLinks {
         void rotate(AgentId agentId, ToMaster.ArchiveLog request, Consumer<ToAgent> respond);
     }
 
-    public AgentLinks(Vertx vertx, MasterLoop loop, AgentLinkConfig config, String masterVersion) {
+    public AgentLinks(Vertx vertx, MasterLoop loop, Supplier<AgentLinkConfig> config, String masterVersion) {
         this.vertx = vertx;
         this.loop = loop;
         this.config = config;
         this.masterVersion = masterVersion;
-        this.files = new AgentFiles(vertx, config.fileTimeout(), this::sessionOf);
+        this.files = new AgentFiles(vertx, config.get().fileTimeout(), this::sessionOf);
         this.withdrawals = new AgentWithdrawals(vertx, sessions);
         vertx.setPeriodic(USAGE_EXPIRY_MILLIS, timer -> usage.expire());
     }
@@ -70,9 +71,9 @@ public final class AgentLinks {
         secrets = Optional.of(resolver);
     }
 
-    /** Sets the archive, before the first agent connects. */
-    public void archiveLogsWith(LogArchive target) {
-        archive = Optional.of(target);
+    /** Sets the archive of a leadership, before its first agent connects. */
+    public void archiveLogsWith(Optional<LogArchive> target) {
+        archive = target;
     }
 
     /** Responds to an agent's request for a range of a bundle. */
@@ -271,7 +272,7 @@ public final class AgentLinks {
     }
 
     AgentLinkConfig config() {
-        return config;
+        return config.get();
     }
 
     String previousDefaults() {

@@ -27,7 +27,10 @@ public final class AgentLossWatch {
     }
 
     public void start() {
-        links.vertx().setPeriodic(Math.max(100, links.config().pingInterval().toMillis() / 5), timer -> check());
+        links.vertx().setTimer(Math.max(100, links.config().pingInterval().toMillis() / 5), timer -> {
+            start();
+            check();
+        });
     }
 
     private void check() {

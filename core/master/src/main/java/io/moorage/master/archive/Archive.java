@@ -24,8 +24,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** A master's archive: it starts uploads, reports their progress to the engine, and deletes what has left the history. */
@@ -37,7 +39,8 @@ public final class Archive implements StoreArea, AutoCloseable {
     private static final int DELETE_BATCH_SIZE = 200;
     private static final int CHECKPOINT_THREADS = 16;
 
-    private final ArchiveConfig config;
+    private final BooleanSupplier enabled;
+    private final Supplier<Duration> drainWait;
     private final ObjectStore store;
     private final TaskHistory history;
     private final MasterLoop loop;
@@ -52,9 +55,21 @@ public final class Archive implements StoreArea, AutoCloseable {
     private volatile List<TaskHistory.Backlog> backlogs = List.of();
     private Optional<Map.Entry<Epoch, Command.ArchiveProgress>> reported = Optional.empty();
 
+    /**
+     * Starts the threads.
+     *
+     * @param enabled whether this leadership uploads anything
+     * @param drainWait how long after its last task a drained agent that is to be marked gone waits for its uploads
+     */
     public Archive(
-            MasterContext master, ArchiveConfig config, ObjectStore store, TaskHistory history, AgentFiles files) {
-        this.config = config;
+            MasterContext master,
+            BooleanSupplier enabled,
+            Supplier<Duration> drainWait,
+            ObjectStore store,
+            TaskHistory history,
+            AgentFiles files) {
+        this.enabled = enabled;
+        this.drainWait = drainWait;
         this.store = store;
         this.history = history;
         loop = master.loop();
@@ -65,7 +80,11 @@ public final class Archive implements StoreArea, AutoCloseable {
                 new PeriodicWork(
                         "archive the logs of running tasks",
                         LogCheckpoints.CHECK_INTERVAL,
-                        () -> checkpoints.check(loop.published().state().agents())),
+                        () -> {
+                            if (enabled.getAsBoolean()) {
+                                checkpoints.check(loop.published().state().agents());
+                            }
+                        }),
                 new PeriodicWork("start uploads to the archive", CHECK_INTERVAL, this::check),
                 new PeriodicWork("delete old tasks from the archive", DELETE_INTERVAL, this::deleteExpired));
     }
@@ -94,7 +113,7 @@ public final class Archive implements StoreArea, AutoCloseable {
 
     @Override
     public Optional<String> stall() {
-        return WatchedStore.stall(store, "--archive");
+        return WatchedStore.stall(store, "logs");
     }
 
     /** Makes the engine of a new leadership wait for uploads. */
@@ -132,7 +151,7 @@ public final class Archive implements StoreArea, AutoCloseable {
     }
 
     private void check() throws IOException {
-        var epoch = loop.published().epoch();
+        var epoch = loop.published().epoch().filter(any -> enabled.getAsBoolean());
         // Read before the backlogs, which then include every task up to this turn.
         long turn = history.recorder().lastTaskTurn();
         List<TaskHistory.Backlog> found = List.of();
@@ -147,7 +166,7 @@ public final class Archive implements StoreArea, AutoCloseable {
     }
 
     private void report(Epoch epoch, long turn) {
-        var cutoff = Instant.now().minus(config.drainWait());
+        var cutoff = Instant.now().minus(drainWait.get());
         var progress = new Command.ArchiveProgress(
                 turn,
                 backlogs.stream()

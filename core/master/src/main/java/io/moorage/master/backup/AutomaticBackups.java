@@ -43,7 +43,7 @@ public final class AutomaticBackups implements StoreArea, AutoCloseable {
     private final long startNanos = System.nanoTime();
     private final ReentrantLock lock = new ReentrantLock();
     private final MasterContext master;
-    private final BackupConfig config;
+    private final Supplier<BackupConfig> config;
     private final Supplier<BackupSchedule> schedule;
     private final BackupRepository repository;
     private final BackupSources sources;
@@ -56,7 +56,7 @@ public final class AutomaticBackups implements StoreArea, AutoCloseable {
 
     public AutomaticBackups(
             MasterContext master,
-            BackupConfig config,
+            Supplier<BackupConfig> config,
             Supplier<BackupSchedule> schedule,
             BackupRepository repository,
             BackupSources sources) {
@@ -101,7 +101,7 @@ public final class AutomaticBackups implements StoreArea, AutoCloseable {
     }
 
     private boolean isEarly() {
-        return config.byDefault() && System.nanoTime() - startNanos < DEFAULT_DELAY.toNanos();
+        return config.get().byDefault() && System.nanoTime() - startNanos < DEFAULT_DELAY.toNanos();
     }
 
     /** Returns whether {@link #status} lacks the stored backups only because this leader has put off reading them. */
@@ -140,7 +140,7 @@ public final class AutomaticBackups implements StoreArea, AutoCloseable {
     }
 
     private void write(BackupCatalog catalog) throws IOException {
-        if (!config.byDefault()
+        if (!config.get().byDefault()
                 && sources.keys().clusterSecret().isEmpty()
                 && !master.peers().others().isEmpty()) {
             throw new IOException("Several masters need one recovery key. Give them --cluster-secret.");
@@ -151,7 +151,7 @@ public final class AutomaticBackups implements StoreArea, AutoCloseable {
         beingWritten = Optional.of(state);
         try {
             warnings.addAll(
-                    catalog.add(sources.commit().getAsLong(), now, writer -> sources.addTo(writer, config, state, now))
+                    catalog.add(sources.commit().getAsLong(), now, writer -> sources.addTo(writer, config.get(), state, now))
                             .warnings());
         } finally {
             beingWritten = Optional.empty();
@@ -164,7 +164,7 @@ public final class AutomaticBackups implements StoreArea, AutoCloseable {
         } catch (IOException e) {
             warnings.add("Cannot delete old backups: " + describe(e));
         }
-        local = StoreLocations.isLocal(config.location());
+        local = StoreLocations.isLocal(config.get().location());
         health.succeeded(warnings);
     }
 
@@ -172,7 +172,7 @@ public final class AutomaticBackups implements StoreArea, AutoCloseable {
         if (!health.isFailing()) {
             LOG.warn("Cannot back up the cluster.", error);
         }
-        var message = "Cannot back up to '%s': %s".formatted(config.location(), describe(error));
+        var message = "Cannot back up to '%s': %s".formatted(config.get().location(), describe(error));
         health.failed(message);
         return message;
     }
@@ -192,7 +192,7 @@ public final class AutomaticBackups implements StoreArea, AutoCloseable {
                     epoch,
                     new BackupCatalog(
                             repository,
-                            config,
+                            config.get(),
                             schedule,
                             epoch.clusterId(),
                             sources.commit().getAsLong(),
@@ -201,7 +201,7 @@ public final class AutomaticBackups implements StoreArea, AutoCloseable {
                                 return latest.epoch().equals(published.epoch())
                                         && !latest.state().decided().held();
                             })));
-            local = StoreLocations.isLocal(config.location());
+            local = StoreLocations.isLocal(config.get().location());
         }
         return current.orElseThrow().getValue();
     }
@@ -221,7 +221,7 @@ public final class AutomaticBackups implements StoreArea, AutoCloseable {
     /** Returns the digests of the bundles that backups need, or throws an {@link HttpException} if they are not known yet. */
     public Set<String> neededBundles() {
         var digests = new HashSet<>(beingWritten.map(BundleReferences::in).orElse(Set.of()));
-        if (sources.bundlesInStore()) {
+        if (sources.bundlesInStore().getAsBoolean()) {
             catalog()
                     .orElseThrow(() -> new HttpException(503, "The master has not read its backups yet."))
                     .listed()
@@ -247,7 +247,7 @@ public final class AutomaticBackups implements StoreArea, AutoCloseable {
                 .toList();
         return new BackupApi.BackupStatus(
                 true,
-                Optional.of(config.location()),
+                Optional.of(config.get().location()),
                 local,
                 Optional.of(schedule.get().interval().toSeconds()),
                 Optional.of(schedule.get().keep()),
@@ -279,8 +279,7 @@ public final class AutomaticBackups implements StoreArea, AutoCloseable {
 
     @Override
     public Optional<String> stall() {
-        return WatchedStore.stall(
-                repository.store(), config.byDefault() ? "the masters' location for backups" : "--backups");
+        return WatchedStore.stall(repository.store(), "backups");
     }
 
     @Override

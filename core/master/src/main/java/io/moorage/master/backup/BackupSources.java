@@ -14,6 +14,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -24,7 +25,7 @@ import java.util.function.LongSupplier;
  * @param commit the index of the registry's last commit
  */
 public record BackupSources(
-        Path data, BackupKeys keys, TaskHistory history, Bundles bundles, boolean bundlesInStore, LongSupplier commit) {
+        Path data, BackupKeys keys, TaskHistory history, Bundles bundles, BooleanSupplier bundlesInStore, LongSupplier commit) {
     private static final List<String> ZIP_DIRECTORIES = List.of("stores", "node-providers", "secret-stores");
 
     /** Files that a repeated attempt can reuse come first. */
@@ -75,7 +76,7 @@ public record BackupSources(
         }
         var objects = new BundleObjects(bundles.store());
         var manifests = objects.manifests(BundleReferences.in(state));
-        if (bundlesInStore) {
+        if (bundlesInStore.getAsBoolean()) {
             writer.needBundles(manifests);
             return;
         }

@@ -9,12 +9,14 @@ import io.moorage.master.stores.WatchedStore;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 
 /** The store of bundles and checkpoints. It takes over those that a master has in its own directory. Thread-safe. */
 public final class BundleStore {
@@ -25,27 +27,34 @@ public final class BundleStore {
 
     private final ReentrantLock lock = new ReentrantLock();
     private final ObjectStore store;
-    private final String name;
     private final Path ownDirectory;
-    private final Optional<GuardedStore> byDefault;
+    private final Supplier<Optional<GuardedStore>> byDefault;
     private volatile boolean moved;
 
     /**
      * Reads nothing from the store.
      *
-     * @param name says in messages which store it is
      * @param byDefault the guard of the store, if it is the default one
      */
-    public BundleStore(ObjectStore store, String name, Path ownDirectory, Optional<GuardedStore> byDefault) {
+    public BundleStore(ObjectStore store, Path ownDirectory, Supplier<Optional<GuardedStore>> byDefault) {
         this.store = store;
-        this.name = name;
         this.ownDirectory = ownDirectory.toAbsolutePath().normalize();
         this.byDefault = byDefault;
+        reset();
+    }
+
+    /** Looks at this master's own directory again, because the store has changed. */
+    public void reset() {
         moved = MOVE_ORDER.stream().noneMatch(this::hasOwnDirectory);
     }
 
+    /** Returns whether an object belongs in this store. */
+    public static boolean owns(String key) {
+        return key.startsWith("bundles/") || key.startsWith("checkpoints/");
+    }
+
     public Optional<String> stall() {
-        return WatchedStore.stall(store, name);
+        return WatchedStore.stall(store, "bundles");
     }
 
     /** Returns true if it is certain, without loading the store's plugin, that no object is below the key. */
@@ -61,7 +70,7 @@ public final class BundleStore {
         lock.lock();
         try {
             // A directory with a marker is the default store itself, or one that was given up.
-            if (byDefault.isPresent() && hasOwnDirectory(StoreRecord.MARKERS)) {
+            if (byDefault.get().isPresent() && hasOwnDirectory(StoreRecord.MARKERS)) {
                 moved = true;
             }
             moveOwnBundles();
@@ -72,7 +81,7 @@ public final class BundleStore {
     }
 
     private boolean isUnrecorded() {
-        return byDefault.filter(guard -> guard.record().isEmpty()).isPresent();
+        return byDefault.get().filter(guard -> guard.record().isEmpty()).isPresent();
     }
 
     private void moveOwnBundles() throws IOException {
@@ -82,9 +91,11 @@ public final class BundleStore {
                 for (var file : files(ownDirectory.resolve(directory))) {
                     var key = ownDirectory.relativize(file).toString();
                     try (var in = Files.newInputStream(file)) {
-                        (EncryptedStore.isEncrypted(key) ? raw : store).put(key, in, Files.size(file));
+                        (EncryptedStore.canEncrypt(key) ? store : raw).put(key, in, Files.size(file));
+                    } catch (NoSuchFileException movedWithTheDefaultStore) {
+                        continue;
                     }
-                    Files.delete(file);
+                    Files.deleteIfExists(file);
                 }
             }
         }
@@ -117,7 +128,7 @@ public final class BundleStore {
         while (existing != null && !Files.exists(existing)) {
             existing = existing.getParent();
         }
-        return byDefault.isEmpty() || existing == null
+        return byDefault.get().isEmpty() || existing == null
                 ? OptionalLong.empty()
                 : OptionalLong.of(Files.getFileStore(existing).getUsableSpace());
     }

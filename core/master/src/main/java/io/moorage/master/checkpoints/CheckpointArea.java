@@ -21,6 +21,8 @@ import java.util.function.Predicate;
  * The store's area of checkpoints. A directory is kept while a plugin's state has the key {@code checkpoints/ID}. Thread-safe.
  */
 public final class CheckpointArea implements StoreArea, AutoCloseable {
+    /** The directory that has an object for each engine with checkpoints. */
+    public static final String DIRECTORIES = CheckpointDirectory.MARKERS;
 
     private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(30);
 

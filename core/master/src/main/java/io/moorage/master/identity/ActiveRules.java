@@ -4,6 +4,7 @@ import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.engine.change.ClusterRules;
 import io.moorage.engine.state.Decided;
 import io.moorage.master.loop.MasterLoop;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -53,21 +54,15 @@ public final class ActiveRules {
                 : content.text();
     }
 
-    /** Returns the provider's settings with the stored group mapping, whenever there is one. */
-    public OidcConfig withStoredGroups(OidcConfig oidc) {
-        return new OidcConfig(
-                oidc.issuer(),
-                oidc.clientId(),
-                oidc.clientSecret(),
-                oidc.authorities(),
-                oidc.scopes(),
-                oidc.nameClaim(),
-                oidc.trustEmail(),
-                oidc.groupsClaim(),
-                oidc.tokenLifetime(),
-                () -> text(current().stored(), RuleKind.OIDC_GROUPS)
-                        .map(GroupMapping::parse)
-                        .orElseGet(oidc.groups()));
+    /** Returns the rights of the identity provider's groups. Without a file, no group has any. */
+    public GroupMapping groups() {
+        return text(current().stored(), RuleKind.OIDC_GROUPS)
+                .or(() -> flags.ruleFlags().stream()
+                        .filter(flag -> flag.kind() == RuleKind.OIDC_GROUPS)
+                        .map(RuleContent::text)
+                        .findFirst())
+                .map(GroupMapping::parse)
+                .orElseGet(() -> new GroupMapping(Map.of()));
     }
 
     /** Returns false if the stored rules may have changed without this master's knowledge. */

@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Authenticates a request and checks the {@link Permission} of its operation. {@link Proofs} identifies the caller. */
 public final class Gate {
@@ -21,7 +22,8 @@ public final class Gate {
     private static final Set<String> METRICS = Set.of("/metrics", "/metrics/snapshot");
     private static final String TEXT = "text/plain; charset=utf-8";
 
-    private final IdentityConfig config;
+    private final boolean hasClusterSecret;
+    private final Supplier<Authentication> authentication;
     private final Proofs proofs;
     private final Authority authority;
     private final OpenAnswers open = new OpenAnswers();
@@ -50,8 +52,15 @@ public final class Gate {
         }
     }
 
-    public Gate(IdentityConfig config, Tokens tokens, Authority authority, MasterLoop loop, InstantSource clock) {
-        this.config = config;
+    public Gate(
+            boolean hasClusterSecret,
+            Supplier<Authentication> authentication,
+            Tokens tokens,
+            Authority authority,
+            MasterLoop loop,
+            InstantSource clock) {
+        this.hasClusterSecret = hasClusterSecret;
+        this.authentication = authentication;
         this.loop = loop;
         this.proofs = new Proofs(authority.rules(), tokens, loop, clock);
         this.authority = authority;
@@ -70,7 +79,7 @@ public final class Gate {
     /** Whether only the leader can decide the request's credential, because masters without a cluster secret may have different keys. */
     public boolean needsLeader(RoutingContext context) {
         var authorization = context.request().getHeader(HttpHeaders.AUTHORIZATION);
-        return config.secret().isEmpty()
+        return !hasClusterSecret
                 && authorization != null
                 && !loop.published().leads()
                 && proofs.of(authorization) instanceof Proofs.Found.Nobody;
@@ -217,9 +226,9 @@ public final class Gate {
     /** Responds and returns nothing if the caller is unknown. */
     private Optional<Caller> identify(RoutingContext context, Realm realm) {
         boolean required = switch (realm) {
-            case READONLY, NATIVE_READONLY -> config.readonly();
-            case READWRITE, NATIVE_READWRITE -> config.readwrite();
-            case FRAMEWORKS -> config.frameworks();
+            case READONLY, NATIVE_READONLY -> authentication.get().readonly();
+            case READWRITE, NATIVE_READWRITE -> authentication.get().readwrite();
+            case FRAMEWORKS -> authentication.get().frameworks();
         };
         var authorization = context.request().getHeader(HttpHeaders.AUTHORIZATION);
         if (!required && LocalOwner.sent(context.request())) {
@@ -248,14 +257,14 @@ public final class Gate {
 
     /** Returns who a change with this read's credentials would be from. Responds and returns nothing if they are invalid. */
     public Optional<Caller> identifyWriter(RoutingContext context) {
-        return config.readwrite() && context.request().getHeader(HttpHeaders.AUTHORIZATION) == null
+        return authentication.get().readwrite() && context.request().getHeader(HttpHeaders.AUTHORIZATION) == null
                 ? Optional.of(Caller.VISITOR)
                 : identify(context, Realm.NATIVE_READWRITE);
     }
 
     /** Whether somebody who came in where one only looks may change something as well. */
     public boolean mayChange(Caller caller) {
-        return !caller.readOnly() && (!config.readwrite() || caller.principal().isPresent());
+        return !caller.readOnly() && (!authentication.get().readwrite() || caller.principal().isPresent());
     }
 
     /**
@@ -263,7 +272,7 @@ public final class Gate {
      * The token's expiry does not count, because a host cannot renew it.
      */
     public Optional<BooleanSupplier> admitHost(String token, boolean fromOwner) {
-        if (!config.readwrite() && fromOwner && token.isEmpty()) {
+        if (!authentication.get().readwrite() && fromOwner && token.isEmpty()) {
             return Optional.of(() -> true);
         }
         if (!(proofs.bearer(token) instanceof Proofs.Found.Known(var caller))

@@ -2,7 +2,6 @@ package io.moorage.master.identity;
 
 import io.moorage.api.tenancy.LaunchPolicy;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,9 +14,7 @@ import java.util.Optional;
  * @param credentials principals with secrets; tokens are taken beside them
  * @param secret the file that all masters of a cluster have: by it they take each other's tokens, and speak TLS; whoever has one asks
  *     everybody. Absent: one in the master's data, for tokens alone
- * @param oidc the identity provider for single sign-on
  * @param ruleFlags what the flags of the credentials, ACLs and launch policy named at the start
- * @param renewedTokenTtl the lifetime of the tokens of renewing credentials and tasks
  */
 public record IdentityConfig(
         boolean readonly,
@@ -27,39 +24,12 @@ public record IdentityConfig(
         Acls acls,
         Optional<Path> secret,
         LaunchPolicy launchPolicy,
-        Optional<OidcConfig> oidc,
-
-        List<RuleContent> ruleFlags,
-        Duration renewedTokenTtl) {
+        List<RuleContent> ruleFlags) {
     public IdentityConfig {
         readonly |= secret.isPresent();
         readwrite |= secret.isPresent();
         frameworks |= secret.isPresent();
         ruleFlags = List.copyOf(ruleFlags);
-    }
-
-    /** Creates a configuration whose renewed tokens last an hour. */
-    public IdentityConfig(
-            boolean readonly,
-            boolean readwrite,
-            boolean frameworks,
-            Credentials credentials,
-            Acls acls,
-            Optional<Path> secret,
-            LaunchPolicy launchPolicy,
-            Optional<OidcConfig> oidc,
-            List<RuleContent> ruleFlags) {
-        this(
-                readonly,
-                readwrite,
-                frameworks,
-                credentials,
-                acls,
-                secret,
-                launchPolicy,
-                oidc,
-                ruleFlags,
-                Duration.ofHours(1));
     }
 
     /** The local owner needs no token. */
@@ -71,13 +41,12 @@ public record IdentityConfig(
             Acls.NONE,
             Optional.empty(),
             LaunchPolicy.NONE,
-            Optional.empty(),
             List.of());
 
     /** Everybody is asked. */
     public static IdentityConfig asking(Credentials credentials, Acls acls) {
         return new IdentityConfig(
-                true, true, true, credentials, acls, Optional.empty(), LaunchPolicy.NONE, Optional.empty(), List.of());
+                true, true, true, credentials, acls, Optional.empty(), LaunchPolicy.NONE, List.of());
     }
 
     /** The same with the secret of a cluster. */
@@ -90,26 +59,6 @@ public record IdentityConfig(
                 acls,
                 Optional.of(clusterSecret),
                 launchPolicy,
-                oidc,
-                ruleFlags,
-                renewedTokenTtl);
-    }
-
-    public IdentityConfig signingInWith(OidcConfig provider) {
-        return new IdentityConfig(
-                readonly,
-                readwrite,
-                frameworks,
-                credentials,
-                acls,
-                secret,
-                launchPolicy,
-                Optional.of(provider),
-                ruleFlags,
-                renewedTokenTtl);
-    }
-
-    public boolean asksSomebody() {
-        return readonly || readwrite || frameworks;
+                ruleFlags);
     }
 }

@@ -32,10 +32,11 @@ public record OidcConfig(
     public OidcConfig {
         authorities = List.copyOf(authorities);
         scopes = List.copyOf(scopes);
-        if (!isProtected(issuer, true) || issuer.getRawQuery() != null) {
-            throw new IllegalArgumentException(
-                    "The issuer must be an https URL without user info, query or fragment; http is allowed only on loopback.");
-        }
+    }
+
+    /** Returns whether the URL has no user info, query or fragment, and is https or on loopback. */
+    public static boolean isIssuer(URI url) {
+        return isProtected(url, true) && url.getRawQuery() == null;
     }
 
     /** Whether codes and secrets may be sent to an endpoint that the provider names. */

@@ -26,6 +26,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.net.URI;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Starts and finishes a single sign-on, and signs out. Nothing is stored until the provider has confirmed a user.
@@ -37,20 +38,31 @@ public final class LoginRoutes implements Feature {
 
     private final MasterContext master;
     private final Tokens tokens;
-    private final Optional<ProviderCalls> provider;
+    private final Supplier<Optional<OidcConfig>> config;
     private final InstantSource clock;
+    private Optional<ProviderCalls> current = Optional.empty();
 
-    public LoginRoutes(MasterContext master, Tokens tokens, Optional<OidcConfig> config, InstantSource clock) {
+    public LoginRoutes(
+            MasterContext master, Tokens tokens, Supplier<Optional<OidcConfig>> config, InstantSource clock) {
         this.master = master;
         this.tokens = tokens;
-        this.provider = config.map(given -> new ProviderCalls(given, clock));
+        this.config = config;
         this.clock = clock;
+    }
+
+    /** Keeps the provider's metadata and keys until its settings change. */
+    private synchronized Optional<ProviderCalls> provider() {
+        var wanted = config.get();
+        if (!current.map(ProviderCalls::config).equals(wanted)) {
+            current = wanted.map(given -> new ProviderCalls(given, clock));
+        }
+        return current;
     }
 
     @Override
     public void mount(Routes routes) {
         routes.handle(
-                LoginApi.GET_LOGIN_METHODS, call -> call.respond(new LoginApi.LoginMethods(provider.isPresent())));
+                LoginApi.GET_LOGIN_METHODS, call -> call.respond(new LoginApi.LoginMethods(provider().isPresent())));
         routes.handle(LoginApi.START_LOGIN, this::start);
         routes.add(
                 LoginApi.FINISH_LOGIN,
@@ -150,11 +162,12 @@ public final class LoginRoutes implements Feature {
     }
 
     private void check(Call<Empty, LoginApi.ProviderCheck> call) {
+        var provider = provider();
         if (provider.isEmpty()) {
             call.respond(new LoginApi.ProviderCheck(Optional.empty(), Optional.empty()));
             return;
         }
-        var issuer = Optional.of(provider.get().issuer().toString());
+        var issuer = Optional.of(provider.get().config().issuer().toString());
         var attempt =
                 LoginAttempt.start(tokens, URI.create("http://127.0.0.1" + LoginApi.CALLBACK_PATH), clock.instant());
         ask(client -> client.check(attempt))
@@ -164,8 +177,8 @@ public final class LoginRoutes implements Feature {
 
     /** Completes on the event loop of the request. */
     private <T> Future<T> ask(ProviderCalls.Use<T> use) {
-        var calls = provider.orElseThrow(
-                () -> new HttpException(404, "This master has no single sign-on; it needs --oidc-issuer."));
+        var calls = provider().orElseThrow(
+                () -> new HttpException(404, "The cluster has no single sign-on; it needs the setting 'oidc-issuer'."));
         return Future.fromCompletionStage(calls.run(use), master.vertx().getOrCreateContext());
     }
 

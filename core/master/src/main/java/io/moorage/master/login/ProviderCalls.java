@@ -2,7 +2,6 @@ package io.moorage.master.login;
 
 import io.moorage.master.identity.OidcConfig;
 import io.moorage.master.server.HttpException;
-import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
@@ -30,8 +29,8 @@ final class ProviderCalls {
         this.clock = clock;
     }
 
-    URI issuer() {
-        return config.issuer();
+    OidcConfig config() {
+        return config;
     }
 
     <T> CompletableFuture<T> run(Use<T> use) {

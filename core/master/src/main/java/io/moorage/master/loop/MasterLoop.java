@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,7 +54,7 @@ public final class MasterLoop implements AutoCloseable {
     private final Registry registry;
     private final DecidedImage image;
     private final ChangeCodec codec;
-    private final EngineConfig config;
+    private final Supplier<EngineConfig> configs;
     private final CapabilityGate capabilities;
     private final Function<Epoch, Allocators> allocators;
     private final SteadyClock clock;
@@ -63,6 +64,7 @@ public final class MasterLoop implements AutoCloseable {
     private final Thread thread;
     private final StandbyState standby = new StandbyState();
     private final FirstReads firstReads = new FirstReads(System::nanoTime);
+    private volatile EngineConfig config;
     private volatile Published published = Published.NOTHING;
     private volatile LeaderPosition position = LeaderPosition.NONE;
     private volatile RegistryPosition start = new RegistryPosition(Instant.EPOCH, 0);
@@ -81,11 +83,12 @@ public final class MasterLoop implements AutoCloseable {
     private Duration clockSteps = Duration.ZERO;
     private boolean closing;
 
+    /** Reads {@code configs} now, and at the beginning of each leadership. */
     public MasterLoop(
             Registry registry,
             DecidedImage image,
             ChangeCodec codec,
-            EngineConfig config,
+            Supplier<EngineConfig> configs,
             CapabilityGate capabilities,
             Function<Epoch, Allocators> allocators,
             SteadyClock clock,
@@ -93,7 +96,8 @@ public final class MasterLoop implements AutoCloseable {
         this.registry = registry;
         this.image = image;
         this.codec = codec;
-        this.config = config;
+        this.configs = configs;
+        config = configs.get();
         this.capabilities = capabilities;
         this.allocators = allocators;
         this.clock = clock;
@@ -323,6 +327,7 @@ public final class MasterLoop implements AutoCloseable {
             return;
         }
         end("A newer term has started.");
+        config = configs.get();
         long number = ++leaderships;
         newTermDeadline = Optional.empty();
         LOG.info(

@@ -25,13 +25,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends the HTTP requests of plugins without blocking the caller. Thread-safe. */
 public final class OutboundHttp implements AutoCloseable {
-    private final List<AllowedDestination> allowed;
+    private final Supplier<List<AllowedDestination>> allowed;
     private @Nullable HttpClient client;
     private boolean closed;
     private volatile Optional<WebhookSender> webhooks = Optional.empty();
 
-    public OutboundHttp(List<AllowedDestination> allowed) {
-        this.allowed = List.copyOf(allowed);
+    public OutboundHttp(Supplier<List<AllowedDestination>> allowed) {
+        this.allowed = allowed;
     }
 
     /** Enables notifications. */
@@ -41,7 +41,7 @@ public final class OutboundHttp implements AutoCloseable {
 
     /** Returns the value of {@link IoCall.SendHttp#ALLOWED_CONFIG_KEY}. */
     public String allowedFor(PluginId plugin) {
-        return allowed.stream()
+        return allowed.get().stream()
                 .filter(destination -> destination.plugin().equals(plugin))
                 .map(destination -> destination.urls().text())
                 .collect(Collectors.joining(" "));
@@ -72,14 +72,14 @@ public final class OutboundHttp implements AutoCloseable {
             return CompletableFuture.completedFuture(new IoEvent.HttpFailed(
                     call.id(),
                     FailureCause.NOT_ALLOWED,
-                    "The destination is not allowed. Start the masters with --allow-http %s=%s://%s"
+                    "The destination is not allowed. Add it to the setting 'allow-http': %s=%s://%s"
                             .formatted(plugin.value(), url.getScheme(), url.getRawAuthority())));
         }
         return start(call, () -> exchange(call.id(), request));
     }
 
     private boolean allows(PluginId plugin, URI url) {
-        return allowed.stream().anyMatch(destination -> destination.allows(plugin, url));
+        return allowed.get().stream().anyMatch(destination -> destination.allows(plugin, url));
     }
 
     private static CompletableFuture<IoEvent> start(IoCall.SendHttp call, Supplier<IoEvent> exchange) {

@@ -58,6 +58,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -479,7 +480,7 @@ public final class PluginHost implements AutoCloseable {
     boolean isTrusted(PluginSource source) {
         // A process that was started by hand chooses its own ID, and runs code that was never installed.
         return !(source instanceof RemoteSource)
-                && (source.bundled() || config.trusted().contains(source.id()));
+                && (source.bundled() || config.trusted().get().contains(source.id()));
     }
 
     public OutboundHttp outbound() {
@@ -514,13 +515,13 @@ public final class PluginHost implements AutoCloseable {
     }
 
     /** Adds the master's URL, region and archive to the configuration of plugins. Call it between {@link #reachedAt} and {@link #load}. */
-    public void describeMaster(String scheme, Optional<FaultDomain> domain, boolean archive) {
+    public void describeMaster(String scheme, Optional<FaultDomain> domain, BooleanSupplier archive) {
         var reached = address;
         address = () -> {
             var config = new HashMap<>(reached.get());
             config.put("leader_url", scheme + "://" + config.get("leader"));
             domain.ifPresent(own -> config.put("master_region", own.region()));
-            if (archive) {
+            if (archive.getAsBoolean()) {
                 config.put("master_archives", "true");
             }
             return config;

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -27,7 +28,7 @@ public record AgentArguments(
         HttpConfig http,
         Supplier<List<MasterAddress>> members,
         Optional<MasterTrust> trust,
-        boolean authenticate,
+        BooleanSupplier authenticate,
         boolean mesh) {
     private static final int TOKEN_ID_BYTES = 8;
 
@@ -40,7 +41,7 @@ public record AgentArguments(
             arguments.addAll(List.of("join", token.text(trust.get().secret())));
         } else {
             arguments.add("--master=" + String.join(",", masters));
-            if (authenticate) {
+            if (authenticate.getAsBoolean()) {
                 arguments.add("--authenticate");
             }
         }

@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,8 +59,13 @@ public final class FlagFiles {
         this.flags = List.copyOf(flags);
     }
 
-    /** Compares the flags with those of the previous start, which are kept in {@code record}, and updates that file. */
-    public static FlagFiles open(Path record, List<RuleContent> contents, Map<String, String> settings, Instant now)
+    /**
+     * Compares the flags with those of the previous start, which are kept in {@code record}, and updates that file.
+     *
+     * @param newAtFirstStart the settings whose flags count as edits even without a previous start
+     */
+    public static FlagFiles open(
+            Path record, List<RuleContent> contents, Map<String, String> settings, Set<String> newAtFirstStart, Instant now)
             throws IOException {
         var previous = read(record);
         // The entry of a flag that is left out stays, so that the flag's return is no edit.
@@ -74,7 +81,8 @@ public final class FlagFiles {
             flags.add(new Flag(content, Instant.parse(next.getJsonObject(key).getString("editedAt"))));
         }
         var edits = edits(
-                next.getJsonObject(SETTINGS, new JsonObject()), settings, previous.isEmpty() ? Instant.EPOCH : now);
+                next.getJsonObject(SETTINGS, new JsonObject()), settings,
+                name -> previous.isEmpty() && !newAtFirstStart.contains(name) ? Instant.EPOCH : now);
         next.put(SETTINGS, edits);
         if (!previous.equals(Optional.of(next))) {
             write(record, next);
@@ -88,7 +96,7 @@ public final class FlagFiles {
     }
 
     /** Keeps only digests, because a value can be a secret. */
-    private static JsonObject edits(JsonObject previous, Map<String, String> settings, Instant now) {
+    private static JsonObject edits(JsonObject previous, Map<String, String> settings, Function<String, Instant> time) {
         var edits = new JsonObject();
         settings.forEach((name, value) -> {
             var digest = HexFormat.of().formatHex(Sha256.newDigest().digest(value.getBytes(StandardCharsets.UTF_8)));
@@ -97,7 +105,7 @@ public final class FlagFiles {
                     name,
                     digest.equals(old.getString("content"))
                             ? old
-                            : JsonObject.of("content", digest, "editedAt", now.toString()));
+                            : JsonObject.of("content", digest, "editedAt", time.apply(name).toString()));
         });
         return edits;
     }

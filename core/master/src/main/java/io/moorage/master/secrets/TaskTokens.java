@@ -13,6 +13,7 @@ import io.moorage.trust.Certificates;
 import io.moorage.trust.MasterTrust;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -21,16 +22,12 @@ import java.util.stream.Collectors;
 /** Signs the tokens of tasks, and adds what a client needs to reach the masters. */
 public record TaskTokens(
         Tokens tokens,
-        Duration ttl,
+        Supplier<Duration> configuredTtl,
         Optional<MasterTrust> trust,
         HttpConfig http,
         Supplier<List<MasterAddress>> members) {
     /** Agents poll every five seconds, and begin up to ten seconds after a task has started. */
     private static final Duration TTL_MIN = Duration.ofSeconds(20);
-
-    public TaskTokens {
-        ttl = ttl.compareTo(TTL_MIN) < 0 ? TTL_MIN : ttl;
-    }
 
     /** Identifies the signing key, which masters without a cluster secret do not share. */
     int signer() {
@@ -40,7 +37,7 @@ public record TaskTokens(
     Blob issue(AgentId agentId, LiveTask task, TokenScope scope) {
         var holder = new TokenHoldingTask(scope, task.role(), agentId, task.key());
         return new TaskToken(
-                        tokens.renewed(holder.text(), Instant.now().plus(ttl)),
+                        tokens.renewed(holder.text(), Instant.now().plus(ttl())),
                         trust.map(known -> Certificates.pem(known.authority().certificate()))
                                 .orElse(""),
                         masters().stream()
@@ -58,5 +55,9 @@ public record TaskTokens(
         return onlyLoopback
                 ? List.of(new MasterAddress(http.hostname(), all.getFirst().port()))
                 : all;
+    }
+
+    Duration ttl() {
+        return Collections.max(List.of(configuredTtl.get(), TTL_MIN));
     }
 }

@@ -10,13 +10,16 @@ import io.vertx.core.Handler;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.core.net.impl.ConnectionBase;
 import io.vertx.ext.web.Router;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -32,10 +35,12 @@ public final class HttpEndpoint {
     /** Servers with the same ID share a free port, which those with port 0 do not. */
     private static final AtomicInteger ANY_PORT = new AtomicInteger();
 
-    private final int port;
+    private final List<HttpServer> servers;
+    private final HttpServerOptions options;
 
-    private HttpEndpoint(int port) {
-        this.port = port;
+    private HttpEndpoint(List<HttpServer> servers, HttpServerOptions options) {
+        this.servers = servers;
+        this.options = options;
     }
 
     /**
@@ -68,7 +73,7 @@ public final class HttpEndpoint {
                 : SocketAddress.inetSocketAddress(config.port(), config.host());
         try {
             var owner = LocalOwner.of(trust.isPresent(), config.insecureListen());
-            return new HttpEndpoint(listen(vertx, options, address, owner.before(router)));
+            return new HttpEndpoint(listen(vertx, options, address, owner.before(router)), options);
         } catch (ExecutionException | TimeoutException e) {
             throw new IOException(
                     "Cannot listen on port %d of '%s': %s. Stop the process that is using the port, or configure another port."
@@ -85,13 +90,13 @@ public final class HttpEndpoint {
 
     /**
      * Vert.x serves all connections of a server on one event loop, and hands those of a port to its servers in turns: there is one for each
-     * processor. Returns their port.
+     * processor. Returns them.
      */
-    private static int listen(
+    private static List<HttpServer> listen(
             Vertx vertx, HttpServerOptions options, SocketAddress address, Handler<HttpServerRequest> requests)
             throws ExecutionException, TimeoutException, InterruptedException {
         var broken = new BrokenHandshakes();
-        var port = new AtomicInteger();
+        var servers = new CopyOnWriteArrayList<HttpServer>();
         vertx.deployVerticle(
                         () -> new VerticleBase() {
                             @Override
@@ -101,7 +106,7 @@ public final class HttpEndpoint {
                                         .exceptionHandler(broken::tell)
                                         .connectionHandler(HttpEndpoint::takeTurns)
                                         .listen(address)
-                                        .onSuccess(server -> port.set(server.actualPort()));
+                                        .onSuccess(servers::add);
                             }
                         },
                         new DeploymentOptions()
@@ -109,7 +114,7 @@ public final class HttpEndpoint {
                 .toCompletionStage()
                 .toCompletableFuture()
                 .get(BIND_SECONDS, TimeUnit.SECONDS);
-        return port.get();
+        return servers;
     }
 
     /**
@@ -123,7 +128,16 @@ public final class HttpEndpoint {
         }
     }
 
+    /** Sets whether new connections may use TLS 1.2, which at first they may not. Only for a port with TLS. */
+    public Future<?> allowTls12(boolean allowed) {
+        var tls = options.getSslOptions().copy();
+        tls.setEnabledSecureTransportProtocols(ServerTls.protocols(allowed));
+        return Future.all(servers.stream()
+                .map(server -> server.updateSSLOptions(tls, true))
+                .toList());
+    }
+
     public int port() {
-        return port;
+        return servers.getFirst().actualPort();
     }
 }

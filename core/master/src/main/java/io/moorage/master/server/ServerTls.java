@@ -62,8 +62,12 @@ final class ServerTls {
                         TrustOptions.wrap(new AnyCertificate(trust.authority().certificate())))
                 .setClientAuth(ClientAuth.REQUEST)
                 .setEnabledSecureTransportProtocols(
-                        config.allowTls12() ? Set.of("TLSv1.2", "TLSv1.3") : Set.of("TLSv1.3"));
+                        protocols(false));
         CIPHER_SUITES.forEach(options::addEnabledCipherSuite);
+    }
+
+    static Set<String> protocols(boolean allowTls12) {
+        return allowTls12 ? Set.of("TLSv1.2", "TLSv1.3") : Set.of("TLSv1.3");
     }
 
     private static IdentityKeys operatorKeys(Vertx vertx, CertificateFiles files, MasterTrust trust)

@@ -1,14 +1,19 @@
 package io.moorage.master.settings;
 
+import io.moorage.api.PluginId;
 import io.moorage.api.Role;
 import io.moorage.master.backup.BackupSchedule;
+import io.moorage.master.outbound.AllowedDestination;
 import io.moorage.master.outbound.OperatorWebhook;
+import io.moorage.master.tokens.TokenIssuer;
+import io.moorage.trust.TrustedPeers;
+import io.moorage.workload.format.Units;
 import java.net.URI;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -64,7 +69,7 @@ public record Setting<T>(String name, SettingType<T> type, String defaultText, S
     static final Setting<Boolean> ROOT_SUBMISSIONS = new Setting<>(
             "root-submissions", SettingType.SWITCH, "true", "allow tasks to run as root, subject to the ACLs");
 
-    static final Setting<Set<Role>> ROLES = new Setting<>(
+    static final Setting<List<Role>> ROLES = new Setting<>(
             "roles", SettingType.ROLES, "any role", "roles that Mesos API frameworks may use in addition to *");
 
     static final Setting<Integer> HISTORY_DAYS = new Setting<>(
@@ -112,7 +117,121 @@ public record Setting<T>(String name, SettingType<T> type, String defaultText, S
             "100GB",
             "size of the checkpoints of one top-level role's engines, beyond which new ones fail");
 
+    public static final Setting<String> ARCHIVE = new Setting<>(
+            "archive",
+            SettingType.LOCATION,
+            "DATA/store of one master",
+            "the store for logs, outputs, snapshots, backups and uploads");
+    public static final Setting<String> BACKUPS =
+            new Setting<>("backups", SettingType.LOCATION, "the archive", "another store for backups");
+    public static final Setting<String> BUNDLES = new Setting<>(
+            "bundles", SettingType.LOCATION, "the archive", "another store for uploaded directories and checkpoints");
+    public static final Setting<Map<PluginId, Map<String, String>>> STORE_SETTINGS = new Setting<>(
+            "store-settings",
+            SettingType.PLUGIN_SETTINGS,
+            "those of --set",
+            "the settings of the stores' plugins, such as credentials: one PLUGIN.KEY=VALUE per line");
+    static final Setting<Duration> ARCHIVE_WAIT = new Setting<>(
+            "archive-wait", SettingType.SECONDS, "600", "how long the return of a machine waits for its uploads");
+    static final Setting<Boolean> AUTHENTICATE = new Setting<>(
+            "authenticate",
+            SettingType.SWITCH,
+            "false",
+            "require authentication even from the local owner; implies all three authenticate-http settings");
+    static final Setting<Boolean> AUTHENTICATE_READS = new Setting<>(
+            "authenticate-http-readonly", SettingType.SWITCH, "false", "require authentication for read-only requests");
+    static final Setting<Boolean> AUTHENTICATE_CHANGES = new Setting<>(
+            "authenticate-http-readwrite",
+            SettingType.SWITCH,
+            "false",
+            "require authentication for requests that make changes");
+    static final Setting<Boolean> AUTHENTICATE_FRAMEWORKS = new Setting<>(
+            "authenticate-http-frameworks",
+            SettingType.SWITCH,
+            "false",
+            "require authentication for Mesos API frameworks");
+    static final Setting<Duration> RENEWED_TOKEN_TTL = new Setting<>(
+            "renewed-token-ttl",
+            SettingType.time(Duration.ofSeconds(10), Duration.ofDays(1)),
+            "1h",
+            "lifetime of the tokens of renewing credentials and tasks; a task's lasts at least 20s");
+    static final Setting<Duration> CERTIFICATE_TTL = new Setting<>(
+            "certificate-ttl",
+            SettingType.time(Duration.ofMinutes(1), TrustedPeers.CERTIFICATE_LIFE),
+            Units.text(TrustedPeers.CERTIFICATE_LIFE),
+            "lifetime of new certificates of masters and agents; they are renewed after a third of it, and clocks must differ by less than that");
+    static final Setting<String> TLS_MIN_VERSION = new Setting<>(
+            "tls-min-version",
+            SettingType.text("1.2|1.3", "1.2 or 1.3", "1[.][23]"),
+            "1.3",
+            "oldest TLS version that HTTPS clients may use");
+    public static final Setting<URI> OIDC_ISSUER =
+            new Setting<>("oidc-issuer", SettingType.ISSUER, "none", "the OpenID Connect provider for single sign-on");
+    static final Setting<String> OIDC_CLIENT_ID =
+            new Setting<>("oidc-client-id", SettingType.line("ID"), "none", "the cluster's client ID at the provider");
+    static final Setting<String> OIDC_CLIENT_SECRET = new Setting<>(
+            "oidc-client-secret", SettingType.line(SettingType.FILE), "a public client", "the client's secret");
+    static final Setting<List<X509Certificate>> OIDC_CA = new Setting<>(
+            "oidc-ca", SettingType.CERTIFICATES, "those of the host", "PEM certificates of the provider's CA");
+    static final Setting<List<String>> OIDC_SCOPES = new Setting<>(
+            "oidc-scopes",
+            SettingType.list("SCOPE", "scope names", SettingType.text("", "", "[!-~]+").parser()),
+            "email,profile",
+            "scopes to request besides openid");
+    static final Setting<String> OIDC_NAME_CLAIM = new Setting<>(
+            "oidc-name-claim", SettingType.line("CLAIM"), "email", "the claim with the user's unique name");
+    static final Setting<Boolean> OIDC_TRUST_EMAIL = new Setting<>(
+            "oidc-trust-email",
+            SettingType.SWITCH,
+            "false",
+            "accept an email address from a provider that sends no email_verified");
+    static final Setting<String> OIDC_GROUPS_CLAIM =
+            new Setting<>("oidc-groups-claim", SettingType.line("CLAIM"), "groups", "the claim with the user's groups");
+    static final Setting<Duration> OIDC_TOKEN_TTL = new Setting<>(
+            "oidc-token-ttl", SettingType.time(TokenIssuer.LIFE_MAX), "12h", "how long a sign-in lasts");
+    static final Setting<List<PluginId>> TRUST = new Setting<>(
+            "trust",
+            SettingType.list("PLUGIN", "plugin IDs", id -> Optional.of(new PluginId(id))),
+            "none",
+            "IDs of installed plugins allowed to call restricted methods such as System.exit, exec and loadLibrary");
+    static final Setting<List<AllowedDestination>> ALLOW_HTTP = new Setting<>(
+            "allow-http",
+            SettingType.list(
+                    "PLUGIN=URL",
+                    "entries of the form PLUGIN=http[s]://HOST[:PORT][/PATH]",
+                    entry -> Optional.of(AllowedDestination.parse(entry))),
+            "none",
+            "let a plugin send HTTP requests to URLs with this prefix");
+    static final Setting<Duration> AGENT_REREGISTER_TIMEOUT = new Setting<>(
+            "agent-reregister-timeout",
+            SettingType.SECONDS,
+            "75",
+            "time for agents to reregister after a failover before they are marked unreachable; for a lost connection, the ping limit also applies");
+    static final Setting<Duration> AGENT_PING_TIMEOUT =
+            new Setting<>("agent-ping-timeout", SettingType.SECONDS, "15", "interval between agent pings");
+    static final Setting<Integer> AGENT_PINGS_MISSED = new Setting<>(
+            "max-agent-ping-timeouts",
+            SettingType.number("N", 1, Integer.MAX_VALUE),
+            "5",
+            "consecutive missed pings before an agent is marked unreachable");
+    static final Setting<Duration> AGENT_AGE = new Setting<>(
+            "registry-max-agent-age",
+            SettingType.seconds(Duration.ofDays(3_650)),
+            "two weeks, or ten years with a cluster secret",
+            "time before an unreachable agent is considered gone");
+
+    /** The settings that say where the stores are. */
+    public static final List<Setting<?>> OF_STORES = List.of(ARCHIVE, BACKUPS, BUNDLES, STORE_SETTINGS);
+
+    /** The settings that a leader reads when it is elected. */
+    static final List<Setting<?>> OF_ELECTION =
+            List.of(AGENT_REREGISTER_TIMEOUT, AGENT_PING_TIMEOUT, AGENT_PINGS_MISSED, AGENT_AGE);
+
     public static final List<Setting<?>> ALL = List.of(
+            ARCHIVE,
+            BACKUPS,
+            BUNDLES,
+            STORE_SETTINGS,
             BACKUP_INTERVAL,
             BACKUP_KEEP,
             ALERT_WEBHOOK,
@@ -126,11 +245,34 @@ public record Setting<T>(String name, SettingType<T> type, String defaultText, S
             HISTORY_DAYS,
             HISTORY_MAX,
             ARCHIVE_QUOTA,
+            ARCHIVE_WAIT,
             BUNDLE_MAX,
             BUNDLE_QUOTA,
             SNAPSHOT_QUOTA,
             SNAPSHOT_VERIFY_HOURS,
-            CHECKPOINT_QUOTA);
+            CHECKPOINT_QUOTA,
+            AUTHENTICATE,
+            AUTHENTICATE_READS,
+            AUTHENTICATE_CHANGES,
+            AUTHENTICATE_FRAMEWORKS,
+            RENEWED_TOKEN_TTL,
+            CERTIFICATE_TTL,
+            TLS_MIN_VERSION,
+            OIDC_ISSUER,
+            OIDC_CLIENT_ID,
+            OIDC_CLIENT_SECRET,
+            OIDC_CA,
+            OIDC_SCOPES,
+            OIDC_NAME_CLAIM,
+            OIDC_TRUST_EMAIL,
+            OIDC_GROUPS_CLAIM,
+            OIDC_TOKEN_TTL,
+            TRUST,
+            ALLOW_HTTP,
+            AGENT_REREGISTER_TIMEOUT,
+            AGENT_PING_TIMEOUT,
+            AGENT_PINGS_MISSED,
+            AGENT_AGE);
 
     private static final int LENGTH_MAX = 256 << 10;
 
@@ -146,23 +288,13 @@ public record Setting<T>(String name, SettingType<T> type, String defaultText, S
     }
 
     public boolean isSecret() {
-        return type.equals(SettingType.WEBHOOK);
+        return equals(ALERT_WEBHOOK) || equals(OIDC_CLIENT_SECRET) || equals(STORE_SETTINGS);
     }
 
-    /**
-     * Throws {@link IllegalArgumentException} for an invalid value, without repeating it.
-     *
-     * @param archived whether the masters have an archive
-     */
-    public void check(String text, boolean archived) {
+    /** Throws {@link IllegalArgumentException} for an invalid value, without repeating it. */
+    public void check(String text) {
         if (text.isBlank() || text.length() > LENGTH_MAX || type.parse(text).isEmpty()) {
             throw new IllegalArgumentException("Expected %s.".formatted(type.expected()));
-        }
-        if (equals(HISTORY_DAYS) && archived && Integer.parseInt(text) == 0) {
-            throw new IllegalArgumentException("Expected at least 1, because the archive needs the history.");
-        }
-        if (equals(ARCHIVE_QUOTA) && !archived) {
-            throw new IllegalArgumentException("The masters have no --archive.");
         }
     }
 
@@ -173,6 +305,9 @@ public record Setting<T>(String name, SettingType<T> type, String defaultText, S
                     .map(certificate -> certificate.getSubjectX500Principal().getName())
                     .collect(Collectors.joining("; "));
         }
-        return isSecret() ? "hidden, at " + type.parse(text).orElseThrow() : text;
+        if (equals(ALERT_WEBHOOK)) {
+            return "hidden, at " + type.parse(text).orElseThrow();
+        }
+        return isSecret() ? "hidden" : text;
     }
 }

@@ -1,6 +1,8 @@
 package io.moorage.master.settings;
 
+import io.moorage.api.PluginId;
 import io.moorage.api.Role;
+import io.moorage.master.identity.OidcConfig;
 import io.moorage.master.outbound.OperatorWebhook;
 import io.moorage.trust.Pem;
 import io.moorage.workload.format.Units;
@@ -11,11 +13,11 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -26,6 +28,11 @@ import java.util.stream.Stream;
  * @param parser returns empty, or throws {@link IllegalArgumentException}, for an invalid text
  */
 public record SettingType<T>(String label, String expected, Function<String, Optional<T>> parser) {
+    /** The label of a value that flags and the CLI read from a file. */
+    public static final String FILE = "FILE";
+
+    private static final String COMMAS = ", separated by commas";
+
     public static final SettingType<Boolean> SWITCH = new SettingType<>(
             "true|false",
             "true or false",
@@ -35,9 +42,8 @@ public record SettingType<T>(String label, String expected, Function<String, Opt
     public static final SettingType<OperatorWebhook> WEBHOOK =
             new SettingType<>("URL", "an http or https URL without a user name or fragment", OperatorWebhook::parse);
 
-    /** The text of a file. */
-    public static final SettingType<List<X509Certificate>> CERTIFICATES =
-            new SettingType<>("FILE", "PEM certificates", SettingType::certificates);
+    static final SettingType<List<X509Certificate>> CERTIFICATES =
+            new SettingType<>(FILE, "PEM certificates", SettingType::certificates);
 
     public static final SettingType<Long> SIZE =
             new SettingType<>("SIZE", "a positive size with a unit, such as 512KB, 100MB or 2GB", SettingType::bytes);
@@ -52,15 +58,25 @@ public record SettingType<T>(String label, String expected, Function<String, Opt
                     .filter(url ->
                             "https".equals(url.getScheme()) && url.getHost() != null && url.getUserInfo() == null));
 
-    static final SettingType<String> EMAIL = new SettingType<>(
-            "ADDRESS",
-            "one address, such as ops@example.org",
-            text -> Optional.of(text).filter(address -> address.matches("[\\w.+'=-]+@[\\w.-]+")));
+    static final SettingType<URI> ISSUER = new SettingType<>(
+            "URL",
+            "an https URL without user info, query or fragment; http is allowed only on loopback",
+            text -> Optional.of(URI.create(text)).filter(OidcConfig::isIssuer));
 
-    public static final SettingType<Set<Role>> ROLES = new SettingType<>(
-            "ROLE",
-            "role names, separated by commas",
-            text -> Optional.of(Stream.of(text.split(",", 0)).map(Role::new).collect(Collectors.toUnmodifiableSet())));
+    static final SettingType<String> EMAIL =
+            text("ADDRESS", "one address, such as ops@example.org", "[\\w.+'=-]+@[\\w.-]+");
+
+    static final SettingType<List<Role>> ROLES = list("ROLE", "role names", name -> Optional.of(new Role(name)));
+
+    static final SettingType<Duration> SECONDS = seconds(Duration.ofDays(1));
+
+    public static final SettingType<String> LOCATION = text(
+            "DIR|s3://BUCKET/PREFIX",
+            "an absolute path or a URL such as s3://BUCKET/PREFIX",
+            "/\\P{Cntrl}*|[a-z][a-z0-9+.-]*://\\P{Cntrl}+");
+
+    static final SettingType<Map<PluginId, Map<String, String>>> PLUGIN_SETTINGS =
+            new SettingType<>(FILE, "one PLUGIN.KEY=VALUE per line", text -> Optional.of(PluginKeys.parse(text)));
 
     private static final Pattern SIZE_PATTERN = Pattern.compile("(\\d+(?:\\.\\d+)?) ?(B|[KMGT](?:I?B)?)");
 
@@ -79,11 +95,43 @@ public record SettingType<T>(String label, String expected, Function<String, Opt
                 text -> Optional.of(Integer.parseInt(text)).filter(number -> number >= min && number <= max));
     }
 
+    /** Returns whether the flag may be repeated. */
+    public boolean isList() {
+        return expected.endsWith(COMMAS);
+    }
+
+    static <T> SettingType<List<T>> list(String label, String plural, Function<String, Optional<T>> element) {
+        return new SettingType<>(
+                label,
+                plural + COMMAS,
+                text -> Optional.of(Stream.of(text.split(",", 0))
+                        .map(part -> element.apply(part).orElseThrow(IllegalArgumentException::new))
+                        .toList()));
+    }
+
+    static SettingType<String> text(String label, String expected, String pattern) {
+        return new SettingType<>(label, expected, text -> Optional.of(text).filter(given -> given.matches(pattern)));
+    }
+
+    static SettingType<String> line(String label) {
+        return text(label, "one line of text", ".+");
+    }
+
+    static SettingType<Duration> seconds(Duration max) {
+        var number = number("SECONDS", 1, Math.toIntExact(max.toSeconds()));
+        return new SettingType<>(
+                number.label, number.expected, text -> number.parse(text).map(Duration::ofSeconds));
+    }
+
     static SettingType<Duration> time(Duration max) {
+        return time(Duration.ofSeconds(1), max);
+    }
+
+    static SettingType<Duration> time(Duration min, Duration max) {
         return new SettingType<>(
                 "TIME",
-                "a time from 1s to " + Units.text(max),
-                text -> Units.duration(text).filter(time -> time.toSeconds() >= 1 && time.compareTo(max) <= 0));
+                "a time from %s to %s".formatted(Units.text(min), Units.text(max)),
+                text -> Units.duration(text).filter(time -> time.compareTo(min) >= 0 && time.compareTo(max) <= 0));
     }
 
     /** Units are powers of 1024, as in Mesos and Docker. */

@@ -1,35 +1,178 @@
 package io.moorage.master.settings;
 
+import io.moorage.api.PluginId;
 import io.moorage.api.Role;
+import io.moorage.engine.EngineConfig;
 import io.moorage.master.acme.AcmeConfig;
+import io.moorage.master.agents.AgentLinkConfig;
 import io.moorage.master.alerts.AlertConfig;
 import io.moorage.master.backup.BackupSchedule;
 import io.moorage.master.bundles.BundleConfig;
 import io.moorage.master.identity.Acls;
+import io.moorage.master.identity.Authentication;
+import io.moorage.master.identity.GroupMapping;
+import io.moorage.master.identity.IdentityConfig;
+import io.moorage.master.identity.OidcConfig;
+import io.moorage.master.outbound.AllowedDestination;
 import io.moorage.master.snapshots.SnapshotConfig;
+import io.moorage.master.stores.StoreConfig;
+import io.moorage.master.stores.StoreLocations;
 import io.moorage.master.taskhistory.HistoryConfig;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The values of all settings at one time, as the parts of a master use them. Immutable. */
 public final class Settings {
+    private static final int PINGS_MIN = 2;
+    private static final int PINGS_MAX = 1_000;
+
     private final Map<String, String> texts;
-    private final Optional<AcmeConfig> acme;
-    private final HistoryConfig history;
+    private final Set<String> unreadable;
+    private final Map<String, Optional<?>> parsed = new ConcurrentHashMap<>();
 
     /** @param texts the valid values by name; the other settings have their defaults */
     public Settings(Map<String, String> texts) {
+        this(texts, Set.of());
+    }
+
+    /** @param unreadable the names of stored values that this master cannot decrypt */
+    Settings(Map<String, String> texts, Set<String> unreadable) {
         this.texts = Map.copyOf(texts);
-        // These two are read often.
-        acme = find(Setting.ACME_DIRECTORY)
-                .map(url -> new AcmeConfig(
-                        url, find(Setting.ACME_EMAIL), find(Setting.ACME_CA).orElse(List.of())));
-        history = new HistoryConfig(
-                Duration.ofDays(get(Setting.HISTORY_DAYS)), get(Setting.HISTORY_MAX), find(Setting.ARCHIVE_QUOTA));
+        this.unreadable = Set.copyOf(unreadable);
+    }
+
+    /** Returns a copy with other values. An empty one restores the default. */
+    Settings with(Map<String, Optional<String>> changes) {
+        var next = new HashMap<>(texts);
+        changes.forEach((name, text) -> next.compute(name, (same, old) -> text.orElse(null)));
+        var rest = new HashSet<>(unreadable);
+        rest.removeAll(changes.keySet());
+        return new Settings(next, rest);
+    }
+
+    /** Returns why values do not go together. */
+    public List<String> conflicts(boolean hasClusterSecret) {
+        var found = new ArrayList<String>();
+        if (isSet(Setting.ARCHIVE) && get(Setting.HISTORY_DAYS) == 0) {
+            found.add("With 'archive', 'history-days' must be at least 1, because the archive needs the history.");
+        }
+        if (!hasClusterSecret && (isSet(Setting.TLS_MIN_VERSION) || isSet(Setting.CERTIFICATE_TTL))) {
+            found.add(
+                    "'tls-min-version' and 'certificate-ttl' need --cluster-secret, without which masters use no TLS.");
+        }
+        if (isSet(Setting.OIDC_ISSUER) && !isSet(Setting.OIDC_CLIENT_ID)) {
+            found.add("'oidc-issuer' needs 'oidc-client-id'.");
+        }
+        if (isSet(Setting.OIDC_ISSUER) && !hasClusterSecret && !authenticates(Setting.AUTHENTICATE_CHANGES)) {
+            found.add("'oidc-issuer' needs --cluster-secret or --authenticate.");
+        }
+        return found;
+    }
+
+    public StoreConfig stores() {
+        return new StoreConfig(
+                find(Setting.ARCHIVE).map(StoreLocations::normalized),
+                find(Setting.BACKUPS).map(StoreLocations::normalized),
+                find(Setting.BUNDLES).map(StoreLocations::normalized),
+                unreadable.contains(Setting.STORE_SETTINGS.name())
+                        ? Optional.empty()
+                        : Optional.of(find(Setting.STORE_SETTINGS).orElse(Map.of())));
+    }
+
+    /** Returns whether logs and outputs are archived, which needs the history. */
+    public boolean archivesLogs() {
+        return isSet(Setting.ARCHIVE) || get(Setting.HISTORY_DAYS) > 0;
+    }
+
+    public Duration archiveWait() {
+        return get(Setting.ARCHIVE_WAIT);
+    }
+
+    /** Returns what needs credentials from the local owner, in addition to what the master's own configuration demands. */
+    public Authentication authentication(IdentityConfig own) {
+        return new Authentication(
+                own.readonly() || authenticates(Setting.AUTHENTICATE_READS),
+                own.readwrite() || authenticates(Setting.AUTHENTICATE_CHANGES),
+                own.frameworks() || authenticates(Setting.AUTHENTICATE_FRAMEWORKS));
+    }
+
+    private boolean authenticates(Setting<Boolean> realm) {
+        return get(Setting.AUTHENTICATE) || get(realm);
+    }
+
+    public Optional<OidcConfig> oidc(Supplier<GroupMapping> groups) {
+        return find(Setting.OIDC_ISSUER)
+                .flatMap(issuer -> find(Setting.OIDC_CLIENT_ID)
+                        .map(clientId -> new OidcConfig(
+                                issuer,
+                                clientId,
+                                find(Setting.OIDC_CLIENT_SECRET),
+                                find(Setting.OIDC_CA).orElse(List.of()),
+                                get(Setting.OIDC_SCOPES),
+                                get(Setting.OIDC_NAME_CLAIM),
+                                get(Setting.OIDC_TRUST_EMAIL),
+                                get(Setting.OIDC_GROUPS_CLAIM),
+                                get(Setting.OIDC_TOKEN_TTL),
+                                groups)));
+    }
+
+    public Duration renewedTokenTtl() {
+        return get(Setting.RENEWED_TOKEN_TTL);
+    }
+
+    public Duration certificateTtl() {
+        return get(Setting.CERTIFICATE_TTL);
+    }
+
+    public boolean allowsTls12() {
+        return get(Setting.TLS_MIN_VERSION).equals("1.2");
+    }
+
+    public Set<PluginId> trusted() {
+        return Set.copyOf(find(Setting.TRUST).orElse(List.of()));
+    }
+
+    public List<AllowedDestination> destinations() {
+        return find(Setting.ALLOW_HTTP).orElse(List.of());
+    }
+
+    /** Returns the defaults with the settings of pings. */
+    public AgentLinkConfig agentLinks(AgentLinkConfig defaults) {
+        return new AgentLinkConfig(
+                find(Setting.AGENT_PING_TIMEOUT).orElse(defaults.pingInterval()),
+                find(Setting.AGENT_PINGS_MISSED)
+                        .map(missed -> Math.clamp(missed, PINGS_MIN, PINGS_MAX))
+                        .orElse(defaults.pingsMissedMax()),
+                defaults.fileTimeout(),
+                defaults.mesh());
+    }
+
+    /** Returns the defaults with the agents' timeouts. An agent without a connection misses pings too. */
+    public EngineConfig engine(EngineConfig defaults, AgentLinkConfig links) {
+        var reregistration = find(Setting.AGENT_REREGISTER_TIMEOUT).orElse(defaults.agentReregisterTimeout());
+        var silence = links.pingInterval().multipliedBy(links.pingsMissedMax());
+        return new EngineConfig(
+                reregistration,
+                Setting.OF_ELECTION.stream().anyMatch(this::isSet)
+                        ? Collections.min(List.of(reregistration, silence))
+                        : defaults.agentAwayMax(),
+                find(Setting.AGENT_AGE).orElse(defaults.unreachableAgentAge()),
+                defaults.offerTimeout(),
+                defaults.allocation(),
+                defaults.decisionsKept(),
+                defaults.preemptAfter(),
+                defaults.launchPolicy(),
+                defaults.fairShareAfter());
     }
 
     public BackupSchedule backups() {
@@ -41,7 +184,9 @@ public final class Settings {
     }
 
     public Optional<AcmeConfig> acme() {
-        return acme;
+        return find(Setting.ACME_DIRECTORY)
+                .map(url -> new AcmeConfig(
+                        url, find(Setting.ACME_EMAIL), find(Setting.ACME_CA).orElse(List.of())));
     }
 
     public boolean renewsExpired() {
@@ -53,8 +198,12 @@ public final class Settings {
         return acls.onlyIn(roles()).submittingRoot(get(Setting.ROOT_SUBMISSIONS));
     }
 
-    public HistoryConfig history() {
-        return history;
+    /** While logs are {@code archived}, the history lasts at least a day. */
+    public HistoryConfig history(boolean archived) {
+        return new HistoryConfig(
+                Duration.ofDays(Math.max(archived ? 1 : 0, get(Setting.HISTORY_DAYS))),
+                get(Setting.HISTORY_MAX),
+                find(Setting.ARCHIVE_QUOTA));
     }
 
     public BundleConfig bundles() {
@@ -82,15 +231,22 @@ public final class Settings {
     }
 
     private Set<Role> roles() {
-        return find(Setting.ROLES).orElse(Set.of());
+        return Set.copyOf(find(Setting.ROLES).orElse(List.of()));
+    }
+
+    private boolean isSet(Setting<?> setting) {
+        return texts.containsKey(setting.name());
     }
 
     /** For a setting whose default is no value. */
     private <T> Optional<T> find(Setting<T> setting) {
-        return text(setting).flatMap(setting.type()::parse);
+        return isSet(setting) ? Optional.of(get(setting)) : Optional.empty();
     }
 
+    @SuppressWarnings("unchecked") // Each entry comes from the type of its setting.
     private <T> T get(Setting<T> setting) {
-        return setting.type().parse(text(setting).orElse(setting.defaultText())).orElseThrow();
+        return (T) parsed.computeIfAbsent(
+                        setting.name(), name -> setting.type().parse(text(setting).orElse(setting.defaultText())))
+                .orElseThrow();
     }
 }

@@ -12,15 +12,19 @@ import io.moorage.master.server.Feature;
 import io.moorage.master.server.HttpException;
 import io.moorage.master.server.MasterContext;
 import io.moorage.master.server.Routes;
+import io.moorage.master.stores.StoreConfig;
 import io.moorage.protocol.api.SettingsApi;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,18 +36,30 @@ public final class SettingsFeature implements Feature {
 
     private final MasterContext master;
     private final StoredSettings stored;
-    private final boolean archived;
+    private final boolean hasClusterSecret;
+    private final StoreChange stores;
     private final Supplier<List<Set<String>>> otherMasters;
 
     /** Only the loop uses this. */
     private long term = -1;
 
+    /** Checks a change of the stores before it is made. */
+    public interface StoreChange {
+        /** Returns what the operator must know or do. Throws for a change that could lose objects. Blocks. */
+        List<String> check(StoreConfig before, StoreConfig after) throws IOException;
+    }
+
     /** @param otherMasters their capabilities */
     public SettingsFeature(
-            MasterContext master, StoredSettings stored, boolean archived, Supplier<List<Set<String>>> otherMasters) {
+            MasterContext master,
+            StoredSettings stored,
+            boolean hasClusterSecret,
+            StoreChange stores,
+            Supplier<List<Set<String>>> otherMasters) {
         this.master = master;
         this.stored = stored;
-        this.archived = archived;
+        this.hasClusterSecret = hasClusterSecret;
+        this.stores = stores;
         this.otherMasters = otherMasters;
         master.vertx().setPeriodic(RETRY_MILLIS, timer -> maintain());
     }
@@ -114,16 +130,50 @@ public final class SettingsFeature implements Feature {
                     409,
                     "Cannot change the settings: a master of the previous release would ignore them. Upgrade all masters first.");
         }
+        var rules = master.authority().rules().current().stored();
+        var before = stored.in(rules);
+        var after = before.with(names);
+        for (var conflict : after.conflicts(hasClusterSecret)) {
+            if (!before.conflicts(hasClusterSecret).contains(conflict)) {
+                throw new IllegalArgumentException(conflict);
+            }
+        }
         var changed = List.copyOf(names.keySet());
         AuditLog.asked(call.context(), JsonObject.of("settings", changed));
-        call.submit(
-                ticket -> new Command.ChangeRules(ticket, entries, Optional.empty(), Optional.empty()),
-                new SettingsApi.ChangedSettings(changed));
+        // The check of the stores holds only for the version that it has seen.
+        var version = Optional.of(rules.version()).filter(any -> !before.stores().equals(after.stores()));
+        master.vertx()
+                .executeBlocking(() -> stores.check(before.stores(), after.stores()), false)
+                .onSuccess(ofStores -> call.submit(
+                        ticket -> new Command.ChangeRules(ticket, entries, Optional.empty(), version),
+                        new SettingsApi.ChangedSettings(
+                                changed,
+                                Stream.concat(ofStores.stream(), notes(changed, before, after).stream())
+                                        .toList())))
+                .onFailure(call.context()::fail);
     }
 
-    private void check(Setting<?> setting, String text) {
+    private static List<String> notes(List<String> changed, Settings before, Settings after) {
+        var notes = new ArrayList<String>();
+        if (before.archivesLogs() != after.archivesLogs()) {
+            notes.add("The archiving of logs %s when a leader is next elected. Restart the leader."
+                    .formatted(after.archivesLogs() ? "starts" : "stops"));
+        }
+        if (Setting.OF_ELECTION.stream().anyMatch(setting -> changed.contains(setting.name()))) {
+            notes.add("The agents' timeouts apply when a leader is next elected. Restart the leader.");
+        }
+        if (!before.trusted().equals(after.trusted())) {
+            notes.add("A running plugin keeps the restrictions of its code until 'moor plugin restart'.");
+        }
+        if (changed.contains(Setting.ALLOW_HTTP.name())) {
+            notes.add("A plugin that checks its own destinations learns the new ones with 'moor plugin restart'.");
+        }
+        return notes;
+    }
+
+    private static void check(Setting<?> setting, String text) {
         try {
-            setting.check(text, archived);
+            setting.check(text);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     "Invalid value for '%s'. %s".formatted(setting.name(), e.getMessage()), e);

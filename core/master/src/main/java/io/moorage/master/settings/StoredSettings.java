@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -45,11 +46,15 @@ public final class StoredSettings {
         int keyCount = keys.ids().size();
         if (known == null || known.version() != rules.version() || known.keyCount() != keyCount) {
             var texts = new HashMap<String, String>();
+            var unreadable = new HashSet<String>();
             for (var setting : Setting.ALL) {
+                if (isUnreadable(setting, rules) && flag(setting).isEmpty()) {
+                    unreadable.add(setting.name());
+                }
                 (flagIsNewer(setting, rules) || isUnreadable(setting, rules) ? flag(setting) : stored(setting, rules))
                         .ifPresent(text -> texts.put(setting.name(), text));
             }
-            known = new Parsed(rules.version(), keyCount, new Settings(texts));
+            known = new Parsed(rules.version(), keyCount, new Settings(texts, unreadable));
             last = known;
         }
         return known.settings();
@@ -72,6 +77,9 @@ public final class StoredSettings {
         if (isUnreadable(setting, rules) && !flagIsNewer(setting, rules)) {
             return Optional.of(
                     "The leader cannot decrypt or read the stored '%s'. Set it again.".formatted(setting.name()));
+        }
+        if (setting.equals(Setting.HISTORY_DAYS) && in(rules).archivesLogs() && in(rules).history(false).ageMax().isZero()) {
+            return Optional.of("The history lasts one day despite 'history-days', because the archive needs it.");
         }
         return flag(setting)
                 .filter(flag -> !in(rules).text(setting).equals(Optional.of(flag)))

@@ -30,6 +30,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The routes that {@code moor setup} calls on a joining host. Only the holder of the cluster secret can create their tokens.
@@ -38,7 +39,7 @@ import java.util.Optional;
  */
 public record SetupRoutes(
         Optional<ClusterSecret> secret,
-        Optional<BackupConfig> backups,
+        Supplier<Optional<BackupConfig>> backups,
         RuleRoutes rules,
         TokenIssuer issuer,
         InstantSource clock)
@@ -109,7 +110,7 @@ public record SetupRoutes(
 
     private void master(Call<SetupApi.MasterJoin, SetupApi.MasterSetup> call) {
         admit(call, call.body().token(), SetupToken.Kind.master).ifPresent(token -> {
-            var shared = backups.orElseThrow(() -> new IllegalArgumentException(
+            var shared = backups.get().orElseThrow(() -> new IllegalArgumentException(
                     "The leader has no store. Run 'moor setup --store' on every master's host first."));
             var host = HexFormat.of()
                     .formatHex(Sha256.newDigest().digest(call.body().hostKey().getBytes(StandardCharsets.UTF_8)));

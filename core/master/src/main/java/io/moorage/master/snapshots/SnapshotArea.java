@@ -35,7 +35,6 @@ public final class SnapshotArea implements StoreArea, AutoCloseable {
     private final MasterLoop loop;
     private final Optional<SnapshotStore> store;
     private final StoreThreads threads;
-    private final String name;
     private final ExecutorService runs = Executors.newCachedThreadPool(
             Thread.ofPlatform().daemon().name("snapshot-maintenance").factory());
     private final List<PeriodicWork> workers;
@@ -44,8 +43,7 @@ public final class SnapshotArea implements StoreArea, AutoCloseable {
     private record Term(Epoch epoch, RepositoryGrants grants, RecordSync records) {}
 
     /** {@code name} says in messages which store it is. */
-    public SnapshotArea(MasterLoop loop, Optional<SnapshotStore> store, String name, StoreThreads threads) {
-        this.name = name;
+    public SnapshotArea(MasterLoop loop, Optional<SnapshotStore> store, StoreThreads threads) {
         this.loop = loop;
         this.store = store;
         this.threads = threads;
@@ -67,7 +65,7 @@ public final class SnapshotArea implements StoreArea, AutoCloseable {
 
     @Override
     public Optional<String> stall() {
-        return store.flatMap(present -> WatchedStore.stall(present.objects(), name));
+        return store.flatMap(present -> WatchedStore.stall(present.objects(), "snapshots"));
     }
 
     /** Returns what an operator has to fix, if anything. */
@@ -109,7 +107,7 @@ public final class SnapshotArea implements StoreArea, AutoCloseable {
         if (store.isEmpty()) {
             throw new HttpException(
                     409,
-                    "The masters lack the plugin of their store. Ask an operator to install it, or to give all masters --archive.");
+                    "The masters lack the plugin of their store. Ask an operator to install it.");
         }
         return term().orElseThrow(LeaderRegistry::notLeader).grants();
     }

@@ -7,28 +7,36 @@ import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.peers.MasterClientOptions;
 import io.moorage.master.server.MasterContext;
 import io.moorage.master.stores.DefaultStore;
-import io.moorage.master.stores.EncryptedStore;
 import io.moorage.master.stores.GuardedStore;
 import io.moorage.master.stores.LocalStore;
 import io.moorage.master.stores.LoopStoreRegistry;
 import io.moorage.master.stores.PeerStore;
+import io.moorage.master.stores.SelectedStore;
+import io.moorage.master.stores.StoreConfig;
 import io.moorage.master.stores.StoreDirectory;
 import io.moorage.master.stores.StoreLocations;
+import io.moorage.master.stores.StorePurpose;
 import io.moorage.master.stores.StoreRecord;
 import io.moorage.master.stores.StoreSite;
 import io.moorage.master.stores.WatchedStore;
 import io.moorage.master.taskhistory.PeriodicWork;
-import io.moorage.trust.Keyring;
 import io.vertx.core.http.PoolOptions;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,33 +46,40 @@ public final class ClusterStores implements AutoCloseable {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
     private static final int PEER_CONNECTIONS_MAX = 64;
 
-    /** Has the snapshots, and whatever no flag sends elsewhere. */
+    /** Has the snapshots, and whatever no setting sends elsewhere. */
     final GuardedStore main;
 
-    final List<GuardedStore> all;
     final Path data;
-
     private final MasterContext master;
     private final StorePlugins plugins;
+    private final Supplier<StoreConfig> config;
     private final DefaultStore defaultStore;
+    private final Map<StorePurpose, GuardedStore> guards = new EnumMap<>(StorePurpose.class);
+    private final Map<List<?>, StoreSite> sites = new ConcurrentHashMap<>();
     private final ObjectStore watchedMain;
     private final ObjectStore encryptedMain;
     private final ObjectStore backups;
     private final BundleStore bundles;
     private final PeriodicWork worker;
-
+    private final AtomicReference<@Nullable StoreConfig> checked = new AtomicReference<>();
+    private volatile Runnable onChange = () -> {};
     private volatile Optional<String> problem = Optional.empty();
 
-    /** Whether logs or backups have gone to {@code --archive}, as far as this master knows. May block. */
+    /** Whether logs or backups have gone to the archive, as far as this master knows. May block. */
     public interface ArchiveUse {
         boolean wasWritten() throws IOException;
     }
 
     public ClusterStores(
-            MasterContext master, StorePlugins plugins, Keyring keys, BooleanSupplier encrypts, ArchiveUse archiveUse) {
+            MasterContext master,
+            StorePlugins plugins,
+            Supplier<StoreConfig> config,
+            UnaryOperator<ObjectStore> encrypt,
+            ArchiveUse archiveUse) {
         this.master = master;
         this.plugins = plugins;
-        data = plugins.data();
+        this.config = config;
+        data = plugins.data;
         var own = data.resolve(StorePlugins.DEFAULT_DIRECTORY);
         var client = MasterClientOptions.client(
                 master.vertx(),
@@ -72,49 +87,45 @@ public final class ClusterStores implements AutoCloseable {
                 new PoolOptions().setHttp1MaxSize(PEER_CONNECTIONS_MAX));
         defaultStore = new DefaultStore(
                 own,
-                plugins.opener(),
+                directory -> plugins.openDefault(directory, config.get()),
                 record -> master.peers().others().stream()
                         .map(other -> new PeerStore(client, other, record.id()))
                         .toList());
         var evidence = new StoreEvidence(() -> master.loop().published().state(), own);
-        main = plugins.archive()
-                .map(archive -> guard(
-                        "main",
-                        mainSite(archive),
-                        store -> evidence.lacksSnapshots(store)
-                                || (StoreEvidence.wasEmptied(archive.location(), archive.usedEarlier())
-                                        && (archiveUse.wasWritten()
-                                                || (plugins.bundles().isEmpty() && evidence.needsBundles())))))
-                .orElseGet(() -> guard("main", defaultStore, evidence::lacksSnapshots));
-        var ofBackups = plugins.backups()
-                .map(opened -> guard(
-                        "backups",
-                        site(opened),
-                        store -> StoreEvidence.wasEmptied(opened.location(), opened.usedEarlier())));
-        var ofBundles = plugins.bundles()
-                .map(opened -> guard(
-                        "bundles",
-                        site(opened),
-                        store -> StoreEvidence.wasEmptied(opened.location(), opened.usedEarlier())
-                                && evidence.needsBundles()));
-        all = Stream.of(Optional.of(main), ofBackups, ofBundles)
-                .flatMap(Optional::stream)
-                .toList();
-        watchedMain = watched(main);
-        encryptedMain = new EncryptedStore(watchedMain, keys, encrypts);
-        backups = ofBackups.map(ClusterStores::watched).orElse(watchedMain);
-        boolean inDefault = ofBundles.isEmpty() && plugins.archive().isEmpty();
+        main = guard(
+                StorePurpose.MAIN,
+                store -> evidence.lacksSnapshots(store)
+                        || (wasEmptied(StorePurpose.MAIN)
+                                && (archiveUse.wasWritten()
+                                        || (config.get().bundles().isEmpty() && evidence.needsBundles()))));
+        guard(StorePurpose.BACKUPS, store -> wasEmptied(StorePurpose.BACKUPS));
+        guard(
+                StorePurpose.BUNDLES,
+                store -> (wasEmptied(StorePurpose.BUNDLES) && evidence.needsBundles())
+                        || (!plugins.usedEarlier.contains(StorePurpose.BUNDLES)
+                                && config.get().archive().isPresent()
+                                && !StoreEvidence.hasBundles(store)
+                                && StoreEvidence.hasBundles(main)));
+        watchedMain = watched(StorePurpose.MAIN);
+        encryptedMain = encrypt.apply(watchedMain);
+        backups = watched(StorePurpose.BACKUPS);
         bundles = new BundleStore(
-                new EncryptedStore(ofBundles.map(ClusterStores::watched).orElse(watchedMain), keys, encrypts),
-                ofBundles.isPresent() ? "--bundles" : mainName(),
+                encrypt.apply(watched(StorePurpose.BUNDLES)),
                 own,
-                inDefault ? Optional.of(main) : Optional.empty());
+                () -> Optional.of(main)
+                        .filter(any -> config.get().archive().isEmpty()
+                                && config.get().bundles().isEmpty()));
         worker = new PeriodicWork("check the store", CHECK_INTERVAL, this::check);
     }
 
-    /** Returns whether the cluster can store snapshots and backups. */
-    public boolean exists() {
-        return plugins.archive().isPresent() || plugins.hasDefault();
+    /** Sets what drops the leader's knowledge of the stores' content when their settings change. */
+    public void onChange(Runnable action) {
+        onChange = action;
+    }
+
+    /** Returns whether this master has the plugin of any store. */
+    boolean exists() {
+        return plugins.any();
     }
 
     /** Returns the store for logs and outputs. */
@@ -129,11 +140,6 @@ public final class ClusterStores implements AutoCloseable {
 
     public GuardedStore guardOfMain() {
         return main;
-    }
-
-    /** Returns what messages call the main store. */
-    public String mainName() {
-        return plugins.archive().isPresent() ? "--archive" : "the master's data directory";
     }
 
     public ObjectStore backups() {
@@ -156,7 +162,7 @@ public final class ClusterStores implements AutoCloseable {
                         defaultStore.mayLeaveWith(leaving, master.peers().self(), record))
                 .map(record -> new DataLoss(
                         "store",
-                        "the store '%s' with all snapshots, backups and uploads, which no other running master has. To keep it, first give the masters --archive. Otherwise 'moor store accept' continues from the leader's copy, if there is one"
+                        "the store '%s' with all snapshots, backups and uploads, which no other running master has. To keep it, first run 'moor settings set archive=STORE'. Otherwise 'moor store accept' continues from the leader's copy, if there is one"
                                 .formatted(record.directory())))
                 .stream()
                 .toList();
@@ -167,13 +173,39 @@ public final class ClusterStores implements AutoCloseable {
         return problem;
     }
 
+    /** Returns the stores in use. */
+    List<GuardedStore> all() {
+        return Stream.of(StorePurpose.values()).map(this::inUse).distinct().toList();
+    }
+
+    GuardedStore inUse(StorePurpose purpose) {
+        return config.get().location(purpose).isPresent() ? guardOf(purpose) : main;
+    }
+
+    GuardedStore guardOf(StorePurpose purpose) {
+        return Objects.requireNonNull(guards.get(purpose));
+    }
+
     void check() {
+        // Until then, only the flags are known.
+        if (master.loop().committed().isEmpty()) {
+            return;
+        }
+        var current = config.get();
+        var previous = checked.getAndSet(current);
+        if (previous != null && !previous.equals(current)) {
+            bundles.reset();
+            onChange.run();
+        }
         var failures = new ArrayList<String>();
-        for (var store : all) {
+        for (var store : all()) {
             var record = store.record();
             try {
-                if (store.equals(main) && plugins.archive().isPresent() && record.isPresent()) {
-                    defaultStore.moveTo(store.site().own(), record.get());
+                if (store.equals(main) && current.archive().isPresent() && record.isPresent()) {
+                    defaultStore.moveTo(
+                            site(StorePurpose.MAIN, current).own(),
+                            record.get(),
+                            key -> current.bundles().isEmpty() || !BundleStore.owns(key));
                 }
                 // The default store is not loaded before its first use.
                 if (master.loop().published().leads()
@@ -196,23 +228,39 @@ public final class ClusterStores implements AutoCloseable {
         problem = first;
     }
 
-    private GuardedStore guard(String purpose, StoreSite site, GuardedStore.Evidence evidence) {
-        return new GuardedStore(site, new LoopStoreRegistry(master.loop(), master.peers(), purpose), evidence);
+    private GuardedStore guard(StorePurpose purpose, GuardedStore.Evidence evidence) {
+        var guard = new GuardedStore(
+                () -> site(purpose, config.get()),
+                new LoopStoreRegistry(master.loop(), master.peers(), purpose.record()),
+                evidence);
+        guards.put(purpose, guard);
+        return guard;
     }
 
-    private StoreSite mainSite(StorePlugins.Opened archive) {
-        return StoreLocations.directory(archive.location())
-                .<StoreSite>map(root -> new StoreSite.Configured(
-                        archive.location(), new LocalStore(archive.zips().store(), new StoreDirectory(root), data)))
-                .orElseGet(() -> site(archive));
+    private boolean wasEmptied(StorePurpose purpose) {
+        return config.get()
+                .location(purpose)
+                .filter(location -> StoreEvidence.wasEmptied(location, plugins.usedEarlier.contains(purpose)))
+                .isPresent();
     }
 
-    private static StoreSite site(StorePlugins.Opened opened) {
-        return new StoreSite.Configured(opened.location(), opened.zips().store());
+    /** Returns the same site for the same settings. */
+    StoreSite site(StorePurpose purpose, StoreConfig settings) {
+        var location = settings.location(purpose);
+        if (location.isEmpty()) {
+            return purpose == StorePurpose.MAIN ? defaultStore : site(StorePurpose.MAIN, settings);
+        }
+        var copied = location.flatMap(StoreLocations::directory).filter(any -> purpose == StorePurpose.MAIN);
+        return sites.computeIfAbsent(
+                List.of(purpose, location, settings.plugins()),
+                key -> new StoreSite.Configured(location.get(), () -> {
+                    var store = plugins.open(purpose, settings);
+                    return copied.isPresent() ? new LocalStore(store, new StoreDirectory(copied.get()), data) : store;
+                }));
     }
 
-    private static ObjectStore watched(GuardedStore store) {
-        return new WatchedStore(store, System::nanoTime);
+    private ObjectStore watched(StorePurpose purpose) {
+        return new WatchedStore(new SelectedStore(() -> inUse(purpose)), System::nanoTime);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.moorage.master.storage;
 import io.moorage.api.store.ObjectStore;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.master.bundles.BundleStore;
+import io.moorage.master.checkpoints.CheckpointArea;
 import io.moorage.master.snapshots.StoredSnapshots;
 import io.moorage.master.stores.StoreLocations;
 import java.io.IOException;
@@ -31,6 +32,12 @@ record StoreEvidence(Supplier<ClusterState> state, Path own) {
                 && state.get().decided().plugins().values().stream()
                         .flatMap(plugin -> plugin.entries().values().stream())
                         .anyMatch(value -> BUNDLE.matcher(value.toUtf8()).find());
+    }
+
+    /** Returns whether a store, as it is below the encryption, has bundles or checkpoints. */
+    static boolean hasBundles(ObjectStore store) throws IOException {
+        return !store.list(BundleStore.ROLES).isEmpty()
+                || !store.list(CheckpointArea.DIRECTORIES).isEmpty();
     }
 
     /** Returns whether a directory that an earlier release has used has nothing. Other stores cannot list everything. */

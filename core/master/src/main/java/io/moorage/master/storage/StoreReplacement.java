@@ -52,7 +52,7 @@ public record StoreReplacement(
         var published = loop.published();
         var epoch = published.epoch().orElseThrow(() -> new HttpException(503, "This master is not the leader."));
         var missing = new ArrayList<GuardedStore>();
-        for (var store : stores.all) {
+        for (var store : stores.all()) {
             if (store.isMissing()) {
                 missing.add(store);
             }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -103,38 +104,46 @@ public final class DefaultStore implements StoreSite, AutoCloseable {
 
     @Override
     public String causesOfLoss() {
-        return "the master that has it is down, its directory was emptied, or the leader lacks its former --archive. Start that master, or restore the directory or the flag";
+        return "the master that has it is down, its directory was emptied, or the setting 'archive' was removed. Start that master, or restore the directory or the setting";
     }
 
     /**
-     * Moves the snapshots and backups into a store that {@code --archive} now names, if this master has them. The marker leaves
-     * first and arrives last, so no master uses a part of the store. It continues after an interruption.
+     * Moves the objects into the store that the setting {@code archive} now names, if this master has them. The marker leaves first
+     * and arrives last, so no master uses a part of the store. Nothing is deleted before that, so an interrupted move can have
+     * another target.
+     *
+     * @param moved selects the keys that belong in the target
      */
-    public void moveTo(ObjectStore target, StoreRecord record) throws IOException {
+    public void moveTo(ObjectStore target, StoreRecord record, Predicate<String> moved) throws IOException {
         var moving = directory.resolve(MOVING);
         if (record.directory().isEmpty() || !(record.isIn(directory) || Files.exists(moving))) {
             return;
         }
-        if (!record.isIn(target)) {
-            if (record.isIn(directory)) {
-                // A target that takes nothing must leave this store usable without the flag.
-                target.put(MOVING, InputStream.nullInputStream(), 0);
-                target.delete(MOVING);
-                DiskFiles.replaceWith(directory.resolve(StoreRecord.marker(record.id())), moving);
-            }
-
-            for (var object : new StoreDirectory(directory).list()) {
-                if (object.key().startsWith("volumes/") || object.key().startsWith("backups/")) {
-                    var file = directory.resolve(object.key());
-                    try (var in = Files.newInputStream(file)) {
-                        target.put(object.key(), in, object.size());
-                    }
-                    Files.deleteIfExists(file);
-                }
-            }
-            target.put(StoreRecord.marker(record.id()), InputStream.nullInputStream(), 0);
+        if (record.isIn(target)) {
+            Files.deleteIfExists(moving);
+            return;
         }
-        Files.deleteIfExists(moving);
+        if (record.isIn(directory)) {
+            // A target that takes nothing must leave this store usable without the setting.
+            target.put(MOVING, InputStream.nullInputStream(), 0);
+            target.delete(MOVING);
+            DiskFiles.replaceWith(directory.resolve(StoreRecord.marker(record.id())), moving);
+        }
+        var objects = new StoreDirectory(directory)
+                .listWithLogs().stream()
+                        .filter(object -> !object.key().equals(MOVING) && moved.test(object.key()))
+                        .toList();
+        for (var object : objects) {
+            try (var in = Files.newInputStream(directory.resolve(object.key()))) {
+                target.put(object.key(), in, object.size());
+            }
+        }
+        target.put(StoreRecord.marker(record.id()), InputStream.nullInputStream(), 0);
+        Files.delete(moving);
+        DiskFiles.sync(moving.resolveSibling(""));
+        for (var object : objects) {
+            Files.deleteIfExists(directory.resolve(object.key()));
+        }
     }
 
     private synchronized ObjectStore open(Path root) throws IOException {

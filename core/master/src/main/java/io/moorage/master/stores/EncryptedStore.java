@@ -38,8 +38,12 @@ public record EncryptedStore(ObjectStore raw, Keyring keys, BooleanSupplier encr
         return store instanceof EncryptedStore encrypted ? encrypted.raw() : store;
     }
 
-    /** Returns whether a key in the store {@link #below} is that of an encrypted object. */
-    public static boolean isEncrypted(String storedKey) {
+    /** Returns false for a key in the store {@link #below} that is encrypted already, or too long for the suffix. */
+    public static boolean canEncrypt(String storedKey) {
+        return !isEncrypted(storedKey) && ObjectKeys.isValid(storedKey + ".00000000.enc");
+    }
+
+    private static boolean isEncrypted(String storedKey) {
         return ENCRYPTED.matcher(storedKey).matches();
     }
 

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 
 /**
  * A store that refuses to work unless it is the one that the registry records. A store that is unmounted, emptied or replaced thus
@@ -27,7 +28,7 @@ public final class GuardedStore implements ObjectStore {
 
     private static final int REPEATED_BYTES_MAX = 8 << 20;
 
-    private final StoreSite site;
+    private final Supplier<StoreSite> sites;
     private final StoreRegistry registry;
     private final Evidence evidence;
     private volatile Optional<Found> found = Optional.empty();
@@ -39,20 +40,21 @@ public final class GuardedStore implements ObjectStore {
         boolean contradicts(ObjectStore store) throws IOException;
     }
 
-    private record Found(String id, ObjectStore store, long atNanos) {}
+    private record Found(StoreSite site, String id, ObjectStore store, long atNanos) {}
 
     private interface Call<T> {
         T run() throws IOException;
     }
 
-    public GuardedStore(StoreSite site, StoreRegistry registry, Evidence evidence) {
-        this.site = site;
+    /** {@code sites} returns the same site until its settings change. */
+    public GuardedStore(Supplier<StoreSite> sites, StoreRegistry registry, Evidence evidence) {
+        this.sites = sites;
         this.registry = registry;
         this.evidence = evidence;
     }
 
     public StoreSite site() {
-        return site;
+        return sites.get();
     }
 
     public Optional<StoreRecord> record() {
@@ -61,7 +63,7 @@ public final class GuardedStore implements ObjectStore {
 
     @Override
     public String scheme() {
-        return site.location().contains("://") ? site.location().replaceFirst("://.*", "") : "file";
+        return site().location().contains("://") ? site().location().replaceFirst("://.*", "") : "file";
     }
 
     @Override
@@ -75,6 +77,7 @@ public final class GuardedStore implements ObjectStore {
         if (repeatable) {
             content.mark(REPEATED_BYTES_MAX + 1);
         }
+        var site = site();
         var store = attempt(true, this::forWriting);
         try {
             attempt(repeatable || length == 0, () -> {
@@ -92,6 +95,9 @@ public final class GuardedStore implements ObjectStore {
             throw e;
         }
         attempt(true, this::forReading); // A file system may have been unmounted meanwhile.
+        if (!site.equals(site())) {
+            throw new UnusableStoreException(UnusableStoreException.MOVED);
+        }
         unwritable = false;
     }
 
@@ -138,7 +144,7 @@ public final class GuardedStore implements ObjectStore {
             put(StoreRecord.marker(record.get().id()), InputStream.nullInputStream(), 0);
         }
         if (record.isPresent()
-                && site.recordedDirectory().isEmpty()
+                && site().recordedDirectory().isEmpty()
                 && !record.get().directory().isEmpty()) {
             registry.write(record.get().id(), ""); // The default store has moved here.
         }
@@ -153,8 +159,8 @@ public final class GuardedStore implements ObjectStore {
     /** Makes {@link StoreSite#own} the cluster's store. Its ID is new, so the former store is refused if it returns. */
     public synchronized void adopt() throws IOException {
         var id = UUID.randomUUID().toString();
-        site.own().put(StoreRecord.marker(id), InputStream.nullInputStream(), 0);
-        registry.write(id, site.recordedDirectory());
+        site().own().put(StoreRecord.marker(id), InputStream.nullInputStream(), 0);
+        registry.write(id, site().recordedDirectory());
     }
 
     private ObjectStore forWriting() throws IOException {
@@ -178,23 +184,25 @@ public final class GuardedStore implements ObjectStore {
     private ObjectStore forReading() throws IOException {
         return locate().orElseThrow(() -> new UnusableStoreException(
                 "The masters' store is missing: %s. If it is lost, an operator can run 'moor store accept'."
-                        .formatted(site.causesOfLoss())));
+                        .formatted(site().causesOfLoss())));
     }
 
     private Optional<ObjectStore> locate() throws IOException {
         var record = registry.read();
         if (record.isEmpty()) {
-            return evidence.contradicts(site.own()) ? Optional.empty() : Optional.of(site.own());
+            return evidence.contradicts(site().own()) ? Optional.empty() : Optional.of(site().own());
         }
+        var site = site();
         var id = record.get().id();
         var recent = found.filter(last -> last.id().equals(id)
+                && last.site().equals(site)
                 && !last.store().scheme().equals("file")
                 && System.nanoTime() - last.atNanos() < REMOTE_CHECK_INTERVAL.toNanos());
         if (recent.isPresent()) {
             return recent.map(Found::store);
         }
         var store = site.find(record.get());
-        found = store.map(present -> new Found(id, present, System.nanoTime()));
+        found = store.map(present -> new Found(site, id, present, System.nanoTime()));
         return store;
     }
 

@@ -36,6 +36,15 @@ public record StoreDirectory(Path root) {
 
     /** Returns all objects but the archive of logs and the markers, oldest first. */
     public List<Stored> list() throws IOException {
+        return list(false);
+    }
+
+    /** Returns all objects but the markers, oldest first. */
+    public List<Stored> listWithLogs() throws IOException {
+        return list(true);
+    }
+
+    private List<Stored> list(boolean logs) throws IOException {
         var found = new ArrayList<Stored>();
         var start = root.toRealPath();
         Files.walkFileTree(start, new SimpleFileVisitor<>() {
@@ -43,7 +52,7 @@ public record StoreDirectory(Path root) {
             public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
                 var key = start.relativize(directory).toString();
                 return key.isEmpty()
-                                || (ObjectKeys.isValid(key) && !key.equals(ARCHIVE) && !key.equals(StoreRecord.MARKERS))
+                                || (ObjectKeys.isValid(key) && (logs || !key.equals(ARCHIVE)) && !key.equals(StoreRecord.MARKERS))
                         ? FileVisitResult.CONTINUE
                         : FileVisitResult.SKIP_SUBTREE;
             }

@@ -22,10 +22,21 @@ public interface StoreSite {
     /** Returns the causes and fixes for a store that is not there, without a location. Does not block. */
     String causesOfLoss();
 
-    /** A store that a flag names. */
-    record Configured(String location, ObjectStore own) implements StoreSite {
+    /** Returns a store, which it opens on first use. */
+    interface Source {
+        ObjectStore open() throws IOException;
+    }
+
+    /** A store that a setting names. */
+    record Configured(String location, Source source) implements StoreSite {
+        @Override
+        public ObjectStore own() throws IOException {
+            return source.open();
+        }
+
         @Override
         public Optional<ObjectStore> find(StoreRecord record) throws IOException {
+            var own = own();
             try {
                 return record.isIn(own) ? Optional.of(own) : Optional.empty();
             } catch (IOException e) {

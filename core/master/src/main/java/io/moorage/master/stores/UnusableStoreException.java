@@ -10,6 +10,8 @@ public final class UnusableStoreException extends IOException {
 
     static final String FULL = "The masters' store is full. Ask an operator to free space.";
 
+    static final String MOVED = "The masters' store was moved during the upload. Retry.";
+
     public UnusableStoreException(String message) {
         super(message);
     }

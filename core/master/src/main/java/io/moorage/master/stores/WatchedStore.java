@@ -31,12 +31,12 @@ public final class WatchedStore implements ObjectStore {
         this.nanos = nanos;
     }
 
-    /** Returns an error message if calls are waiting and none has made progress for a while. {@code name} says which store it is. */
+    /** Returns an error message if calls are waiting and none has made progress for a while. {@code name} says what the store is for. */
     public static Optional<String> stall(ObjectStore store, String name) {
         return EncryptedStore.below(store) instanceof WatchedStore watched
                 ? watched.silence()
                         .map(silence ->
-                                "The store in %s has not responded for %d s.".formatted(name, silence.toSeconds()))
+                                "The store for %s has not responded for %d s.".formatted(name, silence.toSeconds()))
                 : Optional.empty();
     }
 

@@ -33,7 +33,7 @@ public final class TaskHistory implements AutoCloseable {
     private static final Duration COPY_TIMEOUT = Duration.ofSeconds(10);
 
     private final Supplier<HistoryConfig> config;
-    private final boolean archived;
+    private final BooleanSupplier archived;
     private final InstantSource clock;
     private final HistoryDatabase database;
     private final HistoryRecorder recorder;
@@ -50,7 +50,7 @@ public final class TaskHistory implements AutoCloseable {
     public record Backlog(AgentId agentId, long tasks, Instant oldest, Instant newest) {}
 
     /** Opens nothing yet. With {@code archived}, tasks that end are queued for their upload. */
-    public TaskHistory(Path directory, Supplier<HistoryConfig> config, boolean archived, InstantSource clock) {
+    public TaskHistory(Path directory, Supplier<HistoryConfig> config, BooleanSupplier archived, InstantSource clock) {
         this.config = config;
         this.archived = archived;
         this.clock = clock;
@@ -273,7 +273,7 @@ public final class TaskHistory implements AutoCloseable {
         for (var entry : earlier) {
             writer.put(entry, database.id(), true);
         }
-        writer.record(batch, revision, archived);
+        writer.record(batch, revision, archived.getAsBoolean());
         return batch;
     }
 
@@ -285,8 +285,8 @@ public final class TaskHistory implements AutoCloseable {
         var rest =
                 new HistoryRecorder.Batch(inherited.getOrDefault(true, List.of()), batch.capacity(), batch.dropped());
         try {
-            unwritten.record(own, revision, archived);
-            unwritten.record(rest, revision, archived);
+            unwritten.record(own, revision, archived.getAsBoolean());
+            unwritten.record(rest, revision, archived.getAsBoolean());
             return new HistoryRecorder.Batch(List.of(), List.of(), batch.dropped());
         } catch (SQLException | IOException e) {
             LOG.debug("Cannot read the task history.", e);
@@ -302,7 +302,7 @@ public final class TaskHistory implements AutoCloseable {
             synchronized (writing) {
                 try {
                     database.write(db -> {
-                        new HistoryWriter(db, database.id()).endMissing(recorder::isMissing, clock.instant(), archived);
+                        new HistoryWriter(db, database.id()).endMissing(recorder::isMissing, clock.instant(), archived.getAsBoolean());
                         return db;
                     });
                 } catch (IOException e) {
@@ -316,7 +316,7 @@ public final class TaskHistory implements AutoCloseable {
     void prune() throws IOException {
         boolean more = database.exists() && !keepAll.getAsBoolean();
         while (more) {
-            more = database.write(db -> new HistoryPruner(db, database.id(), recorder.leads(), archived)
+            more = database.write(db -> new HistoryPruner(db, database.id(), recorder.leads(), archived.getAsBoolean())
                     .prune(config.get(), clock.instant()));
         }
     }

@@ -15,10 +15,11 @@ import io.moorage.protocol.api.TokenApi;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** Exchanges renewing credentials for short-lived tokens. Only the start and end of a session are stored and audited. */
-public record RenewalRoutes(Tokens tokens, Duration ttl, InstantSource clock) implements Feature {
+public record RenewalRoutes(Tokens tokens, Supplier<Duration> lifetime, InstantSource clock) implements Feature {
     private static final Pattern SESSION = Pattern.compile("[\\w-]{1,64}");
 
     @Override
@@ -35,6 +36,7 @@ public record RenewalRoutes(Tokens tokens, Duration ttl, InstantSource clock) im
 
     private void renew(Call<Empty, TokenApi.RenewedToken> call) {
         var session = session(call);
+        var ttl = lifetime.get();
         var response = new TokenApi.RenewedToken(
                 tokens.renewed(session.id(), clock.instant().plus(ttl)), ttl.toSeconds());
         call.context().response().putHeader("cache-control", "no-store");

@@ -7,7 +7,6 @@ import io.moorage.engine.effect.Ticket;
 import io.moorage.engine.scene.FakeAgent;
 import io.moorage.engine.scene.Scene;
 import io.moorage.engine.state.Decided;
-import io.moorage.trust.CertificatePolicy;
 import io.moorage.trust.ClusterSecret;
 import io.moorage.trust.Identity;
 import io.moorage.trust.JoinToken;
@@ -80,9 +79,9 @@ class EnrolmentTest {
 
     @Test
     void shouldLockOutTheOldCertificateOnceAReadmittedAgentHasRegistered() {
-        enrolment = new Enrolment(
-                new MasterTrust(trust.secret(), List.of(), new CertificatePolicy(Duration.ofDays(1)), scene::now),
-                () -> true);
+        var shortLived = new MasterTrust(trust.secret(), List.of(), scene::now);
+        shortLived.issueFor(() -> Duration.ofDays(1));
+        enrolment = new Enrolment(shortLived, () -> true);
         agent.closeLink();
         assertThat(nameIn(renewExpired("first"))).isEqualTo("first");
 

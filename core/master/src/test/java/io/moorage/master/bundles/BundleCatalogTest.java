@@ -217,7 +217,7 @@ class BundleCatalogTest {
         }
         objects.clear();
 
-        var store = new BundleStore(new FakeStore(), "--archive", own, Optional.empty());
+        var store = new BundleStore(new FakeStore(), own, Optional::empty);
         catalog = new BundleCatalog(() -> CONFIG, store.get(), () -> inUse, () -> now);
 
         assertThat(listed()).containsExactly(bundle.id());

@@ -41,8 +41,9 @@ import java.util.function.Function;
 public final class FakeProvider implements AutoCloseable {
     static final String CLIENT = "moorage";
     static final String SECRET = "client-secret";
-    static final GroupMapping GROUPS = GroupMapping.parse("""
-            {"groups": {"ops": {"operator": true}, "shop": {"roles": ["shop"]}, "audit": {"read_only": true}}}""");
+    public static final String GROUPS_FILE = """
+            {"groups": {"ops": {"operator": true}, "shop": {"roles": ["shop"]}, "audit": {"read_only": true}}}""";
+    static final GroupMapping GROUPS = GroupMapping.parse(GROUPS_FILE);
 
     final AtomicInteger discoveries = new AtomicInteger();
     final JsonObject metadata;
@@ -73,7 +74,18 @@ public final class FakeProvider implements AutoCloseable {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
-    public OidcConfig config() {
+    /** Returns the cluster's settings for this provider. */
+    public Map<String, String> settings() {
+        return Map.of(
+                "oidc-issuer", issuer(),
+                "oidc-client-id", CLIENT,
+                "oidc-client-secret", SECRET,
+                "oidc-scopes", "email",
+                "oidc-trust-email", "true",
+                "oidc-token-ttl", "1h");
+    }
+
+    OidcConfig config() {
         return config(issuer(), SECRET, "email", "groups");
     }
 

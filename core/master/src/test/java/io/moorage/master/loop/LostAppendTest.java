@@ -60,7 +60,7 @@ class LostAppendTest {
                 new LosingRegistry(term),
                 new DecidedImage(codec),
                 codec,
-                EngineConfig.DEFAULT,
+                () -> EngineConfig.DEFAULT,
                 CapabilityGate.among(Set::of),
                 epoch -> new Allocators(new DrfAllocator(), Optional.empty()),
                 new SteadyClock(time, () -> time.millis() * 1_000_000, () -> 0),

@@ -151,7 +151,7 @@ class WebhookSenderTest {
     }
 
     private OutboundHttp outbound(List<AllowedDestination> allowed) {
-        var outbound = new OutboundHttp(allowed);
+        var outbound = new OutboundHttp(() -> allowed);
         outbound.sendWebhooksWith(new WebhookSender(() -> policy, id -> Blob.utf8(url() + "\n"), guard("127.0.0.1")));
         return outbound;
     }

@@ -231,7 +231,7 @@ class NodeProvidersTest {
             }
             return Blob.utf8(KEY);
         };
-        return new NodeProviders(find, secrets, new AgentArguments(http, () -> members, trust, false, mesh), timeout);
+        return new NodeProviders(find, secrets, new AgentArguments(http, () -> members, trust, () -> false, mesh), timeout);
     }
 
     private final class Recording implements NodeProvider {

@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -66,11 +67,11 @@ class FlagFilesTest {
 
     @Test
     void shouldTreatANewFlagAsAnEditButNotOneThatReturns() throws IOException {
-        FlagFiles.open(directory.resolve("record"), List.of(), Map.of(), AFTER);
+        FlagFiles.open(directory.resolve("record"), List.of(), Map.of(), Set.of(), AFTER);
         assertThat(replacesAtStart("ops first", AFTER)).isTrue();
         assertThat(replacesAtStart("ops second", BEFORE)).isFalse();
 
-        FlagFiles.open(directory.resolve("record"), List.of(), Map.of(), AFTER);
+        FlagFiles.open(directory.resolve("record"), List.of(), Map.of(), Set.of(), AFTER);
 
         assertThat(replacesAtStart("ops second", AFTER)).isFalse();
     }
@@ -89,7 +90,7 @@ class FlagFilesTest {
                 1,
                 Map.of("credentials", new RuleFile(Blob.utf8(STORED), "applied", "ops", STORED_AT)),
                 Optional.empty());
-        return FlagFiles.open(directory.resolve("record"), List.of(content), Map.of(), AFTER.plusSeconds(60))
+        return FlagFiles.open(directory.resolve("record"), List.of(content), Map.of(), Set.of(), AFTER.plusSeconds(60))
                 .atStart()
                 .getFirst()
                 .replaces(stored);

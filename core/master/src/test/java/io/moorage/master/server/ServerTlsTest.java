@@ -37,12 +37,12 @@ class ServerTlsTest {
 
     @Test
     void shouldRejectTls12ByDefault() {
-        assertThatThrownBy(() -> serverName(HttpsConfig.DEFAULT, "TLSv1.2")).isInstanceOf(SSLException.class);
+        assertThatThrownBy(() -> serverName(HttpsConfig.DEFAULT, false, "TLSv1.2")).isInstanceOf(SSLException.class);
     }
 
     @Test
     void shouldAcceptTls12IfAllowed() throws Exception {
-        assertThat(serverName(new HttpsConfig(Optional.empty(), true), "TLSv1.2"))
+        assertThat(serverName(HttpsConfig.DEFAULT, true, "TLSv1.2"))
                 .isEqualTo("CN=Moorage master");
     }
 
@@ -57,15 +57,18 @@ class ServerTlsTest {
                 .isZero();
         var files = new CertificateFiles(dir.resolve("cert"), dir.resolve("key"));
 
-        assertThat(serverName(new HttpsConfig(Optional.of(files), true), protocol))
+        assertThat(serverName(new HttpsConfig(Optional.of(files)), true, protocol))
                 .isEqualTo("CN=own");
     }
 
-    private String serverName(HttpsConfig https, String protocol) throws IOException {
+    private String serverName(HttpsConfig https, boolean tls12, String protocol) throws IOException {
         var trust = new MasterTrust(ClusterSecret.create(dir.resolve("secret")), List.of(), InstantSource.system());
         var config = new HttpConfig("127.0.0.1", 0, false, Set.of(), HttpConfig.Shown.NOTHING, https);
-        int port = HttpEndpoint.open(vertx, config, Router.router(vertx), Optional.of(trust))
-                .port();
+        var endpoint = HttpEndpoint.open(vertx, config, Router.router(vertx), Optional.of(trust));
+        if (tls12) {
+            endpoint.allowTls12(true).await();
+        }
+        int port = endpoint.port();
         var pinned = new KnownAuthorities(
                 Set.of(Certificates.fingerprint(trust.authority().certificate())), InstantSource.system());
         try (var socket = (SSLSocket) pinned.context().getSocketFactory().createSocket("127.0.0.1", port)) {

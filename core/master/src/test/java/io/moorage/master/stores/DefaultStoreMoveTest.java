@@ -31,10 +31,43 @@ class DefaultStoreMoveTest {
                     throw new IOException("A move needs no plugin.");
                 },
                 any -> List.of())) {
-            assertThatThrownBy(() -> store.moveTo(archive, record)).hasMessageContaining("read-only");
+            assertThatThrownBy(() -> store.moveTo(archive, record, key -> true)).hasMessageContaining("read-only");
 
             assertThat(store.directoryOf(record)).contains(directory);
         }
         assertThat(directory.resolve("backups/1")).exists();
+    }
+
+    @Test
+    void shouldMoveEverythingToAnotherTargetAfterAnInterruption(@TempDir Path directory) throws IOException {
+        var record = new StoreRecord("id", "cluster", directory.toString());
+        var keys = List.of(StoreRecord.marker("id"), "backups/1", "backups/2", "tasks/day/log");
+        for (var key : keys) {
+            Files.createDirectories(directory.resolve(key).resolveSibling(""));
+            Files.writeString(directory.resolve(key), "");
+        }
+        var first = new FakeObjectStore();
+        first.afterPut = key -> {
+            if (key.startsWith("tasks/")) {
+                throw new IOException("The bucket is full.");
+            }
+        };
+        var second = new FakeObjectStore();
+
+        try (var store = new DefaultStore(
+                directory,
+                location -> {
+                    throw new IOException("A move needs no plugin.");
+                },
+                any -> List.of())) {
+            assertThatThrownBy(() -> store.moveTo(first, record, key -> true)).hasMessageContaining("full");
+            store.moveTo(second, record, key -> true);
+        }
+
+        assertThat(record.isIn(first)).isFalse();
+        for (var key : keys) {
+            assertThat(second.read(key, 0, 1)).isEmpty();
+            assertThat(directory.resolve(key)).doesNotExist();
+        }
     }
 }

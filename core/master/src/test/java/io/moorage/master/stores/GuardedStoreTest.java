@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class GuardedStoreTest implements StoreRegistry {
     private final FakeObjectStore objects = new FakeObjectStore();
-    private final StoreSite site = new StoreSite.Configured("memory://store", objects);
+    private final StoreSite site = new StoreSite.Configured("memory://store", () -> objects);
     private Optional<StoreRecord> recorded = Optional.empty();
     private boolean leading = true;
     private boolean mustHaveContent;
@@ -27,7 +27,7 @@ class GuardedStoreTest implements StoreRegistry {
     /** Each call stands for a master that has just started. */
     private GuardedStore start() {
         return new GuardedStore(
-                site, this, store -> mustHaveContent && store.list("volumes").isEmpty());
+                () -> site, this, store -> mustHaveContent && store.list("volumes").isEmpty());
     }
 
     @Override

@@ -38,13 +38,13 @@ class WatchedStoreTest {
                 .containsExactly(
                         Optional.empty(),
                         Optional.empty(),
-                        Optional.of("The store in --archive has not responded for 20 s."),
+                        Optional.of("The store for logs has not responded for 20 s."),
                         Optional.empty());
     }
 
     private void waitLong() {
         nanos += WatchedStore.SILENCE_MAX.toNanos();
-        seen.add(WatchedStore.stall(store, "--archive"));
+        seen.add(WatchedStore.stall(store, "logs"));
     }
 
     private final class SlowStore implements ObjectStore {

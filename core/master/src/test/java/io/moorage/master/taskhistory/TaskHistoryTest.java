@@ -398,7 +398,7 @@ class TaskHistoryTest {
         var limits = new HistoryConfig(Duration.ofDays(1), bytesMax);
         try (var first = new HistoryDatabase(directory.resolve("history"));
                 var second = new HistoryDatabase(directory.resolve("second"));
-                var standby = new TaskHistory(directory.resolve("second"), () -> limits, true, scene::now)) {
+                var standby = new TaskHistory(directory.resolve("second"), () -> limits, () -> true, scene::now)) {
             copy(first, second);
             history.prune();
             var kept = list(ALL);
@@ -455,7 +455,7 @@ class TaskHistoryTest {
             assertThat(history.unwritten().awaitCopied(Duration.ZERO)).isTrue();
         }
         try (var successor =
-                new TaskHistory(directory.resolve("standby"), () -> HistoryConfig.DEFAULT, true, scene::now)) {
+                new TaskHistory(directory.resolve("standby"), () -> HistoryConfig.DEFAULT, () -> true, scene::now)) {
             assertThat(successor.awaitingUpload(agent.id(), 10))
                     .map(entry -> entry.run().id() + " " + entry.run().outcome())
                     .containsExactly("t finished");
@@ -561,7 +561,7 @@ class TaskHistoryTest {
 
         assertThat(second.get(1)).isEqualTo(first.get(1));
         try (var restored =
-                new TaskHistory(directory.resolve("restored"), () -> HistoryConfig.DEFAULT, false, scene::now)) {
+                new TaskHistory(directory.resolve("restored"), () -> HistoryConfig.DEFAULT, () -> false, scene::now)) {
             for (var batch : second) {
                 restored.add(HistoryExport.decode(batch, () -> {}));
             }
@@ -658,7 +658,7 @@ class TaskHistoryTest {
     }
 
     private void open(HistoryConfig config) {
-        history = new TaskHistory(directory.resolve("history"), () -> config, true, scene::now);
+        history = new TaskHistory(directory.resolve("history"), () -> config, () -> true, scene::now);
         chronicle = new Chronicle((source, happening) -> history.recorder().heard(happening));
     }
 

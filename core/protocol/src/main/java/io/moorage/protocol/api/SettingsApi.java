@@ -53,7 +53,11 @@ public final class SettingsApi {
             Optional<List<String>> unset)
             implements Confidential {}
 
-    public record ChangedSettings(List<String> changed) {}
+    public record ChangedSettings(
+            List<String> changed,
+
+            @Field("What a change still needs, such as a restart or a copy.")
+            List<String> notes) {}
 
     private SettingsApi() {}
 }

@@ -49,19 +49,13 @@ final class ProtectionCheck {
     }
 
     private void masters(JsonNode backups) {
-        var flags = master.get("/flags").json().path("flags");
         if (!master.address().secure()) {
             warn.accept("tls", "off. Run 'moor cluster init', and restart the masters with --cluster-secret FILE.");
         }
         if (backups.path("local").asBoolean() && !isCopied(backups.path("store").asText())) {
-            onMasters(
+            warn.accept(
                     "backups",
-                    "the store is not on a known network file system, and no second host has a copy. On a master's own disk, nothing survives the loss of that host",
-                    "--store s3://BUCKET/PREFIX",
-                    "a shared store in --backups");
-        }
-        if (flags.isObject() && !flags.has("archive_enabled")) {
-            onMasters("archive", "logs and outputs are lost with their agent", "--store STORE", "--archive STORE");
+                    "the store is not on a known network file system, and no second host has a copy. On a master's own disk, nothing survives the loss of that host. Run 'moor settings set archive=s3://BUCKET/PREFIX', and unset 'backups'.");
         }
         var alerts = master.get(AlertApi.GET_ALERTS.url()).json();
         if (isOff(alerts)) {
@@ -98,10 +92,6 @@ final class ProtectionCheck {
 
     private static boolean isOff(JsonNode status) {
         return !status.path("enabled").asBoolean(true);
-    }
-
-    private void onMasters(String subject, String problem, String arguments, String flag) {
-        warn.accept(subject, "%s. On each master, %s".formatted(problem, advice("master " + arguments, flag)));
     }
 
     private void onAgents(String subject, Predicate<JsonNode> lacks, String problem, String arguments, String flag) {

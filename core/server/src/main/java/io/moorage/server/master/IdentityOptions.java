@@ -9,50 +9,17 @@ import io.moorage.master.identity.IdentityConfig;
 import io.moorage.master.identity.LaunchPolicyReader;
 import io.moorage.master.identity.RuleContent;
 import io.moorage.master.identity.RuleKind;
-import io.moorage.workload.format.Units;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Optional;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Who a master asks who they are, and what they may. */
 final class IdentityOptions {
     private static final String FILE = "file://";
-
-    @Option(
-            names = "--authenticate",
-            description =
-                    "require authentication even from the local owner; sets all three --authenticate-http-* flags")
-    private boolean everybody;
-
-    @Option(
-            names = "--authenticate-http-readonly",
-            negatable = true,
-            arity = "0..1",
-            fallbackValue = "true",
-            description = "require authentication for read-only requests")
-    private boolean readonly;
-
-    @Option(
-            names = "--authenticate-http-readwrite",
-            negatable = true,
-            arity = "0..1",
-            fallbackValue = "true",
-            description = "require authentication for requests that make changes")
-    private boolean readwrite;
-
-    @Option(
-            names = "--authenticate-http-frameworks",
-            negatable = true,
-            arity = "0..1",
-            fallbackValue = "true",
-            description = "require authentication for Mesos API frameworks")
-    private boolean frameworks;
 
     @Option(
             names = "--credentials",
@@ -85,15 +52,8 @@ final class IdentityOptions {
                     "secret file from 'moor cluster init'; enables TLS and requires authentication for all requests")
     private Optional<Path> clusterSecret = Optional.empty();
 
-    @Option(
-            names = "--renewed-token-ttl",
-            paramLabel = "TIME",
-            description =
-                    "lifetime of the tokens of renewing credentials and tasks, from 10s to 24h; a task's lasts at least 20s (default: ${DEFAULT-VALUE})")
-    private String renewedTokenTtl = "1h";
-
-    @Mixin
-    private OidcOptions oidc = new OidcOptions();
+    @Option(names = "--oidc-groups", paramLabel = "FILE", description = "the roles and rights of the provider's groups")
+    private Optional<String> groups = Optional.empty();
 
     IdentityConfig config() {
         try {
@@ -109,17 +69,16 @@ final class IdentityOptions {
                     .or(() -> Optional.of(RuleContent.PROTECT_SERVICES).filter(any -> protectServices));
             lists.ifPresent(flags::add);
             policy.ifPresent(flags::add);
+            groups.ifPresent(file -> flags.add(read(RuleKind.OIDC_GROUPS, file)));
             return new IdentityConfig(
-                    everybody || readonly,
-                    everybody || readwrite,
-                    everybody || frameworks,
+                    false,
+                    false,
+                    false,
                     passwords,
                     lists.map(RuleContent::text).map(Acls::parse).orElse(Acls.NONE),
                     clusterSecret,
                     policy.map(RuleContent::text).map(LaunchPolicyReader::read).orElse(LaunchPolicy.NONE),
-                    oidc.config(everybody || readwrite || clusterSecret.isPresent(), flags::add),
-                    flags,
-                    renewedTokenTtl());
+                    flags);
         } catch (NoSuchFileException missing) {
             throw FailedException.usage(
                     "Cannot load --credentials or --acls.",
@@ -133,16 +92,14 @@ final class IdentityOptions {
         }
     }
 
-    private Duration renewedTokenTtl() {
-        return Units.duration(renewedTokenTtl)
-                .filter(ttl -> ttl.toSeconds() >= 10 && ttl.compareTo(Duration.ofDays(1)) <= 0)
-                .orElseThrow(() -> FailedException.usage(
-                        "Invalid value for --renewed-token-ttl: '%s'.".formatted(renewedTokenTtl),
-                        "Expected a duration from 10s to 24h.",
-                        "Example: 15m"));
+    void checkGroups(boolean hasIssuer) {
+        if (hasIssuer && groups.isEmpty()) {
+            throw FailedException.usage(
+                    "Cannot configure single sign-on.", "--oidc-issuer needs --oidc-groups.", "Add that flag.");
+        }
     }
 
-    static RuleContent read(RuleKind kind, String file) {
+    private static RuleContent read(RuleKind kind, String file) {
         return UserFile.read(path(file).toString(), text -> RuleContent.parse(kind, text, regular(file)));
     }
 

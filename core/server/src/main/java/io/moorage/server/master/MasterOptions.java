@@ -2,7 +2,6 @@ package io.moorage.server.master;
 
 import io.moorage.api.FaultDomain;
 import io.moorage.api.MinAllocatable;
-import io.moorage.api.PluginId;
 import io.moorage.api.mesh.MeshRange;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.cli.client.FailedException;
@@ -12,30 +11,27 @@ import io.moorage.engine.EngineConfig;
 import io.moorage.engine.Sorters;
 import io.moorage.engine.Sorters.Sorter;
 import io.moorage.master.MasterConfig;
-import io.moorage.master.RetentionConfig;
 import io.moorage.master.agents.AgentLinkConfig;
-import io.moorage.master.outbound.AllowedDestination;
 import io.moorage.master.plugins.allocator.ChosenAllocator;
 import io.moorage.master.server.HttpConfig;
 import io.moorage.master.server.HttpConfig.Shown;
+import io.moorage.master.settings.Setting;
 import io.moorage.master.usage.report.Prices;
 import io.moorage.server.options.HostVerb;
 import io.moorage.server.process.BundledPlugins;
 import io.moorage.server.settings.SettingOptions;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.List;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** What can be said of a master, alone or as a part of up. */
 public final class MasterOptions {
-    /** Ten years. */
-    private static final int AGE_SECONDS_MAX = 10 * 365 * 86_400;
+    private static final Duration SECURE_AGENT_AGE = Duration.ofDays(3_650);
 
     @Option(
             names = "--http",
@@ -50,21 +46,6 @@ public final class MasterOptions {
             description = "hostnames that the master accepts in requests, in addition to its address (default: "
                     + "localhost, or any name when listening on a non-loopback address)")
     private Set<String> names = Set.of();
-
-    @Option(
-            names = "--trust",
-            paramLabel = "PLUGIN",
-            split = ",",
-            description =
-                    "IDs of installed plugins allowed to call restricted methods such as System.exit, exec and loadLibrary")
-    private Set<String> trusted = Set.of();
-
-    @Option(
-            names = "--allow-http",
-            paramLabel = "PLUGIN=URL",
-            split = ",",
-            description = "let a plugin send HTTP requests to URLs with this prefix; may be repeated (default: none)")
-    private List<String> destinations = List.of();
 
     @Option(
             names = "--offer-timeout",
@@ -111,13 +92,6 @@ public final class MasterOptions {
             description =
                     "offer agents with GPUs only to frameworks with the GPU_RESOURCES capability (default: ${DEFAULT-VALUE})")
     private boolean filterGpuResources = true;
-
-    @Option(
-            names = "--registry-max-agent-age",
-            paramLabel = "SECONDS",
-            description =
-                    "time before an unreachable agent is considered gone (default: 1209600, two weeks; ten years with --cluster-secret)")
-    private Optional<Integer> unreachableAgentAge = Optional.empty();
 
     @Option(
             names = "--preempt-after",
@@ -167,12 +141,6 @@ public final class MasterOptions {
     private IdentityOptions identity = new IdentityOptions();
 
     @Mixin
-    private RetentionOptions retention = new RetentionOptions();
-
-    @Mixin
-    private BackupOptions backups = new BackupOptions();
-
-    @Mixin
     private TlsOptions tls = new TlsOptions();
 
     @Option(
@@ -194,16 +162,17 @@ public final class MasterOptions {
         }
     }
 
-    void checkWithoutFiles(HostVerb verb) {
-        settings.checkWithoutFiles(retention.hasArchive());
+    void checkWithoutFiles() {
+        settings.checkWithoutFiles();
         var unused = meshRange();
-        retention(verb, Path.of(""));
     }
 
-    public MasterFlags flags(HostVerb verb, Path data, Optional<FaultDomain> domain, AgentPatience patience) {
+    public MasterFlags flags(HostVerb verb, Path data, Optional<FaultDomain> domain) {
         var pluginSettings = verb.pluginSettings();
         var address = MasterAddress.parse(http, "--http");
         var asking = identity.config();
+        var values = settings.values(asking.secret().isPresent());
+        identity.checkGroups(values.containsKey(Setting.OIDC_ISSUER.name()));
         if (meshRange.isPresent() && asking.secret().isEmpty()) {
             throw FailedException.usage(
                     "Cannot use --mesh-range without --cluster-secret.",
@@ -227,16 +196,14 @@ public final class MasterOptions {
             var plugins = new MasterConfig.Plugins(
                     BundledPlugins.directories(verb.surroundings()),
                     Map.of(),
-                    pluginSettings,
-                    trusted.stream().map(PluginId::new).collect(Collectors.toSet()),
-                    destinations.stream().map(AllowedDestination::parse).toList());
+                    pluginSettings);
             var config = MasterConfig.in(data)
                     .listeningOn(listening)
                     .withGridPort(gridPort)
                     .withPlugins(plugins)
-                    .retaining(retention(verb, data))
-                    .withSettings(settings.values(retention.hasArchive()))
-                    .withLimits(limits(domain, patience, asking.secret().isPresent()))
+                    .sharing(GivenFlags.shared(verb))
+                    .withSettings(values)
+                    .withLimits(limits(domain, asking.secret().isPresent()))
                     .withAllocator(Optional.of(allocator)
                             .filter(name -> !name.equals("drf"))
                             .map(ChosenAllocator::parse))
@@ -244,27 +211,22 @@ public final class MasterOptions {
             return new MasterFlags(config, prices.map(Prices::parse));
         } catch (IllegalArgumentException malformed) {
             throw FailedException.usage(
-                    "Invalid value for --http, --http-names, --trust, --allow-http, --allocator, --offers-max, "
+                    "Invalid value for --http, --http-names, --allocator, --offers-max, "
                             + "--prices or --min-allocatable-resources.",
                     String.valueOf(malformed.getMessage()),
                     "Fix the error above and retry.");
         }
     }
 
-    private RetentionConfig retention(HostVerb verb, Path data) {
-        return retention.config(backups.config(verb, retention.mainStore(data)));
-    }
-
-    private MasterConfig.Limits limits(Optional<FaultDomain> domain, AgentPatience patience, boolean secure) {
+    private MasterConfig.Limits limits(Optional<FaultDomain> domain, boolean secure) {
         var defaults = MasterConfig.Limits.DEFAULT;
         // A removed agent can return only with an empty data directory, which needs an operator.
-        int defaultAge = secure ? AGE_SECONDS_MAX : (int) EngineConfig.UNREACHABLE_AGENT_AGE.toSeconds();
+        var agentAge = secure ? SECURE_AGENT_AGE : EngineConfig.UNREACHABLE_AGENT_AGE;
         return new MasterConfig.Limits(
                 new EngineConfig(
-                        patience.reregisterTimeout(),
-                        patience.awayMax(),
-                        HostVerb.seconds(
-                                "--registry-max-agent-age", unreachableAgentAge.orElse(defaultAge), AGE_SECONDS_MAX),
+                        defaults.engine().agentReregisterTimeout(),
+                        defaults.engine().agentAwayMax(),
+                        agentAge,
                         HostVerb.seconds("--offer-timeout", offerTimeout),
                         new AllocationConfig(
                                 filterGpuResources,
@@ -278,8 +240,8 @@ public final class MasterOptions {
                         LaunchPolicy.NONE,
                         fairShareAfter.map(seconds -> HostVerb.seconds("--fair-share-after", seconds))),
                 new AgentLinkConfig(
-                        patience.pingTimeout(),
-                        patience.pingsMissedMax(),
+                        defaults.agentLinks().pingInterval(),
+                        defaults.agentLinks().pingsMissedMax(),
                         defaults.agentLinks().fileTimeout(),
                         meshRange()),
                 defaults.callbackTimeout(),

@@ -52,25 +52,6 @@ public final class MasterVerb extends HostVerb {
     private MesosVersionOption version = new MesosVersionOption();
 
     @Option(
-            names = "--agent-reregister-timeout",
-            paramLabel = "SECONDS",
-            description = "time for agents to reregister after a failover before they are marked unreachable; for a "
-                    + "lost connection, the ping limit also applies (default: ${DEFAULT-VALUE})")
-    private int agentReregisterTimeout = 75;
-
-    @Option(
-            names = "--agent-ping-timeout",
-            paramLabel = "SECONDS",
-            description = "interval between agent pings (default: ${DEFAULT-VALUE})")
-    private int agentPingTimeout = 15;
-
-    @Option(
-            names = "--max-agent-ping-timeouts",
-            paramLabel = "N",
-            description = "consecutive missed pings before an agent is marked unreachable (default: ${DEFAULT-VALUE})")
-    private int agentPingsMissed = 5;
-
-    @Option(
             names = "--hostname",
             paramLabel = "NAME",
             description = "hostname advertised to Mesos frameworks and tools (default: the master's address)")
@@ -126,7 +107,7 @@ public final class MasterVerb extends HostVerb {
 
     /** Fails for invalid flags of the settings and the store. It reads no file, because {@code moor setup} may have yet to write it. */
     public void checkWithoutFiles() {
-        options.checkWithoutFiles(this);
+        options.checkWithoutFiles();
     }
 
     private Map<Role, Double> firstWeights() {
@@ -195,11 +176,7 @@ public final class MasterVerb extends HostVerb {
         applyLogFormat();
         var first = firstWeights();
         var places = places();
-        var patience = new AgentPatience(
-                seconds("--agent-reregister-timeout", agentReregisterTimeout),
-                seconds("--agent-ping-timeout", agentPingTimeout),
-                agentPingsMissed);
-        var flags = options.flags(this, data(), domain.domain(), patience);
+        var flags = options.flags(this, data(), domain.domain());
         var names = dns.listen(this);
         var running = RunningMaster.start(
                 surroundings(), flags, config -> placed(config, places), log.open(data(), "master"));
@@ -207,7 +184,12 @@ public final class MasterVerb extends HostVerb {
         var address = running.address();
         master.weighFirst(first);
         names.ifPresent(
-                server -> server.follow(OwnerToken.access(List.of(address), flags.identity(), data(), surroundings())));
+                server -> server.follow(OwnerToken.access(
+                        List.of(address),
+                        flags.identity(),
+                        () -> master.authentication().isRequiredAnywhere(),
+                        data(),
+                        surroundings())));
         answerLine(Json.object().put("url", address.url()).put("data", data().toString()));
         var peers = master.peers();
         int count = peers.members().size();

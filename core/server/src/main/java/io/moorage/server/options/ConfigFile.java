@@ -3,6 +3,7 @@ package io.moorage.server.options;
 import io.moorage.api.PluginId;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.UserFile;
+import io.moorage.master.settings.PluginKeys;
 import io.moorage.workload.format.Spelling;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -83,10 +84,7 @@ public final class ConfigFile implements IDefaultValueProvider {
     /** Returns the settings of plugins by their keys in a config file. */
     public static Map<String, String> pluginKeys(Map<PluginId, Map<String, String>> settings) {
         var keys = new TreeMap<String, String>();
-        settings.forEach((plugin, values) -> values.forEach((key, value) -> {
-            var separator = plugin.value().contains(".") || key.contains("/") ? "/" : ".";
-            keys.put(PLUGIN_PREFIX + plugin.value() + separator + key, value);
-        }));
+        PluginKeys.flatten(settings).forEach((name, value) -> keys.put(PLUGIN_PREFIX + name, value));
         return keys;
     }
 

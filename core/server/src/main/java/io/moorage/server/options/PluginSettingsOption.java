@@ -2,6 +2,7 @@ package io.moorage.server.options;
 
 import io.moorage.api.PluginId;
 import io.moorage.cli.client.FailedException;
+import io.moorage.master.settings.PluginKeys;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,13 +28,8 @@ public final class PluginSettingsOption {
         var byPlugin = new HashMap<PluginId, Map<String, String>>();
         for (var source : List.of(ConfigFile.pluginSettings(Objects.requireNonNull(command)), flags)) {
             source.forEach((name, value) -> {
-                var parts = name.split(name.contains("/") ? "/" : "[.]", 2);
                 try {
-                    if (parts.length < 2 || parts[1].isEmpty()) {
-                        throw new IllegalArgumentException("The name needs both a plugin ID and a key.");
-                    }
-                    byPlugin.computeIfAbsent(new PluginId(parts[0]), id -> new TreeMap<>())
-                            .put(parts[1], value);
+                    PluginKeys.put(byPlugin, name, value);
                 } catch (IllegalArgumentException e) {
                     throw FailedException.usage(
                             "Invalid plugin setting '%s'.".formatted(name),

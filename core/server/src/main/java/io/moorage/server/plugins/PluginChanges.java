@@ -130,7 +130,7 @@ public final class PluginChanges {
         print.accept("Installed object store %s %s in '%s', SHA-256 %s."
                 .formatted(id, zip.version(), stores.directory(), zip.sha256()));
         print.accept(
-                "It is loaded when the master starts with --archive. If there are masters on other hosts, install it there too.");
+                "It is loaded when the setting 'archive' names it. If there are masters on other hosts, install it there too.");
         return Json.object().put("id", id).put("version", zip.version()).put("sha256", zip.sha256());
     }
 

@@ -5,6 +5,8 @@ import io.moorage.codec.text.InvalidTextException;
 import io.moorage.codec.text.UserText;
 import io.moorage.master.settings.Setting;
 import io.moorage.master.settings.SettingType;
+import io.moorage.master.settings.Settings;
+import io.moorage.master.stores.StoreLocations;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -31,7 +33,7 @@ public final class SettingOptions {
                             "%s (a cluster setting; default: %s)".formatted(setting.help(), setting.defaultText()));
             if (setting.type().equals(SettingType.SWITCH)) {
                 option.type(Boolean.class).negatable(true).arity("0..1").fallbackValue("true");
-            } else if (setting.type().equals(SettingType.ROLES)) {
+            } else if (setting.type().isList()) {
                 option.type(List.class).auxiliaryTypes(String.class).splitRegex(",");
             } else {
                 option.type(String.class);
@@ -42,23 +44,29 @@ public final class SettingOptions {
     }
 
     /** Returns the values of the flags that were given, by name. */
-    public Map<String, String> values(boolean archived) {
+    public Map<String, String> values(boolean hasClusterSecret) {
         var values = new HashMap<String, String>();
-        given().forEach((setting, text) -> values.put(setting.name(), resolve(setting, text, archived)));
+        given().forEach((setting, text) -> values.put(setting.name(), resolve(setting, text)));
+        new Settings(values).conflicts(hasClusterSecret).stream().findFirst().ifPresent(conflict -> {
+            throw FailedException.usage("Cannot combine these flags.", conflict, "Correct the flags and retry.");
+        });
         return values;
     }
 
     /** Fails for an invalid value, unless that is in a file. */
-    public void checkWithoutFiles(boolean archived) {
+    public void checkWithoutFiles() {
         given().forEach((setting, text) -> {
             if (!namesFile(setting, text)) {
-                resolve(setting, text, archived);
+                resolve(setting, text);
             }
         });
     }
 
     /** Returns the text, or the content of the file that it names. Throws {@link IllegalArgumentException}. */
     static String read(Setting<?> setting, String text) {
+        if (setting.type().equals(SettingType.LOCATION) && !text.isBlank()) {
+            return StoreLocations.normalized(text);
+        }
         try {
             return namesFile(setting, text)
                     ? UserText.read(Path.of(text.replaceFirst("^" + FILE, ""))).strip()
@@ -70,14 +78,14 @@ public final class SettingOptions {
     }
 
     private static boolean namesFile(Setting<?> setting, String text) {
-        return setting.type().equals(SettingType.CERTIFICATES)
+        return setting.type().label().equals(SettingType.FILE)
                 || (setting.isSecret() && (text.startsWith(FILE) || text.startsWith("/")));
     }
 
-    private static String resolve(Setting<?> setting, String text, boolean archived) {
+    private static String resolve(Setting<?> setting, String text) {
         try {
             var value = read(setting, text);
-            setting.check(value, archived);
+            setting.check(value);
             return value;
         } catch (IllegalArgumentException e) {
             throw FailedException.usage(

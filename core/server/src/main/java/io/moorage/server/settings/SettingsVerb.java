@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "settings",
-        description = "Show and change the settings of the cluster without a restart.",
+        description = "Show and change the settings of the cluster.",
         footer = {
             "",
             "show                 list all settings",
@@ -80,6 +80,7 @@ public final class SettingsVerb extends OwnerVerb {
                 send(request).orFail("Cannot change the settings.", "Run 'moor settings' to see those in force.");
         say("Changed on all masters: %s."
                 .formatted(String.join(", ", request.read(response).changed())));
+        request.read(response).notes().forEach(this::say);
         answer(response.json());
     }
 

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** How the first token is issued: who can read a master's secret may do everything there, and needs no other proof. */
@@ -38,12 +39,12 @@ public final class OwnerToken {
 
     /** Returns access to masters that this process started, with a fresh token for each request if they need one. */
     public static MasterApi access(
-            List<MasterAddress> masters, IdentityConfig identity, Path masterData, Surroundings surroundings) {
+            List<MasterAddress> masters, IdentityConfig identity, BooleanSupplier needsToken, Path masterData, Surroundings surroundings) {
         var clients = masters.stream()
                 .map(address -> new MasterClient(address, "--http").believing(new Authorities(surroundings)))
                 .toList();
         var secret = identity.secret().orElse(masterData.resolve("secret"));
-        return new RotatingMasters(() -> identity.asksSomebody()
+        return new RotatingMasters(() -> needsToken.getAsBoolean()
                 ? clients.stream()
                         .map(client -> client.bearing(of(secret, surroundings)))
                         .toList()

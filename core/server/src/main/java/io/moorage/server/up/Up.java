@@ -136,7 +136,7 @@ public final class Up implements AutoCloseable {
     }
 
     public MasterApi masterApi() {
-        return OwnerToken.access(masters.addresses(), flags.master().identity(), files.masterData(), surroundings);
+        return OwnerToken.access(masters.addresses(), flags.master().identity(), () -> true, files.masterData(), surroundings);
     }
 
     private UpFiles.Record record(boolean ready, String found) {
@@ -312,10 +312,8 @@ public final class Up implements AutoCloseable {
     private MasterClient client() {
         var client = new MasterClient(current.address(), "up").believing(new Authorities(surroundings));
         var identity = flags.master().identity();
-        return identity.asksSomebody()
-                ? client.bearing(OwnerToken.of(
-                        identity.secret().orElse(files.masterData().resolve("secret")), surroundings))
-                : client;
+        return client.bearing(
+                OwnerToken.of(identity.secret().orElse(files.masterData().resolve("secret")), surroundings));
     }
 
     /** Done with a sentence when its master could not go on; nothing is decided any more. */

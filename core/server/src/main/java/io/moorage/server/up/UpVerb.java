@@ -6,9 +6,9 @@ import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.Failures;
 import io.moorage.cli.text.Words;
+import io.moorage.master.settings.Settings;
 import io.moorage.server.agent.AgentOptions;
 import io.moorage.server.discovery.DnsOption;
-import io.moorage.server.master.AgentPatience;
 import io.moorage.server.master.MasterOptions;
 import io.moorage.server.options.ConfigFile;
 import io.moorage.server.options.DomainOption;
@@ -110,7 +110,7 @@ public final class UpVerb extends HostVerb {
 
     private Up start(Surroundings surroundings) throws InterruptedException {
         applyLogFormat();
-        var ofMaster = master.flags(this, new UpFiles(data()).masterData(), domain.domain(), AgentPatience.DEFAULT);
+        var ofMaster = master.flags(this, new UpFiles(data()).masterData(), domain.domain());
         var flags = new UpFlags(
                 ofMaster,
                 data(),
@@ -120,7 +120,9 @@ public final class UpVerb extends HostVerb {
                         insecureListen(),
                         domain.domain(),
                         ofMaster.identity().secret(),
-                        ofMaster.identity().readonly() || ofMaster.identity().readwrite(),
+                        new Settings(ofMaster.config().settings())
+                                .authentication(ofMaster.identity())
+                                .coversAgents(),
                         pluginSettings()),
                 masters,
                 masterArguments());

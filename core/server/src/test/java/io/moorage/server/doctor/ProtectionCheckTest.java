@@ -20,8 +20,6 @@ class ProtectionCheckTest {
                 master.answerNow(
                         "GET /moorage/v1/" + route, 200, "{\"enabled\": %s, \"local\": %s}".formatted(on, localStore));
             }
-            master.answerNow(
-                    "GET /flags", 200, on ? "{\"flags\": {\"archive_enabled\": \"true\"}}" : "{\"flags\": {}}");
             master.answerNow("GET /moorage/v1/state", 200, "{\"agents\": [{\"hostname\": \"a\"}]}");
             var result = Terminal.at(master, home).run("doctor");
             assertThat(result.exitCode())
@@ -36,15 +34,13 @@ class ProtectionCheckTest {
         assertThat(doctor(false, false))
                 .contains(
                         "moor cluster init",
-                        "moor setup master --store STORE",
-                        "--archive STORE",
                         "moor settings set alert-webhook=URL",
                         "acme-directory=URL");
     }
 
     @Test
     void shouldWarnOnlyOfALocalStoreOnceAllAreOn() throws IOException {
-        assertThat(doctor(true, false)).doesNotContain("moor setup");
-        assertThat(doctor(true, true)).contains("nothing survives").containsOnlyOnce("moor setup");
+        assertThat(doctor(true, false)).doesNotContain("moor settings");
+        assertThat(doctor(true, true)).contains("nothing survives").containsOnlyOnce("moor settings");
     }
 }

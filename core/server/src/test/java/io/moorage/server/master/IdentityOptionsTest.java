@@ -4,8 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.cli.client.FailedException;
+import io.moorage.master.identity.GroupMapping;
 import io.moorage.master.identity.IdentityConfig;
+import io.moorage.master.identity.OidcConfig;
+import io.moorage.master.identity.RuleContent;
+import io.moorage.master.identity.RuleKind;
+import io.moorage.master.settings.Settings;
 import io.moorage.server.options.ConfigFile;
+import io.moorage.server.settings.SettingOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,19 +34,31 @@ class IdentityOptionsTest {
         @Mixin
         private IdentityOptions identity = new IdentityOptions();
 
+        @Mixin
+        private SettingOptions settings = new SettingOptions();
+
         @Option(names = "--config")
         private Optional<Path> config = Optional.empty();
     }
 
-    private static IdentityConfig parsed(String... args) {
+    private record Parsed(IdentityConfig identity, Settings settings) {
+        Optional<OidcConfig> oidc() {
+            return settings.oidc(() -> new GroupMapping(Map.of()));
+        }
+    }
+
+    private static Parsed parsed(String... args) {
         var host = new Host();
         var line = new CommandLine(host);
         ConfigFile.apply(line, warning -> {}, args);
         line.parseArgs(args);
-        return host.identity.config();
+        var values = host.settings.values(false);
+        host.identity.checkGroups(values.containsKey("oidc-issuer"));
+        return new Parsed(host.identity.config(), new Settings(values));
     }
 
-    private static String asked(IdentityConfig config) {
+    private static String asked(Parsed parsed) {
+        var config = parsed.settings().authentication(parsed.identity());
         return "%b %b %b".formatted(config.readonly(), config.readwrite(), config.frameworks());
     }
 
@@ -60,13 +78,17 @@ class IdentityOptionsTest {
 
         assertThat(config.clientSecret()).contains("hidden");
         assertThat(config.tokenLifetime()).hasMinutes(30);
-        assertThat(config.groups().get().groups()).containsOnlyKeys("ops");
+        assertThat(parsed("--config", file.toString()).identity().ruleFlags())
+                .map(RuleContent::kind)
+                .containsExactly(RuleKind.OIDC_GROUPS);
         assertThat(parsed("--authenticate").oidc()).isEmpty();
         Map.of(
                         flags,
                         "--authenticate",
-                        "--authenticate --oidc-client-id=moorage",
-                        "needs --oidc-issuer",
+                        "--authenticate --oidc-issuer=https://idp.invalid --oidc-groups=" + groups,
+                        "needs 'oidc-client-id'",
+                        "--authenticate --oidc-issuer=https://idp.invalid --oidc-client-id=moorage",
+                        "needs --oidc-groups",
                         "--authenticate " + flags.replace("https", "http"),
                         "https URL",
                         "--authenticate --oidc-token-ttl=91d " + flags,
@@ -88,7 +110,7 @@ class IdentityOptionsTest {
         assertThat(asked(parsed("--authenticate-http-frameworks", "--no-authenticate-http-readonly")))
                 .isEqualTo("false false true");
         assertThat(asked(parsed("--authenticate-http-frameworks=false"))).isEqualTo("false false false");
-        assertThat(parsed("--acls={\"permissive\":false}").acls().permissive()).isFalse();
+        assertThat(parsed("--acls={\"permissive\":false}").identity().acls().permissive()).isFalse();
 
         // given
         var credentials = Files.writeString(dir.resolve("credentials"), "ann secret");
@@ -104,6 +126,6 @@ class IdentityOptionsTest {
 
         // then
         assertThat(asked(said)).isEqualTo("true false true");
-        assertThat(said.credentials()).hasToString("Credentials of 1 principals");
+        assertThat(said.identity().credentials()).hasToString("Credentials of 1 principals");
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.cli.client.Surroundings;
 import io.moorage.master.MasterConfig;
+import io.moorage.master.settings.Settings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -26,21 +27,24 @@ class TlsOptionsTest {
     })
     void shouldKeepUnreachableAgentsBecauseTheyCanRenew(String flags, Duration ttl, Duration agentAge) {
         var config = parse("--cluster-secret=secret " + flags);
+        var settings = new Settings(config.settings());
 
-        assertThat(config.http().https().issued().ttl()).isEqualTo(ttl);
-        assertThat(config.limits().engine().unreachableAgentAge()).isEqualTo(agentAge);
+        assertThat(settings.certificateTtl()).isEqualTo(ttl);
+        assertThat(settings.engine(config.limits().engine(), config.limits().agentLinks())
+                        .unreachableAgentAge())
+                .isEqualTo(agentAge);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"59s", "91d", "-1h", "soon", "99999999999999999999d"})
     void shouldRejectAnInvalidLifetime(String ttl) {
         assertThatThrownBy(() -> parse("--cluster-secret=secret --certificate-ttl=" + ttl))
-                .hasMessageContaining("Invalid TLS options");
+                .hasMessageContaining("Invalid value for --certificate-ttl");
     }
 
     @Test
     void shouldRequireAClusterSecret() {
-        assertThatThrownBy(() -> parse("--certificate-ttl=1d")).hasMessageContaining("Invalid TLS options");
+        assertThatThrownBy(() -> parse("--certificate-ttl=1d")).hasMessageContaining("Cannot combine these flags");
     }
 
     private static MasterConfig parse(String flags) {
@@ -48,7 +52,7 @@ class TlsOptionsTest {
         var verb = new MasterVerb(
                 new Surroundings(System.out, System.err, Map.of(), home, InstantSource.system(), List.of()));
         return CommandLine.populateCommand(new MasterOptions(), flags.split(" ", -1))
-                .flags(CommandLine.populateCommand(verb), home, Optional.empty(), AgentPatience.DEFAULT)
+                .flags(CommandLine.populateCommand(verb), home, Optional.empty())
                 .config();
     }
 }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.cli.client.FailedException;
+import io.moorage.engine.EngineConfig;
+import io.moorage.master.agents.AgentLinkConfig;
 import io.moorage.master.settings.Settings;
 import io.moorage.master.taskhistory.HistoryConfig;
 import io.moorage.server.options.ConfigFile;
@@ -29,7 +31,10 @@ class SettingOptionsTest {
 
         assertThat(values()).isEmpty();
         assertThat(settings.renewsExpired()).isTrue();
-        assertThat(settings.history()).isEqualTo(HistoryConfig.DEFAULT);
+        assertThat(settings.history(true)).isEqualTo(HistoryConfig.DEFAULT);
+        assertThat(settings.archivesLogs()).isTrue();
+        assertThat(settings.allowsTls12()).isFalse();
+        assertThat(settings.trusted()).isEmpty();
         assertThat(settings.acme()).isEmpty();
         assertThat(settings.alerts()).isEmpty();
     }
@@ -41,6 +46,8 @@ class SettingOptionsTest {
             --root-submissions           | root-submissions           | true
             --renew-expired-certificates | renew-expired-certificates | true
             --roles=a,b --roles=c        | roles                      | a,b,c
+            --trust=a --trust=b          | trust                      | a,b
+            --archive=/a/../b/           | archive                    | /b
             --history-days=0             | history-days               | 0
             """)
     void shouldReadAFlag(String flags, String name, String value) {
@@ -94,7 +101,11 @@ class SettingOptionsTest {
                 "--acme-ca=pom.xml",
                 "--backup-keep=0",
                 "--history-max=1KB",
-                "--archive-quota=1GB",
+                "--archive=",
+                "--archive-wait=0",
+                "--allow-http=k4711",
+                "--renewed-token-ttl=9s",
+                "--store-settings=absent",
                 "--roles=-"
             })
     void shouldRejectAValueWithoutRepeatingIt(String flag) {
@@ -103,6 +114,22 @@ class SettingOptionsTest {
                 .isInstanceOfSatisfying(
                         FailedException.class,
                         failure -> assertThat(failure.why()).doesNotContain("k4711"));
+    }
+
+    /** Mesos takes no less than ten minutes for the first, and finds a dead host by its pings all the same. */
+    @ParameterizedTest
+    @CsvSource({"600, 75", "75, 75", "5, 5"})
+    void shouldWaitForAnAgentThatIsAwayNoLongerThanForItsPings(int reregisterSeconds, int awaySeconds) {
+        var settings = new Settings(values("--agent-reregister-timeout=" + reregisterSeconds));
+
+        assertThat(settings.engine(EngineConfig.DEFAULT, AgentLinkConfig.DEFAULT)
+                        .agentAwayMax())
+                .hasSeconds(awaySeconds);
+    }
+
+    @Test
+    void shouldRejectAnArchiveWithoutAHistory() {
+        assertThatThrownBy(() -> values("--archive=/a", "--history-days=0")).hasMessageContaining("Cannot combine");
     }
 
     private static Map<String, String> values(String... flags) {

@@ -17,7 +17,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -49,7 +48,7 @@ public record AuthenticationBenchmark(Report report, int count) {
     private static Master start(Path data, HttpConfig http) throws IOException {
         return Master.start(MasterConfig.in(data)
                 .listeningOn(http)
-                .withPlugins(new MasterConfig.Plugins(List.of(), Map.of(), Map.of(), Set.of())));
+                .withPlugins(new MasterConfig.Plugins(List.of(), Map.of(), Map.of())));
     }
 
     private static String createToken(Master master) throws IOException {

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Where plugins come from and what they may take.
@@ -23,8 +24,8 @@ public record PluginHostConfig(
         Path unpackDir,
         List<Path> bundledDirs,
         Map<PluginId, Map<String, String>> settings,
-        Set<PluginId> trusted,
-        List<AllowedDestination> destinations,
+        Supplier<Set<PluginId>> trusted,
+        Supplier<List<AllowedDestination>> destinations,
         Duration callbackTimeout) {
     public static final Duration CALLBACK_TIMEOUT = Duration.ofSeconds(5);
 
@@ -49,7 +50,6 @@ public record PluginHostConfig(
     public PluginHostConfig {
         bundledDirs = List.copyOf(bundledDirs);
         settings = Map.copyOf(settings);
-        trusted = Set.copyOf(trusted);
     }
 
     /** For how long a plugin may say nothing of an offer that it was given. */

@@ -90,7 +90,7 @@ final class VolumeProblems {
                     "no-store",
                     false,
                     "gets no snapshots",
-                    "The masters have no store, so its data is lost with its host. Start them with --archive, or set 'snapshots: off'.");
+                    "The masters have no store, so its data is lost with its host. Install a store's plugin on them, or set 'snapshots: off'.");
             return;
         }
         var last = volume.snapshots().isEmpty()

@@ -1,6 +1,6 @@
 package io.moorage.server.master;
 
-import io.moorage.master.backup.BackupConfig;
+import io.moorage.master.backup.SharedFlags;
 import io.moorage.master.settings.Setting;
 import io.moorage.master.stores.StoreLocations;
 import io.moorage.server.options.ConfigFile;
@@ -13,23 +13,16 @@ import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Option;
 
-/** The flags of automatic backups. */
-final class BackupOptions {
+/** Reads the flags that a master was given, for its backups. */
+final class GivenFlags {
     /** The flags that would be wrong on the host of a restore. */
     private static final Set<String> HOST_SPECIFIC = Set.of(
             "http", "hostname", "masters", "quorum", "join", "add-self", "data", "config", "cluster-secret", "output");
 
-    @Option(
-            names = "--backups",
-            paramLabel = "DIR|s3://BUCKET/PREFIX",
-            description =
-                    "write encrypted backups here; the same on all masters (default: --archive, or else DATA/store)")
-    private Optional<String> location = Optional.empty();
+    private GivenFlags() {}
 
-    /** Without the flag, backups go to {@code mainStore}. */
-    BackupConfig config(HostVerb verb, String mainStore) {
+    static SharedFlags shared(HostVerb verb) {
         var flags = new HashMap<String, String>();
         var files = new HashMap<String, Path>();
         for (var option : masterOptions(verb.commandSpec())) {
@@ -49,8 +42,7 @@ final class BackupOptions {
                     });
         }
         flags.putAll(ConfigFile.pluginKeys(verb.pluginSettings()));
-        return new BackupConfig(
-                RetentionOptions.absolute("--backups", location.orElse(mainStore)), flags, files, location.isEmpty());
+        return new SharedFlags(flags, files);
     }
 
     private static boolean namesFile(OptionSpec option, String value) {
