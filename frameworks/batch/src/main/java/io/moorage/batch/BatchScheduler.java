@@ -1,5 +1,7 @@
 package io.moorage.batch;
 
+import io.moorage.workload.kind.StoredVersions;
+import io.moorage.workload.kind.WorkloadHistory;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.VolumeUse;
@@ -40,6 +42,7 @@ final class BatchScheduler extends BundledScheduler {
     private final BatchEngine engine;
     private final Api routes;
     private final BatchKind kind;
+    private final WorkloadHistory history;
 
     BatchScheduler(Start start, FrameworkInfo framework) {
         super("batch");
@@ -49,7 +52,12 @@ final class BatchScheduler extends BundledScheduler {
                 HomeRegion.of(start),
                 start.archives());
         routes = new Api(engine);
-        kind = new BatchKind(engine);
+        history = new WorkloadHistory(
+                start,
+                (turn, id) -> !engine.state().members(id).isEmpty()
+                        || engine.state().stored().get(Requester.UNRESTRICTED, id).toOptional().isPresent());
+        addParticipant(history);
+        kind = new BatchKind(engine, history);
         engine.state().use(Packing.of(start));
         engine.state().use(volumeClaims());
         EarlierGangs.migrate(engine.state(), start);
@@ -71,7 +79,9 @@ final class BatchScheduler extends BundledScheduler {
     protected Response answer(Turn turn, Request request) {
         return KindRoutes.kindOf(request).isPresent()
                 ? KindRoutes.answer(kind, turn, request)
-                : routes.handle(turn, request);
+                : Api.definedId(request)
+                        .map(id -> StoredVersions.track(kind, turn, id, () -> routes.handle(turn, request)))
+                        .orElseGet(() -> routes.handle(turn, request));
     }
 
     @Override
@@ -111,7 +121,7 @@ final class BatchScheduler extends BundledScheduler {
     @Override
     public Batch trimHistory(Instant now, long entropy, boolean urgent) {
         // Results and retries are not history: only the user, forgetAfterSeconds or JobCapacity deletes a job.
-        return Batch.NOTHING;
+        return runInTurn(now, entropy, turn -> history.trim());
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.moorage.cron;
 
+import io.moorage.workload.kind.StoredVersions;
+import io.moorage.workload.kind.WorkloadHistory;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.ClusterLineage;
 import io.moorage.api.FrameworkInfo;
@@ -44,6 +46,7 @@ final class CronScheduler extends BundledScheduler {
     private final CronEngine engine;
     private final Api routes;
     private final CronKind kind;
+    private final WorkloadHistory history;
     private final BatchChecks checks = new BatchChecks();
 
     CronScheduler(Start start, FrameworkInfo framework, Duration retryAfter, boolean rerunPreempted) {
@@ -55,7 +58,10 @@ final class CronScheduler extends BundledScheduler {
                 HomeRegion.of(start),
                 rerunPreempted);
         routes = new Api(engine, start.config());
-        kind = new CronKind(engine, checks, retryAfter);
+        history = new WorkloadHistory(
+                start, (turn, id) -> JobName.parse(id).toOptional().flatMap(engine.state()::job).isPresent());
+        addParticipant(history);
+        kind = new CronKind(engine, checks, retryAfter, history);
         engine.state().use(Packing.of(start));
         engine.state().use(volumeClaims());
         addParticipant(engine.state()
@@ -95,7 +101,9 @@ final class CronScheduler extends BundledScheduler {
     protected Response answer(Turn turn, Request request) {
         return KindRoutes.kindOf(request).isPresent()
                 ? KindRoutes.answer(kind, turn, request)
-                : routes.handle(turn, request);
+                : Api.definedName(request)
+                        .map(name -> StoredVersions.track(kind, turn, name, () -> routes.handle(turn, request)))
+                        .orElseGet(() -> routes.handle(turn, request));
     }
 
     @Override
@@ -137,7 +145,12 @@ final class CronScheduler extends BundledScheduler {
 
     @Override
     public Batch trimHistory(Instant now, long entropy, boolean urgent) {
-        return urgent ? runInTurn(now, entropy, turn -> engine.state().trimHistories()) : Batch.NOTHING;
+        return runInTurn(now, entropy, turn -> {
+            history.trim();
+            if (urgent) {
+                engine.state().trimHistories();
+            }
+        });
     }
 
     @Override

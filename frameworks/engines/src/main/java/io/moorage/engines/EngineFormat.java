@@ -32,6 +32,7 @@ import java.util.Optional;
 /** Validates and stores the definitions of engines. */
 record EngineFormat(EngineKind kind, Clusters clusters) implements KindFormat {
     private static final String TEMPLATE = "template";
+    private static final List<String> SIZE_FIELDS = List.of("instances", "scale", "count");
     private static final String HISTORY_ADDRESS = "mapreduce.jobhistory.address";
 
     @Override
@@ -179,6 +180,22 @@ record EngineFormat(EngineKind kind, Clusters clusters) implements KindFormat {
         return clusters.find(id)
                 .filter(cluster -> !cluster.imported() && cluster.phase() == Cluster.Phase.ACTIVE)
                 .map(cluster -> Origin.of(cluster.definition()));
+    }
+
+    /** A rollback keeps the size of each component. */
+    @Override
+    public void keepInRollback(ObjectNode current, ObjectNode earlier) {
+        for (var component : current.path("components").properties()) {
+            var sizes = component.getValue().<ObjectNode>deepCopy().retain(SIZE_FIELDS);
+            boolean known = earlier.path(TEMPLATE).equals(current.path(TEMPLATE))
+                    && (earlier.path("components").has(component.getKey()) || sizes.equals(component.getValue()));
+            if (known && !sizes.isEmpty() && FieldTable.selects(current) == FieldTable.selects(earlier)) {
+                earlier.withObjectProperty("components")
+                        .withObjectProperty(component.getKey())
+                        .remove(SIZE_FIELDS)
+                        .setAll(sizes);
+            }
+        }
     }
 
     @Override

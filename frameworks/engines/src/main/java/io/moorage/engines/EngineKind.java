@@ -1,5 +1,7 @@
 package io.moorage.engines;
 
+import io.moorage.workload.kind.WorkloadHistory;
+import io.moorage.workload.kind.Action;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.DataLoss;
@@ -47,7 +49,7 @@ import java.util.Optional;
  *
  * @param warnings those of the current request
  */
-record EngineKind(Clusters clusters, Controller controller, Notifier notifier, List<String> warnings)
+record EngineKind(Clusters clusters, Controller controller, Notifier notifier, WorkloadHistory history, List<String> warnings)
         implements WorkloadKind {
     static final int CLUSTERS_MAX = 1000;
     private static final int DEFINITION_CHARS_MAX = 128 * 1024;
@@ -55,6 +57,16 @@ record EngineKind(Clusters clusters, Controller controller, Notifier notifier, L
     @Override
     public Optional<Notifier> workloadNotifier() {
         return Optional.of(notifier);
+    }
+
+    @Override
+    public List<Action> actions() {
+        return new EngineActions(clusters, controller).all();
+    }
+
+    @Override
+    public Optional<WorkloadHistory> workloadHistory() {
+        return Optional.of(history);
     }
 
     @Override
@@ -69,7 +81,9 @@ record EngineKind(Clusters clusters, Controller controller, Notifier notifier, L
 
     @Override
     public Optional<Workload> find(Turn turn, String id) {
-        return clusters.find(id).map(cluster -> new ClusterReport(clusters, controller, cluster, turn.now()).build());
+        return clusters.find(id)
+                .map(cluster -> new ClusterReport(clusters, controller, cluster, turn.now()).build())
+                .map(report -> clusters.isPaused(id) ? report.paused().note("Paused. " + EngineActions.PAUSED) : report);
     }
 
     @Override

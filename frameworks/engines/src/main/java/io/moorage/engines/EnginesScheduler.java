@@ -1,5 +1,6 @@
 package io.moorage.engines;
 
+import io.moorage.workload.kind.WorkloadHistory;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.VolumeUse;
 import io.moorage.api.scheduler.Batch;
@@ -45,7 +46,9 @@ final class EnginesScheduler extends BundledScheduler {
         clusters = new Clusters(
                 correctedState(start, Clusters.TIMES), start.config().containsKey(PREVIOUS_MASTERS));
         controller = new Controller(clusters, framework, HomeRegion.of(start));
-        kind = new EngineKind(clusters, controller, new Notifier(), new ArrayList<>());
+        var history = new WorkloadHistory(start, (turn, id) -> clusters.find(id).isPresent());
+        addParticipant(history);
+        kind = new EngineKind(clusters, controller, new Notifier(), history, new ArrayList<>());
         addParticipant(kind.notifier().start(start, kind::observe));
     }
 
@@ -88,7 +91,7 @@ final class EnginesScheduler extends BundledScheduler {
 
     @Override
     public Batch trimHistory(Instant now, long entropy, boolean urgent) {
-        return Batch.NOTHING; // It stores only the last failures of existing clusters.
+        return runInTurn(now, entropy, turn -> kind.history().trim());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.moorage.service;
 
+import io.moorage.workload.kind.WorkloadHistory;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
 import io.moorage.api.FrameworkInfo;
@@ -87,8 +88,11 @@ final class ServiceScheduler extends BundledScheduler {
         autoscaler = new Autoscaler(engine, decisions);
         engine.state().listen(autoscaler);
         routes = new Api(engine, start.config());
-        services = new ServiceKind(engine);
-        pods = new PodKind(engine);
+        var history = new WorkloadHistory(
+                start, (turn, id) -> engine.state().app(new AppId(id)).isPresent());
+        addParticipant(history);
+        services = new ServiceKind(engine, history);
+        pods = new PodKind(engine, history);
         addParticipant(engine.state()
                 .notifier()
                 .start(start, (turn, id) -> new AppObservation(engine, turn.now()).of(id)));

@@ -1,5 +1,7 @@
 package io.moorage.pools;
 
+import io.moorage.workload.kind.WorkloadHistory;
+import io.moorage.workload.kind.Action;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.DataLoss;
 import io.moorage.pools.fleet.Controller;
@@ -26,7 +28,8 @@ import java.util.Optional;
  *
  * @param mastersHaveDomain whether the masters have a fault domain, without which no agent may have one
  */
-record PoolKind(Fleet fleet, Controller controller, boolean mastersHaveDomain) implements WorkloadKind {
+record PoolKind(Fleet fleet, Controller controller, WorkloadHistory history, boolean mastersHaveDomain)
+        implements WorkloadKind {
     static final int POOLS_MAX = 32;
     static final int DEFINITION_CHARS_MAX = 64 * 1024;
 
@@ -43,6 +46,16 @@ record PoolKind(Fleet fleet, Controller controller, boolean mastersHaveDomain) i
     @Override
     public Optional<ListEntry> listEntry(Turn turn, String id) {
         return report(id).map(PoolReport::listEntry);
+    }
+
+    @Override
+    public List<Action> actions() {
+        return new PoolActions(fleet, controller).all();
+    }
+
+    @Override
+    public Optional<WorkloadHistory> workloadHistory() {
+        return Optional.of(history);
     }
 
     @Override

@@ -39,17 +39,19 @@ final class PoolReport {
     }
 
     Workload workload() {
-        return new Workload(pool.id(), pool.spec().account().role())
+        var workload = new Workload(pool.id(), pool.spec().account().role())
                 .definition(pool.definition())
                 .component("machines", ready, desired)
                 .state(state())
                 .message(message());
+        return fleet.isPaused(pool.id()) ? workload.paused() : workload;
     }
 
     ListEntry listEntry() {
         boolean unhealthy = problem().isPresent() && state() != Workload.State.FAILED;
+        var status = fleet.isPaused(pool.id()) ? ListEntry.Status.PAUSED : ListEntry.Status.valueOf(state().name());
         return new ListEntry(pool.id(), pool.spec().account().role(), ready, desired)
-                .status(unhealthy ? ListEntry.Status.UNHEALTHY : ListEntry.Status.valueOf(state().name()), message())
+                .status(unhealthy ? ListEntry.Status.UNHEALTHY : status, message())
                 .column("provider", pool.spec().account().provider())
                 .column("min", pool.spec().min())
                 .column("max", pool.spec().max())
@@ -117,6 +119,9 @@ final class PoolReport {
             }
             if (!pool.active()) {
                 return removal();
+            }
+            if (fleet.isPaused(pool.id())) {
+                return "Paused. %s %s".formatted(PoolActions.PAUSED, size());
             }
             return watch.ready() ? size() : "Checking the provider's settings.";
         });

@@ -1,5 +1,6 @@
 package io.moorage.pools;
 
+import io.moorage.workload.kind.WorkloadHistory;
 import io.moorage.api.Filters;
 import io.moorage.api.machine.MachineLabels;
 import io.moorage.api.machine.ProviderException;
@@ -40,9 +41,12 @@ final class PoolsScheduler extends TurnScheduler {
         fleet = new Fleet(
                 correctedState(start, Fleet.TIMES), start.incarnation().epoch().clusterId());
         controller = new Controller(fleet);
+        var history = new WorkloadHistory(start, (turn, id) -> fleet.pool(id).isPresent());
+        addParticipant(history);
         kind = new PoolKind(
                 fleet,
                 controller,
+                history,
                 !start.config().getOrDefault("master_region", "").isEmpty());
     }
 

@@ -8,7 +8,7 @@ import io.moorage.workload.http.Answer;
 import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Problems;
-import io.moorage.workload.kind.WorkloadHistory.Run;
+import io.moorage.workload.kind.HistoryRecords.Run;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +50,7 @@ final class ActionRoutes {
         json.putArray("runs")
                 .addAll(runs(change).stream()
                         .filter(run -> change.turn().caller().owns(run.role()))
-                        .map(ActionRoutes::toJson)
+                        .map(Run::toJson)
                         .toList());
         return Answer.json(200, json);
     }
@@ -80,7 +80,7 @@ final class ActionRoutes {
         var result = action.handler().run(change, arguments);
         long number = runs(change).stream().mapToLong(Run::number).findFirst().orElse(0) + 1;
         var run = new Run(
-                        number, name, change.role(), turn.caller().principal(), turn.now(), Optional.empty(), result.state(), "")
+                        number, name, change.role(), turn.caller().principal(), turn.now(), Optional.empty(), result)
                 .with(result, turn.now());
         kind.workloadHistory().ifPresent(history -> {
             history.report(turn, change.id(), name, Action.Result.failed("Run %d replaced it.".formatted(number)));
@@ -88,7 +88,7 @@ final class ActionRoutes {
         });
         return Answer.json(
                 result.state() == Action.State.RUNNING ? 202 : 200,
-                toJson(run).put("kind", change.call().resource()).put("id", change.id()));
+                run.toJson().put("kind", change.call().resource()).put("id", change.id()));
     }
 
     private List<Run> runs(Change change) {
@@ -97,7 +97,7 @@ final class ActionRoutes {
 
     private Optional<String> stillRunning(Change change, Action action) {
         return runs(change).stream()
-                .filter(run -> run.running(action.name()))
+                .filter(run -> run.running() && run.action().equals(action.name()))
                 .findFirst()
                 .map(run -> "it is still running. Wait, or pass --force");
     }
@@ -123,17 +123,5 @@ final class ActionRoutes {
         action.confirmation().ifPresent(consequence -> json.put("confirmation", consequence));
         json.putArray("parameters").addAll(FormatRoutes.toJson(FieldTable.rows(action.parameters())));
         return json.set("schema", JsonSchema.object(action.parameters()));
-    }
-
-    private static ObjectNode toJson(Run run) {
-        var json = JsonText.object()
-                .put("run", run.number())
-                .put("action", run.action())
-                .put("state", run.state().name())
-                .put("message", run.message())
-                .put("startedAt", run.startedAt().toString());
-        run.finishedAt().ifPresent(at -> json.put("finishedAt", at.toString()));
-        run.author().ifPresent(author -> json.put("author", author));
-        return json;
     }
 }

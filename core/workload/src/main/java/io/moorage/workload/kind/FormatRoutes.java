@@ -55,7 +55,7 @@ record FormatRoutes(WorkloadKind kind, KindFormat format, Optional<Notifier> not
         keepSource(id, definition.json(), before);
         var prepared = prepare(new Change(turn, id, role, call), definition);
         requireValid(problems);
-        var after = complete(prepared.definition());
+        var after = complete(format, prepared.definition());
         var submission = submission();
         var uses = VolumeUses.of(after);
         checkWriters(uses, submission);
@@ -239,7 +239,7 @@ record FormatRoutes(WorkloadKind kind, KindFormat format, Optional<Notifier> not
                 definition, found.converted(), lost.distinct().toList());
     }
 
-    private ObjectNode complete(ObjectNode definition) {
+    static ObjectNode complete(KindFormat format, ObjectNode definition) {
         return completed(format, new KindFormat.Described(definition)).definition();
     }
 

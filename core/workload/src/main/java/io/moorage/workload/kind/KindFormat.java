@@ -88,6 +88,28 @@ public interface KindFormat {
         return definition;
     }
 
+    /**
+     * Returns the definition of a workload in the older syntax, for its history. By default, that of its report is used.
+     *
+     * @since 0.6
+     */
+    @Experimental
+    default Optional<ObjectNode> inOlderSyntax(Turn turn, String id) {
+        return Optional.empty();
+    }
+
+    /**
+     * Copies the settings that a rollback keeps from the current definition to an earlier one. By default, that is {@code instances}.
+     *
+     * @since 0.6
+     */
+    @Experimental
+    default void keepInRollback(ObjectNode current, ObjectNode earlier) {
+        if (earlier.has("instances") && current.has("instances")) {
+            earlier.set("instances", current.get("instances"));
+        }
+    }
+
     /** Converts a definition in the kind's older syntax, without changing any state. */
     default Described convert(Turn turn, ObjectNode older) {
         throw new RejectedException(422, "This kind of workload cannot convert definitions.");

@@ -1,5 +1,6 @@
 package io.moorage.workload.kind;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.DataLoss;
 import io.moorage.api.Experimental;
@@ -72,9 +73,11 @@ public final class KindRoutes {
         return isUnlisted(kind, id) || kind.summary(turn, id).isPresent();
     }
 
-    /** Submits a definition in any syntax for the caller of a change, or throws {@link RejectedException}. */
-    static void submit(WorkloadKind kind, Change change, ObjectNode definition) {
-        new KindRoutes(kind, change.turn(), change.call().request()).submit(definition);
+    /** Submits a definition in any syntax for the caller of a change. Returns the warnings, or throws {@link RejectedException}. */
+    static List<String> submit(WorkloadKind kind, Change change, ObjectNode definition) {
+        var response = new KindRoutes(kind, change.turn(), change.call().request()).submit(definition);
+        var result = (Parsed.Document) JsonText.parse(response.body().toUtf8());
+        return result.node().path("warnings").valueStream().map(JsonNode::asText).toList();
     }
 
     static void track(WorkloadKind kind, Turn turn, String id, boolean scales, Runnable change) {

@@ -14,9 +14,6 @@ import java.util.stream.Stream;
 /** The versions that the library keeps for a kind. A rollback submits an earlier definition again, with all of a submission's checks. */
 @Internal
 public final class StoredVersions implements Versions {
-    private static final String INSTANCES = "instances";
-    private static final String SOURCE = "source";
-
     private final WorkloadKind kind;
     private final WorkloadHistory history;
 
@@ -42,32 +39,45 @@ public final class StoredVersions implements Versions {
         var versions = of(kind);
         var before = versions.flatMap(own -> own.current(turn, id));
         var result = change.get();
-        versions.ifPresent(own -> own.record(turn, before, own.current(turn, id), scales));
+        versions.ifPresent(own -> before.ifPresentOrElse(
+                old -> own.recordChange(turn, old, scales), () -> own.recordCreation(turn, id)));
         return result;
     }
 
-    private void record(Turn turn, Optional<Current> before, Optional<Current> after, boolean scales) {
+    private void recordCreation(Turn turn, String id) {
+        kind.summary(turn, id)
+                .map(Workload::id)
+                .or(() -> Optional.of(id).filter(format().unlistedIds()::contains))
+                .ifPresent(stored -> history.created(turn, stored));
+    }
+
+    private void recordChange(Turn turn, Current before, boolean scales) {
+        var after = current(turn, before.id());
         if (after.isEmpty()) {
-            before.ifPresent(old -> history.forget(old.id()));
-        } else if (before.isEmpty()) {
-            history.created(turn, after.get().id());
-        } else if (!Revision.of(before.get().definition())
-                .equals(Revision.of(after.get().definition()))) {
-            history.replaced(
-                    turn, after.get().id(), before.get().role(), before.get().definition(), scales);
+            history.forget(before.id());
+        } else if (!Revision.of(before.definition()).equals(Revision.of(after.get().definition()))) {
+            history.replaced(turn, before.id(), before.role(), before.definition(), scales);
         }
     }
 
     private Optional<Current> current(Turn turn, String id) {
-        return FormatRoutes.describe(kind, turn, id).flatMap(found -> {
-            var stored = found.definition().path("id").asText(id);
-            var written = found.converted()
-                    ? kind.find(turn, id)
-                            .flatMap(Workload::definition)
-                            .map(older -> KindRoutes.withNotify(kind, id, older))
-                    : Optional.of(found.definition());
-            return written.map(definition -> new Current(stored, FormatRoutes.role(found), definition));
+        return FormatRoutes.describe(kind, turn, id).map(found -> {
+            var written = found.converted() ? inOlderSyntax(turn, id) : Optional.<ObjectNode>empty();
+            return new Current(
+                    found.definition().path("id").asText(id),
+                    FormatRoutes.role(found),
+                    written.orElse(found.definition()));
         });
+    }
+
+    private Optional<ObjectNode> inOlderSyntax(Turn turn, String id) {
+        return format().inOlderSyntax(turn, id)
+                .or(() -> kind.find(turn, id).flatMap(Workload::definition))
+                .map(older -> KindRoutes.withNotify(kind, id, older));
+    }
+
+    private KindFormat format() {
+        return kind.format().orElseThrow();
     }
 
     @Override
@@ -79,12 +89,12 @@ public final class StoredVersions implements Versions {
                             Stream.of(version(log.current(), current.definition())),
                             log.earlier().stream()
                                     .filter(old -> turn.caller().owns(old.role()))
-                                    .map(old -> version(old.stamp(), old.json())));
+                                    .flatMap(old -> old.definition().map(json -> version(old.stamp(), json)).stream()));
                 })
                 .toList();
     }
 
-    private static Version version(WorkloadHistory.Stamp stamp, ObjectNode definition) {
+    private static Version version(HistoryRecords.Stamp stamp, ObjectNode definition) {
         return new Version(
                 "v" + stamp.number(), stamp.at(), stamp.author(), definition, Optional.empty(), Optional.empty());
     }
@@ -93,26 +103,29 @@ public final class StoredVersions implements Versions {
     public Optional<String> rollbackTarget(Turn turn, String id) {
         var all = list(turn, id);
         return all.stream()
-                .filter(version -> !configuration(version).equals(configuration(all.getFirst())))
+                .filter(version -> {
+                    var current = all.getFirst().definition();
+                    return !Revision.of(restored(version, current))
+                            .equals(Revision.of(restored(all.getFirst(), current)));
+                })
                 .findFirst()
                 .map(Version::name);
     }
 
-    private static String configuration(Version version) {
-        return Revision.of(version.definition().deepCopy().remove(List.of(INSTANCES, SOURCE)));
-    }
-
     @Override
-    public void rollBack(Change change, Version version) {
-        var definition = version.definition().deepCopy();
-        definition.remove(SOURCE);
-        var current = current(change.turn(), change.id()).orElseThrow().definition();
-        if (definition.has(INSTANCES) && current.has(INSTANCES)) {
-            definition.set(INSTANCES, current.get(INSTANCES));
-        }
+    public List<String> rollBack(Change change, Version version) {
+        var definition = restored(
+                version, current(change.turn(), change.id()).orElseThrow().definition());
         if (!FieldTable.selects(definition) && !definition.has("name")) {
             definition.put("id", change.id());
         }
-        KindRoutes.submit(kind, change, definition);
+        return KindRoutes.submit(kind, change, definition);
+    }
+
+    /** A definition without {@code source} keeps its owner. */
+    private ObjectNode restored(Version version, ObjectNode current) {
+        ObjectNode definition = version.definition().deepCopy().without("source");
+        format().keepInRollback(current, definition);
+        return definition;
     }
 }

@@ -27,7 +27,7 @@ record VersionRoutes(WorkloadKind kind, Versions versions) {
     }
 
     Response list(Change change) {
-        var all = versions.list(change.turn(), change.id());
+        var all = all(change);
         var json = JsonText.object().put("kind", change.call().resource()).put("id", change.id());
         versions.rollbackTarget(change.turn(), change.id()).ifPresent(name -> json.put("rollbackVersion", name));
         var list = json.putArray("versions");
@@ -47,7 +47,7 @@ record VersionRoutes(WorkloadKind kind, Versions versions) {
     }
 
     Response diff(Change change) {
-        var all = versions.list(change.turn(), change.id());
+        var all = all(change);
         var from = find(change, all, change.call().parameter("from").orElse("1"));
         var to = find(change, all, change.call().parameter("to").orElse("0"));
         var json = JsonText.object().put("from", from.name()).put("to", to.name());
@@ -65,15 +65,31 @@ record VersionRoutes(WorkloadKind kind, Versions versions) {
                                     409,
                                     "Cannot roll back '%1$s': it has no earlier configuration that has worked. Correct the definition, or name a version from 'moor history %1$s'."
                                             .formatted(change.id())));
-                    var version = find(change, versions.list(change.turn(), change.id()), name);
-                    versions.rollBack(change, version);
-                    return Action.Result.done(
-                            "Rolling %s back to version %s.".formatted(change.id(), version.name()));
+                    var version = find(change, all(change), name);
+                    var warnings = String.join(" ", versions.rollBack(change, version));
+                    return Action.Result.done("Rolling %s back to version %s. %s"
+                            .formatted(change.id(), version.name(), warnings)
+                            .strip());
                 })
                 .withParameters(Field.text(
                         "to",
                         Cursor.NAME_LENGTH_MAX,
                         "A version's name, or the number of versions after it. By default, the previous configuration."));
+    }
+
+    private List<Version> all(Change change) {
+        return versions.list(change.turn(), change.id()).stream()
+                .map(version -> new Version(
+                        version.name(),
+                        version.at(),
+                        version.author(),
+                        kind.format()
+                                .filter(any -> FieldTable.selects(version.definition()))
+                                .map(format -> FormatRoutes.complete(format, version.definition()))
+                                .orElse(version.definition()),
+                        version.outcome(),
+                        version.failure()))
+                .toList();
     }
 
     private static Version find(Change change, List<Version> all, String name) {

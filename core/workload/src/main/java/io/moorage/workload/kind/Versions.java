@@ -21,7 +21,7 @@ public interface Versions {
      * @param name identifies the version; it must not be a number, because clients count back with numbers
      * @param at empty if it is not known
      * @param author the principal who made it, if one is known
-     * @param definition in the syntax in which it was written, and complete if that is {@code moorage: 1}
+     * @param definition in the syntax in which it was written
      * @param outcome {@code healthy} or {@code failed}, if the kind knows
      */
     record Version(
@@ -38,6 +38,6 @@ public interface Versions {
     /** Returns the name of the version to which a rollback returns by default. */
     Optional<String> rollbackTarget(Turn turn, String id);
 
-    /** Makes a listed version the current one, and keeps the number of instances. */
-    void rollBack(Change change, Version version);
+    /** Makes a listed version the current one, and keeps the number of instances. Returns warnings for the user. */
+    List<String> rollBack(Change change, Version version);
 }

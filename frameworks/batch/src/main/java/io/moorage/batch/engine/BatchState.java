@@ -310,6 +310,9 @@ public final class BatchState {
     void removeTask(LiveTask task) {
         var job = jobOf(task);
         job.removeLive(task);
+        if (job.restarting().remove(task.taskId())) {
+            changedCourses.add(job.id());
+        }
         drop(job, task);
         writer.delete(StateKey.TASK.of(task.taskId()));
         touch(job);
@@ -411,6 +414,25 @@ public final class BatchState {
             changedCourses.add(job.id());
             touch(job);
         }
+    }
+
+    /** Returns whether a user has paused a job or workflow that has not finished. */
+    public boolean isPaused(String id) {
+        var jobs = members(id);
+        return jobs.stream().anyMatch(Job::held) && !jobs.stream().allMatch(Job::over);
+    }
+
+    void held(Job job, boolean held) {
+        if (held != job.held()) {
+            job.held(held);
+            changedCourses.add(job.id());
+        }
+        touch(job);
+    }
+
+    void restart(LiveTask task) {
+        jobOf(task).restarting().add(task.taskId());
+        changedCourses.add(task.jobId());
     }
 
     void imageResolved(Job job, String digest) {

@@ -1,5 +1,7 @@
 package io.moorage.batch.engine;
 
+import java.util.HashSet;
+import java.util.Set;
 import io.moorage.api.AgentId;
 import io.moorage.api.ClusterId;
 import io.moorage.api.TaskId;
@@ -70,6 +72,8 @@ public final class Job {
     private Workflow.Readiness readiness = Workflow.Readiness.READY;
     private boolean removing;
     private boolean stopped;
+    private boolean held;
+    private final Set<TaskId> restarting = new HashSet<>();
     private Optional<String> imageDigest = Optional.empty();
     private boolean preempted;
     private boolean hasResultFiles;
@@ -520,6 +524,20 @@ public final class Job {
 
     void imageDigest(Optional<String> digest) {
         imageDigest = digest;
+    }
+
+    /** Whether a user has paused it. */
+    boolean held() {
+        return held;
+    }
+
+    void held(boolean now) {
+        held = now;
+    }
+
+    /** The active tasks that a user has restarted. */
+    Set<TaskId> restarting() {
+        return restarting;
     }
 
     void stopped(boolean now) {

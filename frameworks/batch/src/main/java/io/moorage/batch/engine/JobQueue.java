@@ -93,6 +93,7 @@ final class JobQueue {
     /** Takes note of a change of a job. */
     void update(Turn turn, Job job) {
         boolean blocked = job.ending()
+                || state.isPaused(job.submissionId())
                 || job.brokenGang()
                 || job.readiness() != Workflow.Readiness.READY
                 || !state.awaited(job).isEmpty();

@@ -196,6 +196,7 @@ final class Slots implements InstanceListener<LiveTask> {
             }
         } else if (overdue
                 || job.ending()
+                || state.isPaused(job.submissionId())
                 || exchange.leaving
                 || pace.isOver(slot, exchanges.size(), () -> otherJobWaits.test(job), turn.now())) {
             slot.close();

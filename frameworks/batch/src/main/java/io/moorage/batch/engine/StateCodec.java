@@ -86,6 +86,13 @@ final class StateCodec {
         if (job.stopped()) {
             json.put("stopped", true);
         }
+        if (job.held()) {
+            json.put("held", true);
+        }
+        job.restarting().stream()
+                .map(TaskId::value)
+                .sorted()
+                .forEach(task -> json.withArrayProperty("restarting").add(task));
         if (job.hasResultFiles()) {
             json.put("resultFiles", true);
         }
@@ -107,6 +114,8 @@ final class StateCodec {
                 .forEach((launch, tag) -> into.laterTags().put(Integer.valueOf(launch), tag));
         into.slotsLaunched(json.path("slots").asInt());
         into.stopped(json.path("stopped").asBoolean());
+        into.held(json.path("held").asBoolean());
+        json.path("restarting").forEach(task -> into.restarting().add(new TaskId(task.asText())));
         into.hasResultFiles(json.path("resultFiles").asBoolean());
         into.imageDigest(Optional.ofNullable(json.path("imageDigest").textValue()));
         into.preemptions().read(json.path("preemptions"));

@@ -1,5 +1,6 @@
 package io.moorage.batch.engine;
 
+import io.moorage.workload.kind.WorkloadHistory;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
 import io.moorage.api.TaskId;
@@ -36,6 +37,7 @@ public final class StateLoader {
                 .json(StateKey.TASK, (id, json) -> restoreTask(state, new TaskId(id), json))
                 .json(StateKey.STORED, state.stored()::restore)
                 .skip(RecordKey.ofText(Notifier.KEY_PREFIX))
+                .skip(RecordKey.ofText(WorkloadHistory.KEY_PREFIX))
                 .others()
                 .forEach((key, value) -> quarantine.add(key, RecordLoader.UNKNOWN_KEY));
         for (var id : state.setAsideJobs()) {

@@ -149,7 +149,10 @@ final class Steering implements EventDispatcher.Planner {
     private static Optional<Instant> forgetAt(Job job, Instant ended) {
         var wanted = job.definition().forgetAfterSeconds().map(ended::plusSeconds);
         var earliest = ended.plus(STOPPED_KEPT);
-        return job.stopped() ? Optional.of(wanted.filter(earliest::isBefore).orElse(earliest)) : wanted;
+        boolean expires = wanted.isPresent() || job.definition().options().leaseSeconds().isPresent();
+        return job.stopped() && expires
+                ? Optional.of(wanted.filter(earliest::isBefore).orElse(earliest))
+                : wanted;
     }
 
     private void conclude(Turn turn, Job job) {

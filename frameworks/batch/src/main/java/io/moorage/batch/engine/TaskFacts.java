@@ -65,7 +65,8 @@ final class TaskFacts implements InstanceListener<LiveTask> {
 
     @Override
     public boolean stopping(LiveTask task) {
-        return state.jobOf(task).ending() || state.jobOf(task).brokenGang();
+        var job = state.jobOf(task);
+        return job.ending() || job.brokenGang() || job.restarting().contains(task.taskId());
     }
 
     @Override
@@ -81,6 +82,8 @@ final class TaskFacts implements InstanceListener<LiveTask> {
                     task,
                     Outcome.of(Outcome.Kind.NOT_STARTED),
                     "the outputs of task '%s' are lost, so that task runs again.".formatted(lostInput.get()));
+            requeue(turn, job, task);
+        } else if (job.restarting().contains(task.taskId()) && end.result() != TaskEnd.Result.SUCCEEDED) {
             requeue(turn, job, task);
         } else if (neverRan(task, end) || (end.disrupted() && retriesDisrupted(task) && !late(task, turn.now()))) {
             dropped(turn, task, end);

@@ -1,5 +1,8 @@
 package io.moorage.batch.http;
 
+import io.moorage.workload.json.Parsed;
+import io.moorage.api.scheduler.Request;
+import java.util.Optional;
 import static io.moorage.framework.http.Routes.reject;
 import static io.moorage.framework.http.Routes.unknownEndpoint;
 
@@ -25,6 +28,18 @@ public final class Api extends HttpApi {
         this.engine = engine;
         jobs = new JobRoutes(engine);
         results = new ResultRoutes(engine);
+    }
+
+    /** Returns the ID of the job or stored definition that a request creates, changes or removes. */
+    public static Optional<String> definedId(Request request) {
+        var call = Call.of(request).from(PREFIX);
+        var path = call.resource().equals(StoredRoutes.SEGMENT) ? call.rest() : call.segments();
+        if (call.method().equals("GET") || path.size() > 1) {
+            return Optional.empty();
+        }
+        return path.isEmpty() && call.body() instanceof Parsed.Document(var json)
+                ? Optional.ofNullable(json.path("id").textValue())
+                : path.stream().findFirst();
     }
 
     @Override

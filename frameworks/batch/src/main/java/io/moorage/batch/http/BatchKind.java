@@ -1,5 +1,8 @@
 package io.moorage.batch.http;
 
+import io.moorage.api.TaskId;
+import io.moorage.workload.kind.WorkloadHistory;
+import io.moorage.workload.kind.Action;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.TaskState;
 import io.moorage.batch.engine.BatchEngine;
@@ -28,8 +31,10 @@ public final class BatchKind implements WorkloadKind {
     private static final int TASKS_SHOWN_MAX = 100;
 
     private final BatchEngine engine;
+    private final WorkloadHistory history;
 
-    public BatchKind(BatchEngine engine) {
+    public BatchKind(BatchEngine engine, WorkloadHistory history) {
+        this.history = history;
         this.engine = engine;
     }
 
@@ -41,6 +46,21 @@ public final class BatchKind implements WorkloadKind {
     @Override
     public Optional<Notifier> workloadNotifier() {
         return Optional.of(engine.state().notifier());
+    }
+
+    @Override
+    public List<Action> actions() {
+        return new BatchActions(engine).all();
+    }
+
+    @Override
+    public Optional<WorkloadHistory> workloadHistory() {
+        return Optional.of(history);
+    }
+
+    @Override
+    public void replace(Change change, TaskId task) {
+        new BatchActions(engine).replace(change, task);
     }
 
     @Override
@@ -62,6 +82,9 @@ public final class BatchKind implements WorkloadKind {
     @Override
     public Optional<ListEntry> listEntry(Turn turn, String id) {
         var jobs = engine.state().members(id);
+        if (engine.state().isPaused(id)) {
+            return WorkloadKind.super.listEntry(turn, id);
+        }
         return jobs.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new BatchListEntry(engine, jobs, turn.now())
@@ -147,7 +170,7 @@ public final class BatchKind implements WorkloadKind {
         return job.definition().step().map(Step::name).orElse(TASKS);
     }
 
-    private static Workload summarize(String id, List<Job> jobs) {
+    private Workload summarize(String id, List<Job> jobs) {
         int failed = jobs.stream().mapToInt(Job::failed).sum();
         var workload = new Workload(id, jobs.getFirst().definition().role());
         jobs.forEach(job ->
@@ -155,7 +178,8 @@ public final class BatchKind implements WorkloadKind {
         if (jobs.stream().anyMatch(job -> job.definition().claim().revocable())) {
             workload.revocable(jobs.stream().mapToInt(Job::evictions).sum());
         }
-        return workload.state(state(jobs, failed)).message(failed == 0 ? "" : failed + " failed");
+        workload.state(state(jobs, failed)).message(failed == 0 ? "" : failed + " failed");
+        return engine.state().isPaused(id) ? workload.paused().message("Paused. " + BatchActions.PAUSED) : workload;
     }
 
     private static Workload.State state(List<Job> jobs, int failed) {

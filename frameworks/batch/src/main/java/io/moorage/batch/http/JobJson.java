@@ -105,13 +105,16 @@ final class JobJson {
                 ? String.valueOf(job.definition().work().range().first())
                 : "TASK_NUMBER";
         return job.mayHaveOutputs()
-                ? "%s It is kept for a day. Get its outputs with 'moor batch outputs %s %s > outputs.tar'."
+                ? "%s It is kept for at least a day. Get its outputs with 'moor batch outputs %s %s > outputs.tar'."
                         .formatted(cause, job.id(), index)
                 : cause;
     }
 
     static List<String> sentences(Job job, BatchEngine engine, Instant now) {
         var sentences = new ArrayList<String>();
+        if (engine.state().isPaused(job.submissionId())) {
+            sentences.add("It is paused. " + BatchActions.PAUSED);
+        }
         if (job.stopped()) {
             sentences.add(stopped(job));
         }

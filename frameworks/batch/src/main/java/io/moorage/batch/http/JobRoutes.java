@@ -187,6 +187,11 @@ record JobRoutes(BatchEngine engine) {
     Response handleRetry(Turn turn, Call call, String id) {
         requireMethod(call, "POST");
         var tasks = call.request().body().length() == 0 ? new Retries.Selection.Failed() : selection(body(call));
+        return Answer.json(200, JsonText.object().put("id", id).put("retried", retry(turn, id, tasks)));
+    }
+
+    /** Returns the number of tasks that run again. */
+    int retry(Turn turn, String id, Retries.Selection tasks) {
         var jobs = members(engine, id);
         var submission = turn.volumes().claims().remembered(jobs.getFirst().submissionId());
         turn.volumes().rejection(JobClaims.of(jobs.stream()), submission).ifPresent(message -> {
@@ -196,11 +201,10 @@ record JobRoutes(BatchEngine engine) {
                             ? message
                             : message + " If they have shared it before, repeat the job's 'moor run', and then retry.");
         });
-        int retried = require(new Retries(engine.state()).retry(id, tasks));
-        return Answer.json(200, JsonText.object().put("id", id).put("retried", retried));
+        return require(new Retries(engine.state()).retry(id, tasks));
     }
 
-    private static Retries.Selection selection(JsonNode body) {
+    static Retries.Selection selection(JsonNode body) {
         if (body.size() == 1 && body.path("failed").asBoolean()) {
             return new Retries.Selection.Failed();
         }

@@ -1,5 +1,6 @@
 package io.moorage.cron.engine;
 
+import io.moorage.workload.kind.WorkloadHistory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Blob;
 import io.moorage.api.TaskId;
@@ -45,6 +46,7 @@ public final class StateLoader {
                 .json(StateKey.WAVE, (id, json) -> state.restore(StateCodec.readWave(json)))
                 .json(StateKey.WEBHOOK, (id, json) -> state.outbox().restore(json))
                 .skip(RecordKey.ofText(Notifier.KEY_PREFIX))
+                .skip(RecordKey.ofText(WorkloadHistory.KEY_PREFIX))
                 .quarantineOthers();
         entries.forEach((name, ofJob) -> state.histories().restore(name, History.of(ofJob)));
         state.restored();

@@ -1,5 +1,6 @@
 package io.moorage.cron.http;
 
+import java.util.Optional;
 import static io.moorage.framework.http.Routes.require;
 import static io.moorage.framework.http.Routes.requireMethod;
 import static io.moorage.framework.http.Routes.unknownEndpoint;
@@ -84,6 +85,17 @@ public final class Api extends HttpApi {
                         .filter(job ->
                                 job.definition().spec().equals(given.value().spec()))
                         .isPresent();
+    }
+
+    /** Returns the name of the job that a request creates, changes or deletes. */
+    public static Optional<String> definedName(Request request) {
+        var call = belowPrefix(Call.of(request));
+        return switch (call.resource()) {
+            case "job" -> call.rest().stream().findFirst().filter(any -> call.method().equals("DELETE"));
+            case "iso8601", "dependency", "definition" ->
+                body(call).toOptional().map(job -> job.path(job.has("name") ? "name" : "id").asText());
+            default -> Optional.empty();
+        };
     }
 
     private static Call belowPrefix(Call whole) {

@@ -150,6 +150,21 @@ record CronFormat(CronEngine engine, BatchChecks checks, Duration retryAfter) im
     }
 
     @Override
+    public Optional<ObjectNode> inOlderSyntax(Turn turn, String id) {
+        return job(id).map(DefinitionRoutes::editable);
+    }
+
+    /** A rollback neither suspends nor resumes a schedule. */
+    @Override
+    public void keepInRollback(ObjectNode current, ObjectNode earlier) {
+        if (earlier.get("schedule") instanceof ObjectNode schedule) {
+            schedule.remove("suspended");
+        } else {
+            earlier.put("disabled", current.path("disabled").asBoolean());
+        }
+    }
+
+    @Override
     public Described convert(Turn turn, ObjectNode older) {
         var json = Routes.inKind(() -> DefinitionRoutes.inChronosSyntax(older));
         var schedule = json.path("schedule").asText().strip();

@@ -1,5 +1,8 @@
 package io.moorage.cron.http;
 
+import java.util.List;
+import io.moorage.workload.kind.WorkloadHistory;
+import io.moorage.workload.kind.Action;
 import io.moorage.cron.model.Counters;
 import io.moorage.framework.http.Routes;
 import io.moorage.api.TaskState;
@@ -30,10 +33,22 @@ public final class CronKind implements WorkloadKind {
 
     private final CronEngine engine;
     private final CronFormat format;
+    private final WorkloadHistory history;
 
-    public CronKind(CronEngine engine, BatchChecks checks, Duration retryAfter) {
+    public CronKind(CronEngine engine, BatchChecks checks, Duration retryAfter, WorkloadHistory history) {
+        this.history = history;
         this.engine = engine;
         format = new CronFormat(engine, checks, retryAfter);
+    }
+
+    @Override
+    public List<Action> actions() {
+        return new CronActions(engine).all();
+    }
+
+    @Override
+    public Optional<WorkloadHistory> workloadHistory() {
+        return Optional.of(history);
     }
 
     @Override
@@ -143,6 +158,9 @@ public final class CronKind implements WorkloadKind {
                 .component(
                         RUNS, running, running + engine.state().runs(job.name()).size())
                 .state(Workload.State.READY);
+        if (job.suspended()) {
+            workload.paused();
+        }
         return job.definition().claim().revocable()
                 ? workload.revocable(engine.state().evictions(job.name()))
                 : workload;

@@ -1,5 +1,7 @@
 package io.moorage.cron.http;
 
+import io.moorage.cron.engine.Backfill;
+import java.util.Optional;
 import static io.moorage.framework.http.Routes.reject;
 import static io.moorage.framework.http.Routes.require;
 import static io.moorage.framework.http.Routes.requireMethod;
@@ -40,8 +42,13 @@ record RunRoutes(CronEngine engine) {
     }
 
     Response start(Turn turn, JobName name, RunInput input) {
+        return ChronosAnswer.done(runNow(turn, name, input));
+    }
+
+    /** Starts a run, or returns why it cannot start. */
+    Optional<String> runNow(Turn turn, JobName name, RunInput input) {
         access(turn).checkRun(name, input);
-        return ChronosAnswer.done(engine.commands().runNow(turn, name, input));
+        return engine.commands().runNow(turn, name, input);
     }
 
     /** Handles {@code POST} and {@code DELETE backfill/NAME}. */
@@ -51,10 +58,11 @@ record RunRoutes(CronEngine engine) {
             engine.commands().cancelBackfills(job);
             return Answer.empty(204);
         }
-        return startBackfill(turn, job, posted(call, Dialect.NATIVE));
+        var backfill = startBackfill(turn, job, posted(call, Dialect.NATIVE));
+        return Answer.json(200, JobJson.write(backfill).put("slots", backfill.count()));
     }
 
-    private Response startBackfill(Turn turn, Job job, Cursor body) {
+    Backfill startBackfill(Turn turn, Job job, Cursor body) {
         var zone = job.definition().trigger() instanceof Scheduled scheduled
                 ? scheduled.schedule().zone()
                 : ZoneOffset.UTC;
@@ -68,8 +76,7 @@ record RunRoutes(CronEngine engine) {
             body.invalidAt("to", "Must not be before 'from'.");
         }
         requireValid(body);
-        var backfill = require(engine.commands().backfill(turn, job, from, to));
-        return Answer.json(200, JobJson.write(backfill).put("slots", backfill.count()));
+        return require(engine.commands().backfill(turn, job, from, to));
     }
 
     private static Instant time(Cursor body, String field, ZoneId zone, Function<LocalDate, Instant> ofDate) {

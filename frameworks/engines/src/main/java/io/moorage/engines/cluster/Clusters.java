@@ -47,6 +47,7 @@ public final class Clusters implements VolumeOwner {
     private final StateTable<HandOverHistory> handOvers;
     private final StateTable<ClusterRegions.Region> regions;
     private final StateTable<Starting> starting;
+    private final StateTable<Paused> paused;
     private final ImagePins images;
     private final PersistentVolumes volumes;
     private final VolumeLosses losses;
@@ -65,6 +66,9 @@ public final class Clusters implements VolumeOwner {
     /** The stored record of a cluster whose minimum must start together. It is deleted once a task runs. */
     public record Starting(String cluster) {}
 
+    /** The stored record of a cluster whose updates a user has paused. */
+    public record Paused(String cluster) {}
+
     /** With {@code amongPreviousMasters}, a master of the previous release can still take over. */
     public Clusters(Map<String, Blob> stored, boolean amongPreviousMasters) {
         this.amongPreviousMasters = amongPreviousMasters;
@@ -75,6 +79,7 @@ public final class Clusters implements VolumeOwner {
         handOvers = store.table("handovers", HandOverHistory.class);
         regions = store.table("region", ClusterRegions.Region.class);
         starting = store.table("starting", Starting.class);
+        paused = store.table("paused", Paused.class);
         images = new ImagePins(this, store.table("images", ImagePins.Digests.class));
         for (var table : List.of(clusters, histories, tasks)) {
             if (!table.unreadable().isEmpty()) {
@@ -135,6 +140,9 @@ public final class Clusters implements VolumeOwner {
                 .map(this::spec);
         clusters.put(cluster.id(), cluster);
         specs.remove(cluster.id());
+        if (cluster.phase() != Cluster.Phase.ACTIVE) {
+            paused.remove(cluster.id());
+        }
         running.ifPresentOrElse(spec -> images.change(cluster, spec, spec(cluster)), () -> images.forget(cluster));
         roles.add(claim(cluster));
         before.ifPresent(roles::remove);
@@ -166,6 +174,19 @@ public final class Clusters implements VolumeOwner {
         specs.remove(cluster.id());
         historiesOf(cluster).keySet().forEach(histories::remove);
         handOvers.remove(cluster.id());
+    }
+
+    public boolean isPaused(String id) {
+        return paused.get(id).isPresent();
+    }
+
+    public void setPaused(String id, boolean pause) {
+        if (pause) {
+            paused.put(id, new Paused(id));
+        } else {
+            paused.remove(id);
+        }
+        changed.add(id);
     }
 
     boolean isStarting(Cluster cluster) {

@@ -190,7 +190,13 @@ public final class Controller implements EventDispatcher.Planner, GangLauncher {
                 .forEach(new Stops(clusters, cluster, turn)::stop);
     }
 
-    /** Stops all tasks of a removed cluster without waiting for its workers. */
+    /** Replaces all tasks as an update would, and tries again the components that have given up. */
+    public void restart(Cluster cluster) {
+        clusters.put(cluster);
+        clusters.instances(cluster.id()).forEach(task -> clusters.putInstance(task.outdated()));
+    }
+
+    /** Stops all tasks of a cluster without waiting for its workers. */
     public void stopAll(Turn turn, Cluster cluster) {
         clusters.instances(cluster.id()).forEach(new Stops(clusters, cluster, turn)::stop);
     }

@@ -1,5 +1,6 @@
 package io.moorage.engines.cluster;
 
+import java.util.HashMap;
 import io.moorage.api.AgentId;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
@@ -76,6 +77,23 @@ public record Instance(
 
     Instance withStatus(TaskState nextState, int nextReport) {
         return new Instance(taskId, agentId, launch, nextState, nextReport, goal, since);
+    }
+
+    /** Returns this task as if it had been launched with other settings than the current ones. */
+    Instance outdated() {
+        var inputs = new HashMap<>(launch.inputs());
+        inputs.put(launch.component(), "restart");
+        var earlier = new Launch(
+                launch.cluster(),
+                launch.component(),
+                launch.index(),
+                launch.elastic(),
+                launch.ip(),
+                launch.address(),
+                launch.location(),
+                inputs,
+                launch.terms());
+        return new Instance(taskId, agentId, earlier, state, report, goal, since);
     }
 
     Instance withGoal(Goal next, Instant now) {

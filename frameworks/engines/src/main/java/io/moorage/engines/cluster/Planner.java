@@ -41,7 +41,7 @@ record Planner(Clusters clusters, Cluster cluster, Turn turn) {
         for (var component : components) {
             var members = resize(component);
             stopUnwanted(component, members);
-            if (component.scaling().scalable()) {
+            if (component.scaling().scalable() && !clusters.isPaused(cluster.id())) {
                 new RollingUpdate(stops(), new TaskFactory(clusters, cluster, component)).advance(members);
             }
             resize(component).forEach(index -> volumesInUse.add(cluster.key(component.name(), index)));
@@ -88,7 +88,7 @@ record Planner(Clusters clusters, Cluster cluster, Turn turn) {
 
     private void stopUnwanted(Component component, List<Integer> members) {
         var factory = new TaskFactory(clusters, cluster, component);
-        var earlierSettings = factory.earlierSettings();
+        var earlierSettings = factory.earlierSettings().and(task -> !clusters.isPaused(cluster.id()));
         var earlierAddresses = factory.earlierAddresses();
         var permanent = Set.copyOf(members);
         int elasticRoom = component.scaling().max() - members.size();

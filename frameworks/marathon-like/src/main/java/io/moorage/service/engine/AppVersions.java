@@ -19,6 +19,9 @@ import java.util.Set;
 
 /** The stored versions of all apps. They stay encoded, sharing their bytes with the master, and are decoded on demand. */
 final class AppVersions {
+    /** The field of a stored version that names the principal who made it. */
+    static final String AUTHOR = "author";
+
     private final Map<AppId, VersionList> records = new HashMap<>();
     private final Set<AppId> untrimmed = new LinkedHashSet<>();
     private final StateWriter writer;
@@ -37,6 +40,15 @@ final class AppVersions {
     Optional<App> read(AppId id, Instant version) {
         return of(id).get(version)
                 .flatMap(stored -> quarantine.decode(StateKey.version(id, version), stored, StateCodec::readApp));
+    }
+
+    Optional<String> author(AppId id, Instant version) {
+        return of(id).get(version)
+                .flatMap(stored -> quarantine.decode(
+                        StateKey.version(id, version),
+                        stored,
+                        json -> json.path(AUTHOR).asText()))
+                .filter(name -> !name.isEmpty());
     }
 
     /** Stores a version and deletes the oldest ones beyond the limit, except {@code pinned}. */

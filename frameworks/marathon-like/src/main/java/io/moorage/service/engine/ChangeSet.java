@@ -186,7 +186,7 @@ final class ChangeSet {
             if (imageSources.containsKey(id)) {
                 new ImagePins(state).inherit(id, imageSources.get(id), version);
             }
-            app(id).ifPresentOrElse(state::put, () -> state.removeApp(id));
+            app(id).ifPresentOrElse(app -> state.put(app, turn.caller().principal()), () -> state.removeApp(id));
         }
         if (!steps.isEmpty()) {
             state.start(deployment);

@@ -282,11 +282,23 @@ public final class ServiceState {
         writer.delete(StateKey.GROUP.of(path));
     }
 
+    /** Returns the principal who made a version, if one is known. */
+    public Optional<String> author(App version) {
+        return versions.author(version.id(), version.version());
+    }
+
+    /** Stores a change that no user made. If the version exists, it keeps its author. */
     void put(App changed) {
+        put(changed, author(changed));
+    }
+
+    void put(App changed, Optional<String> author) {
         var before = app(changed.id());
         var app = routes.queue(changed, before);
         keep(app);
-        var stored = Blob.utf8(JsonText.print(StateCodec.write(app)));
+        var json = StateCodec.write(app);
+        author.ifPresent(name -> json.put(AppVersions.AUTHOR, name));
+        var stored = Blob.utf8(JsonText.print(json));
         writer.put(StateKey.APP.of(app.id()), stored);
         versions.put(app.id(), app.version(), stored, history(app.id()).lastHealthy());
         listeners.forEach(listener -> listener.appChanged(before, Optional.of(app)));

@@ -1,5 +1,6 @@
 package io.moorage.service.engine;
 
+import io.moorage.workload.kind.WorkloadHistory;
 import io.moorage.api.Blob;
 import io.moorage.framework.state.RecordKey;
 import io.moorage.framework.state.RecordLoader;
@@ -51,6 +52,7 @@ public final class StateLoader {
                 .skip(StateKey.VOLUME)
                 .skip(StateKey.REBALANCE)
                 .skip(RecordKey.ofText(Notifier.KEY_PREFIX))
+                .skip(RecordKey.ofText(WorkloadHistory.KEY_PREFIX))
                 .quarantineOthers();
         return state;
     }

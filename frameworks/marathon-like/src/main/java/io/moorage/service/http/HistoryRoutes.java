@@ -1,5 +1,7 @@
 package io.moorage.service.http;
 
+import io.moorage.service.engine.stored.App;
+import java.util.Optional;
 import static io.moorage.framework.http.Routes.requireMethod;
 import static io.moorage.service.http.MarathonCall.appOrPod;
 
@@ -77,11 +79,16 @@ record HistoryRoutes(ServiceEngine engine) {
                                     .formatted(app.id()));
             return Answer.message(404, message);
         }
-        var restored = target.get().definition().withInstances(app.definition().instances());
-        var rejection = turn.volumes().rejection(WriterRules.uses(restored));
+        var rejection = writerConflict(turn, app, target.get());
         if (rejection.isPresent()) {
             return Answer.message(409, rejection.get());
         }
         return MarathonAnswer.changedTogether(engine.deployments().rollBack(turn, app, target.get()));
+    }
+
+    /** Returns why the volumes of an earlier version cannot be written now. */
+    static Optional<String> writerConflict(Turn turn, App app, App target) {
+        var restored = target.definition().withInstances(app.definition().instances());
+        return turn.volumes().rejection(WriterRules.uses(restored));
     }
 }

@@ -1,5 +1,6 @@
 package io.moorage.service.http;
 
+import io.moorage.workload.kind.WorkloadHistory;
 import io.moorage.api.Role;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.engine.stored.App;
@@ -14,8 +15,8 @@ import java.util.Optional;
 public final class PodKind extends ServiceKind {
     public static final String NAME = "pod";
 
-    public PodKind(ServiceEngine engine) {
-        super(engine);
+    public PodKind(ServiceEngine engine, WorkloadHistory history) {
+        super(engine, history);
     }
 
     @Override

@@ -1,5 +1,10 @@
 package io.moorage.service.http;
 
+import io.moorage.service.engine.stored.Deployment;
+import io.moorage.api.TaskId;
+import io.moorage.workload.kind.Versions;
+import io.moorage.workload.kind.WorkloadHistory;
+import io.moorage.workload.kind.Action;
 import io.moorage.framework.http.Routes;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.DataLoss;
@@ -38,8 +43,10 @@ public sealed class ServiceKind implements WorkloadKind permits PodKind {
     private static final Duration EXIT_WINDOW = Duration.ofMinutes(5);
 
     final ServiceEngine engine;
+    private final WorkloadHistory history;
 
-    public ServiceKind(ServiceEngine engine) {
+    public ServiceKind(ServiceEngine engine, WorkloadHistory history) {
+        this.history = history;
         this.engine = engine;
     }
 
@@ -51,6 +58,26 @@ public sealed class ServiceKind implements WorkloadKind permits PodKind {
     @Override
     public Optional<Notifier> workloadNotifier() {
         return Optional.of(engine.state().notifier());
+    }
+
+    @Override
+    public List<Action> actions() {
+        return new ServiceActions(engine).all();
+    }
+
+    @Override
+    public Optional<WorkloadHistory> workloadHistory() {
+        return Optional.of(history);
+    }
+
+    @Override
+    public Optional<Versions> versions() {
+        return Optional.of(new ServiceVersions(engine));
+    }
+
+    @Override
+    public void replace(Change change, TaskId task) {
+        new ServiceActions(engine).replace(change, id(change), task);
     }
 
     @Override
@@ -180,6 +207,9 @@ public sealed class ServiceKind implements WorkloadKind permits PodKind {
         int desired = engine.desired(app);
         var workload = new Workload(app.id().value(), app.definition().roles().role())
                 .scalableComponent(INSTANCES, ready, desired);
+        if (engine.state().deploymentOf(app.id()).filter(Deployment::paused).isPresent()) {
+            workload.paused();
+        }
         if (ready == desired && engine.state().deploymentsOf(app.id()).isEmpty()) {
             return engine.exitedSidecars(app, instances).map(workload::message).orElse(workload);
         }

@@ -104,8 +104,7 @@ public final class Controller {
         if (!turn.now().isBefore(polledAt.plus(interval))) {
             polledAt = turn.now();
             pools.forEach(pool -> calls.poll(turn, pool, changing(pool) || interruptible(pool)));
-            turn.call(new SchedulerCall.SurveyCapacity(pools.stream()
-                    .filter(Pool::active)
+            turn.call(new SchedulerCall.SurveyCapacity(fleet.scaling().stream()
                     .map(Pool::spec)
                     .flatMap(spec -> spec.types().stream().map(spec::template))
                     .toList()));

@@ -37,17 +37,22 @@ public final class Fleet {
     private final StateTable<Pool> pools;
     private final StateTable<Rental> rentals;
     private final CostLedger costs;
+    private final StateTable<Paused> paused;
     private final Ownership ownership;
     private final Map<String, PoolWatch> poolWatches = new HashMap<>();
     private final Map<String, MachineWatch> machineWatches = new HashMap<>();
     private Map<String, Resources> overhead = Map.of();
     private boolean rentalEnded;
 
+    /** The stored record of a pool that an operator has paused. */
+    public record Paused(String pool) {}
+
     public Fleet(Map<String, Blob> state, ClusterId cluster) {
         ownership = new Ownership(cluster);
         store = new StateStore(state);
         pools = store.table("pool", Pool.class);
         rentals = store.table("machine", Rental.class);
+        paused = store.table("paused", Paused.class);
         costs = new CostLedger(store);
     }
 
@@ -57,6 +62,25 @@ public final class Fleet {
 
     public Optional<Pool> pool(String id) {
         return pools.get(id);
+    }
+
+    /** Returns the pools that may rent and return machines. */
+    List<Pool> scaling() {
+        return pools().stream()
+                .filter(pool -> pool.active() && !isPaused(pool.id()))
+                .toList();
+    }
+
+    public boolean isPaused(String id) {
+        return paused.get(id).isPresent();
+    }
+
+    public void setPaused(String id, boolean pause) {
+        if (pause) {
+            paused.put(id, new Paused(id));
+        } else {
+            paused.remove(id);
+        }
     }
 
     /** Returns whether operators see the pool. */
@@ -155,6 +179,7 @@ public final class Fleet {
 
     /** Starts the removal of a pool. Only a list from after this call can end it. */
     public void remove(Pool pool, Pool.Phase phase) {
+        paused.remove(pool.id());
         put(pool.in(phase));
         watch(pool).listing = Listing.NONE;
     }
@@ -163,6 +188,7 @@ public final class Fleet {
     public void forget(Pool pool) {
         rentals(pool).forEach(this::forget);
         pools.remove(pool.id());
+        paused.remove(pool.id());
         poolWatches.remove(pool.id());
     }
 

@@ -50,7 +50,7 @@ final class Scaler {
     /** Returns whether an agent was asked to retire. */
     boolean scale(Turn turn, List<Shortage> shortages) {
         var now = turn.now();
-        var pools = fleet.pools().stream().filter(Pool::active).toList();
+        var pools = fleet.scaling();
         if (pools.stream().anyMatch(pool -> fleet.watch(pool).awaited(now))) {
             return false; // The pool that has not responded yet may be the cheapest.
         }

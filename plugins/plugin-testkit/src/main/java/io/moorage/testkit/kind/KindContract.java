@@ -205,7 +205,7 @@ public abstract class KindContract {
 
         ok(request("DELETE", path(), ""));
         await("the removal", () -> request("GET", path(), "").status() == 404);
-        submit(definition());
+        await("the ID to be free", () -> request("PUT", kindPath(), definition()).status() != 409);
         assertThat(versions()).as("A new workload inherits no versions").hasSize(1);
     }
 
