@@ -57,6 +57,7 @@ final class BatchScheduler extends BundledScheduler {
                 (turn, id) -> !engine.state().members(id).isEmpty()
                         || engine.state().stored().get(Requester.UNRESTRICTED, id).toOptional().isPresent());
         addParticipant(history);
+        engine.state().onErase(history::mayHaveEnded);
         kind = new BatchKind(engine, history);
         engine.state().use(Packing.of(start));
         engine.state().use(volumeClaims());

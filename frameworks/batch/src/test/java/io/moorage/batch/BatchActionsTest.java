@@ -115,7 +115,7 @@ class BatchActionsTest {
     }
 
     @Test
-    void shouldRecordAJobInTheOlderSyntaxAndDeleteTheRecordsOfExpiredJobs() {
+    void shouldRecordAJobInTheOlderSyntaxUntilItExpires() {
         send("POST", "/moorage/v1/batch", "{'id': 'j', 'command': 'work', 'forgetAfterSeconds': 1}");
         var version = host.get(KIND + "/j?view=versions").at("/versions/0");
         assertThat(version.has("at")).isTrue();
@@ -123,10 +123,6 @@ class BatchActionsTest {
         finishTasks();
         host.advance(Duration.ofSeconds(5));
 
-        send("POST", "/moorage/v1/batch", "{'id': 'k', 'command': 'work'}");
-
-        assertThat(host.committed().keySet())
-                .filteredOn(key -> key.startsWith("moorage.history:"))
-                .containsExactly("moorage.history:versions:k");
+        assertThat(host.committed()).isEmpty();
     }
 }

@@ -35,11 +35,11 @@ class LargeArrayTest {
     }
 
     @Test
-    void shouldAcceptAHundredThousandTasksWithTwoSmallRecords() {
+    void shouldAcceptAHundredThousandTasksWithThreeSmallRecords() {
         // when
         post(TASKS);
         // then
-        assertThat(host.world().committed()).hasSize(2);
+        assertThat(host.world().committed()).hasSize(3);
         assertThat(host.world().putBytes()).isLessThan(2_000);
     }
 

@@ -128,6 +128,18 @@ class ActionsAndVersionsTest {
     }
 
     @Test
+    void shouldDeleteTheRecordsOfAWorkloadThatEndedByItself() {
+        put("a", "", "one");
+        act("collect", "");
+        notes.remove("a");
+
+        put("b", "", "one");
+        put("c", "", "one");
+
+        assertThat(host.committed()).containsOnlyKeys("moorage.history:versions:b", "moorage.history:versions:c");
+    }
+
+    @Test
     void shouldLimitTheNumberAndTheBytesOfVersions() {
         for (int i = 0; i < 30; i++) {
             put("a", "", "text " + i);

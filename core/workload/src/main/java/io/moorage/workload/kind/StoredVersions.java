@@ -45,10 +45,9 @@ public final class StoredVersions implements Versions {
     }
 
     private void recordCreation(Turn turn, String id) {
-        kind.summary(turn, id)
-                .map(Workload::id)
-                .or(() -> Optional.of(id).filter(format().unlistedIds()::contains))
-                .ifPresent(stored -> history.created(turn, stored));
+        format().describe(turn, id)
+                .ifPresent(found ->
+                        history.created(turn, found.definition().path("id").asText(id)));
     }
 
     private void recordChange(Turn turn, Current before, boolean scales) {

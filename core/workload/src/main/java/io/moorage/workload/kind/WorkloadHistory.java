@@ -1,5 +1,6 @@
 package io.moorage.workload.kind;
 
+import java.util.TreeSet;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Blob;
@@ -62,6 +63,7 @@ public final class WorkloadHistory implements TurnParticipant {
     private final StateWriter writer = new StateWriter();
     private final BiPredicate<Turn, String> exists;
     private final Set<String> withEarlier = new HashSet<>();
+    private final Set<String> doubtful = new TreeSet<>();
     private long bytes;
     private int sweepsDue;
     private String lastSwept = "";
@@ -91,6 +93,11 @@ public final class WorkloadHistory implements TurnParticipant {
     /** Deletes some earlier versions, of the workloads that have the most, because the state is nearly full. */
     public void trim() {
         shrinkTo(bytes - WORKLOAD_BYTES_MAX);
+    }
+
+    /** Has a workload's records deleted at the end of the turn, unless it exists then. */
+    public void mayHaveEnded(String id) {
+        doubtful.add(id);
     }
 
     void forget(String id) {
@@ -213,6 +220,12 @@ public final class WorkloadHistory implements TurnParticipant {
     /** Each write checks two records, so that those of ended workloads cannot accumulate. */
     @Override
     public void settle(Turn turn) {
+        for (var id : doubtful) {
+            if (!exists.test(turn, id)) {
+                forget(id);
+            }
+        }
+        doubtful.clear();
         for (; sweepsDue > 0 && !records.isEmpty(); sweepsDue--) {
             lastSwept = Objects.requireNonNullElse(records.higherKey(lastSwept), records.firstKey());
             if (!exists.test(turn, lastSwept.substring(lastSwept.indexOf(':', KEY_PREFIX.length()) + 1))) {

@@ -1,5 +1,6 @@
 package io.moorage.batch.engine;
 
+import java.util.function.Consumer;
 import io.moorage.api.ClusterId;
 import io.moorage.api.ClusterLineage;
 import io.moorage.api.FrameworkId;
@@ -49,6 +50,7 @@ public final class BatchState {
     private final StateWriter writer = new StateWriter();
     private final Notifier notifier = new Notifier();
     private ClaimReporter claims = new ClaimReporter();
+    private Consumer<String> erased = id -> {};
     private final Quarantine quarantine = new Quarantine(writer, StateCodec.VERSION);
     private final StoredDefinitions stored = new StoredDefinitions(writer, quarantine);
     private final Set<ChunkName> changedChunks = new LinkedHashSet<>();
@@ -215,6 +217,7 @@ public final class BatchState {
 
     /** Forgets a job of which nothing runs. */
     void erase(Job job) {
+        erased.accept(job.submissionId());
         forget(job.id());
         claims.changed(job.submissionId());
         if (members(job.submissionId()).isEmpty()) {
@@ -454,6 +457,11 @@ public final class BatchState {
         if (!job.definition().spec().mounts().isEmpty()) {
             claims.changed(job.submissionId());
         }
+    }
+
+    /** Sets the receiver of the IDs of jobs and workflows whose records are deleted. */
+    public void onErase(Consumer<String> listener) {
+        erased = listener;
     }
 
     public void use(ClaimReporter reporter) {
