@@ -170,6 +170,11 @@ class OpenApiResponsesTest {
         api.get("/workloads/service/short?view=definition");
         api.get("/workloads/service?view=sources&source=here");
         api.get("/workloads/service?view=fields");
+        api.get("/workloads/cron?view=actions");
+        api.call("POST", "/workloads/service/short?action=restart&force=true", "{}");
+        for (var view : List.of("actions", "versions", "diff")) {
+            api.get("/workloads/service/short?view=" + view);
+        }
         api.call("DELETE", "/workloads/service/short", "");
 
         assertThat(api.violations).isEmpty();

@@ -83,7 +83,7 @@ class SharedLimitsTest {
 
         batch.world().advance(Duration.ofSeconds(61));
 
-        assertThat(mostDeletesInOneTurn()).isLessThan(2 * 320);
+        assertThat(mostDeletesInOneTurn()).isLessThan(3 * 320);
         assertThat(batch.world().committed()).isEmpty();
     }
 

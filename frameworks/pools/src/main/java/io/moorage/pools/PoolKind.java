@@ -1,5 +1,6 @@
 package io.moorage.pools;
 
+import io.moorage.workload.notify.Notifier;
 import io.moorage.workload.kind.WorkloadHistory;
 import io.moorage.workload.kind.Action;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -28,7 +29,7 @@ import java.util.Optional;
  *
  * @param mastersHaveDomain whether the masters have a fault domain, without which no agent may have one
  */
-record PoolKind(Fleet fleet, Controller controller, WorkloadHistory history, boolean mastersHaveDomain)
+record PoolKind(Fleet fleet, Controller controller, WorkloadHistory history, Notifier notifier, boolean mastersHaveDomain)
         implements WorkloadKind {
     static final int POOLS_MAX = 32;
     static final int DEFINITION_CHARS_MAX = 64 * 1024;
@@ -56,6 +57,11 @@ record PoolKind(Fleet fleet, Controller controller, WorkloadHistory history, boo
     @Override
     public Optional<WorkloadHistory> workloadHistory() {
         return Optional.of(history);
+    }
+
+    @Override
+    public Optional<Notifier> workloadNotifier() {
+        return Optional.of(notifier);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.moorage.pools;
 
+import io.moorage.workload.notify.Observation;
 import io.moorage.pools.fleet.Fleet;
 import io.moorage.pools.fleet.MachineState;
 import io.moorage.pools.fleet.Pool;
@@ -56,6 +57,13 @@ final class PoolReport {
                 .column("min", pool.spec().min())
                 .column("max", pool.spec().max())
                 .column("costPerHour", cost());
+    }
+
+    /** A pool with a problem may fail to rent or keep costing money, so every problem counts as a failure. */
+    Observation observation() {
+        return problem()
+                .map(cause -> new Observation(Observation.Condition.FAILED, cause, Optional.empty()))
+                .orElseGet(() -> listEntry().observation());
     }
 
     /** Returns whether storing the same definition again would have an effect. */

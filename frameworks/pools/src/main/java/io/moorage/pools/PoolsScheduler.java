@@ -1,5 +1,6 @@
 package io.moorage.pools;
 
+import io.moorage.workload.notify.Notifier;
 import io.moorage.workload.kind.WorkloadHistory;
 import io.moorage.api.Filters;
 import io.moorage.api.machine.MachineLabels;
@@ -47,7 +48,9 @@ final class PoolsScheduler extends TurnScheduler {
                 fleet,
                 controller,
                 history,
+                new Notifier(),
                 !start.config().getOrDefault("master_region", "").isEmpty());
+        addParticipant(kind.notifier().start(start, (turn, id) -> kind.report(id).map(PoolReport::observation)));
     }
 
     @Override

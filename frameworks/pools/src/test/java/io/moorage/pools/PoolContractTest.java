@@ -1,5 +1,7 @@
 package io.moorage.pools;
 
+import io.moorage.api.machine.ProviderException;
+import io.moorage.api.machine.ProviderCall;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.testkit.cluster.Answer;
@@ -60,5 +62,22 @@ class PoolContractTest extends KindContract {
         act("resume", "");
         pools.run(6);
         assertThat(pools.creates).hasSize(1);
+    }
+
+    @Test
+    void shouldNotifyWhenTheProviderFails() {
+        pools.host.grantNotifications("http://hook.test/");
+        var notifying = definition().replace("\"max\"", "\"notify\": \"http://hook.test/\", \"max\"");
+        assertThat(request("PUT", PoolHost.PATH, notifying).status()).isEqualTo(201);
+        pools.run(6);
+        assertThat(pools.host.io().receiveNotifications(200)).isEmpty();
+
+        pools.failCalls(ProviderCall.CreateMachine.class, ProviderException.Kind.REJECTED);
+        pools.waiting = 1;
+        pools.run(20);
+
+        assertThat(pools.host.io().receiveNotifications(200))
+                .map(body -> body.path("event").asText())
+                .containsExactly("failure");
     }
 }

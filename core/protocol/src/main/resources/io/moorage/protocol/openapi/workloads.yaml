@@ -9,8 +9,8 @@ paths:
         - {name: role, in: query, schema: {type: string}}
         - name: view
           in: query
-          description: '`fields` describes the kind in the format `moorage: 1`. `sources` lists the workloads that `source` owns.'
-          schema: {type: string, enum: [fields, sources]}
+          description: '`fields` describes the kind in the format `moorage: 1`. `sources` lists the workloads that `source` owns. `actions` lists the actions that the kind declares.'
+          schema: {type: string, enum: [fields, sources, actions]}
         - {name: source, in: query, description: The directory for `view=sources`., schema: {type: string}}
       responses:
         '200':
@@ -22,6 +22,7 @@ paths:
                   - {$ref: '#/components/schemas/WorkloadList'}
                   - {$ref: '#/components/schemas/WorkloadFields'}
                   - {$ref: '#/components/schemas/WorkloadIds'}
+                  - {$ref: '#/components/schemas/WorkloadActions'}
     put:
       operationId: putWorkload
       summary: 'Create or replace a workload in the format `moorage: 1`, or convert a definition to it'
@@ -86,13 +87,25 @@ paths:
       operationId: getWorkload
       summary: Get a workload
       parameters:
-        - {name: view, in: query, description: 'Returns only its definition, in the format `moorage: 1`.', schema: {type: string, enum: [definition]}}
+        - name: view
+          in: query
+          description: 'Returns its definition in the format `moorage: 1`, its actions with their latest runs, its versions, or two versions to compare.'
+          schema: {type: string, enum: [definition, actions, versions, diff]}
+        - {name: definitions, in: query, description: 'With `false`, `view=versions` omits the definitions.', schema: {type: boolean}}
+        - {name: from, in: query, description: 'For `view=diff`, a version or the number of versions after it. The default is 1.', schema: {type: string}}
+        - {name: to, in: query, description: 'Like `from`. The default is 0, the current version.', schema: {type: string}}
       responses:
         '200':
-          description: The workload, or its definition.
+          description: The workload, or the requested view.
           content:
             application/json:
-              schema: {anyOf: [{$ref: '#/components/schemas/WorkloadDetail'}, {$ref: '#/components/schemas/ConvertedWorkload'}]}
+              schema:
+                anyOf:
+                  - {$ref: '#/components/schemas/WorkloadDetail'}
+                  - {$ref: '#/components/schemas/ConvertedWorkload'}
+                  - {$ref: '#/components/schemas/WorkloadActions'}
+                  - {$ref: '#/components/schemas/WorkloadVersions'}
+                  - {$ref: '#/components/schemas/WorkloadDiff'}
     patch:
       operationId: scaleWorkload
       summary: Scale a workload
@@ -105,17 +118,41 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/ScaledWorkload'}}}
     post:
       operationId: scaleWorkloadByPost
-      summary: Scale a workload, for clients that cannot send PATCH, or replace one of its tasks
+      summary: Run an action on a workload, replace one of its tasks, or scale it without PATCH
       parameters:
-        - {name: replace, in: query, description: 'The ID of an engine''s task to drain and replace. The body is then ignored.', schema: {type: string}}
-        - {name: force, in: query, description: 'Overrides a running deployment, or skips the drain.', schema: {type: boolean}}
-      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/ScaleRequest'}}}}
+        - name: action
+          in: query
+          description: '`restart`, `kill`, `pause`, `resume`, `rollback` or another name from `view=actions`. The body has its arguments.'
+          schema: {type: string}
+        - {name: confirm, in: query, description: Accepts the consequence of an action that has a `confirmation`., schema: {type: boolean}}
+        - {name: replace, in: query, description: The ID of a task to stop and replace. The body is then ignored., schema: {type: string}}
+        - {name: force, in: query, description: 'Overrides a running deployment or action, or skips the drain.', schema: {type: boolean}}
+      requestBody:
+        content:
+          application/json:
+            schema: {anyOf: [{$ref: '#/components/schemas/ScaleRequest'}, {type: object, additionalProperties: true}]}
       responses:
         '200':
-          description: The new size, or the name with the `task` that is replaced.
+          description: The action's run, which has ended, the new size, or the name with the `task` that is replaced.
           content:
             application/json:
-              schema: {anyOf: [{$ref: '#/components/schemas/ScaledWorkload'}, {$ref: '#/components/schemas/WorkloadName'}]}
+              schema:
+                anyOf:
+                  - {$ref: '#/components/schemas/StartedAction'}
+                  - {$ref: '#/components/schemas/ScaledWorkload'}
+                  - {$ref: '#/components/schemas/WorkloadName'}
+        '202':
+          description: The action continues. Follow its run in `view=actions`.
+          content: {application/json: {schema: {$ref: '#/components/schemas/StartedAction'}}}
+        '409':
+          description: It is not possible now.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Message'}}}
+        '422':
+          description: The kind has no such action, or the body is invalid.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Message'}}}
+        '428':
+          description: The action needs `confirm`.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Message'}}}
     delete:
       operationId: removeWorkload
       summary: Remove a workload and kill its tasks
@@ -241,6 +278,7 @@ components:
         ready: {type: integer}
         desired: {type: integer}
         scaling: {type: boolean, description: 'Present if the state is STARTING, but the workload works and only its size changes.'}
+        paused: {type: boolean, description: Present if a user has paused the workload.}
         notes: {type: array, items: {type: string}}
         components: {type: array, items: {$ref: '#/components/schemas/WorkloadComponent'}}
         revocable: {type: boolean, description: Present if the workload has revocable tasks.}
@@ -337,15 +375,81 @@ components:
           type: object
           additionalProperties:
             type: array
-            items:
-              type: object
-              required: [path, type, default, description]
-              properties:
-                path: {type: string}
-                type: {type: string}
-                default: {type: string}
-                description: {type: string}
+            items: {$ref: '#/components/schemas/WorkloadField'}
         schema: {type: object, description: A JSON Schema of draft 7., additionalProperties: true}
+    WorkloadField:
+      type: object
+      required: [path, type, default, description]
+      properties:
+        path: {type: string}
+        type: {type: string}
+        default: {type: string}
+        description: {type: string}
+    WorkloadActions:
+      type: object
+      required: [kind, versions, actions]
+      properties:
+        kind: {type: string}
+        id: {type: string}
+        versions: {type: boolean, description: Whether the kind keeps versions.}
+        actions:
+          type: array
+          items:
+            type: object
+            required: [name, description, parameters, schema]
+            properties:
+              name: {type: string}
+              description: {type: string}
+              confirmation: {type: string, description: The consequence that the user must accept.}
+              parameters: {type: array, items: {$ref: '#/components/schemas/WorkloadField'}}
+              schema: {type: object, description: The JSON Schema of the arguments., additionalProperties: true}
+              available: {type: boolean, description: Present for a workload.}
+              reason: {type: string, description: Why it is not available.}
+        runs: {type: array, description: The newest first., items: {$ref: '#/components/schemas/ActionRun'}}
+    ActionRun:
+      type: object
+      required: [run, action, role, state, message, startedAt]
+      properties:
+        run: {type: integer}
+        action: {type: string}
+        role: {type: string}
+        state: {type: string, enum: [RUNNING, SUCCEEDED, FAILED]}
+        message: {type: string}
+        startedAt: {type: string, format: date-time}
+        finishedAt: {type: string, format: date-time}
+        author: {type: string}
+    StartedAction:
+      allOf: [{$ref: '#/components/schemas/WorkloadName'}, {$ref: '#/components/schemas/ActionRun'}]
+    WorkloadVersions:
+      type: object
+      required: [kind, id, versions]
+      properties:
+        kind: {type: string}
+        id: {type: string}
+        rollbackVersion: {type: string, description: The version to which a rollback returns by default.}
+        versions:
+          type: array
+          description: The current one first.
+          items:
+            type: object
+            required: [version, changed]
+            properties:
+              version: {type: string}
+              at: {type: string, format: date-time}
+              author: {type: string}
+              outcome: {type: string, enum: [healthy, failed]}
+              failure: {type: string}
+              changed: {type: array, items: {type: string}, description: The fields that differ from the version before it.}
+              definition: {$ref: '#/components/schemas/WorkloadDefinition'}
+    WorkloadDiff:
+      type: object
+      required: [from, to, changed, before, after]
+      properties:
+        from: {type: string}
+        to: {type: string}
+        changed: {type: array, items: {type: string}}
+        before: {$ref: '#/components/schemas/WorkloadDefinition'}
+        after: {$ref: '#/components/schemas/WorkloadDefinition'}
     WorkloadIds:
       type: object
       required: [ids]

@@ -1,5 +1,6 @@
 package io.moorage.workload.format;
 
+import java.util.LinkedHashSet;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Internal;
@@ -31,6 +32,18 @@ public final class JsonSchema {
                     .putObject("^(x-|\\$schema$)");
         }
         return schema;
+    }
+
+    /** Joins schemas that {@link #of} has made, such as those of the installed kinds. The first one with a kind defines it. */
+    public static ObjectNode join(List<JsonNode> schemas) {
+        var joined = of(List.of());
+        var kinds = new LinkedHashSet<String>();
+        schemas.stream()
+                .flatMap(schema -> schema.path("allOf").valueStream())
+                .filter(rule -> kinds.add(rule.at("/if/properties/kind/const").asText()))
+                .forEachOrdered(rule -> joined.withArrayProperty("allOf").add(rule));
+        kinds.forEach(joined.withArray("/properties/kind/enum")::add);
+        return joined;
     }
 
     /** Returns the schema of an object with these fields. */

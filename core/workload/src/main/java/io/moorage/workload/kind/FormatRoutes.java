@@ -56,9 +56,10 @@ record FormatRoutes(WorkloadKind kind, KindFormat format, Optional<Notifier> not
         var prepared = prepare(new Change(turn, id, role, call), definition);
         requireValid(problems);
         var after = complete(format, prepared.definition());
-        var submission = submission();
+        // A rollback names the workload in its path, and changes nothing about who shares its volumes.
+        var submission = call.rest().isEmpty() ? Optional.of(submission()) : Optional.<Submission>empty();
         var uses = VolumeUses.of(after);
-        checkWriters(uses, submission);
+        checkWriters(uses, submission.or(() -> turn.volumes().claims().remembered(id)));
         // The text shows the order of keys too.
         boolean changed = format.needsRestart(turn, id)
                 || before.filter(old ->
@@ -69,9 +70,10 @@ record FormatRoutes(WorkloadKind kind, KindFormat format, Optional<Notifier> not
             KindRoutes.track(kind, turn, id, false, prepared.action());
         }
         if (!dryRun) {
-            turn.volumes().claims().submitted(id, submission);
+            var claims = turn.volumes().claims();
+            submission.ifPresentOrElse(given -> claims.submitted(id, given), () -> claims.changed(id));
             if (uses.stream().anyMatch(use -> use.claim().finite())) {
-                turn.volumes().claims().remember(id, submission);
+                submission.ifPresent(given -> claims.remember(id, given));
             }
         }
         var result = JsonText.object()
@@ -81,8 +83,7 @@ record FormatRoutes(WorkloadKind kind, KindFormat format, Optional<Notifier> not
                 .put("changed", changed)
                 .put("dryRun", dryRun)
                 .put("role", after.path("role").asText(Role.DEFAULT.value()));
-        Stream.concat(prepared.warnings().stream(), visibleWebhook(id, after).stream())
-                .forEach(result.putArray("warnings")::add);
+        prepared.warnings().forEach(result.putArray("warnings")::add);
         if (dryRun) {
             before.ifPresent(old -> result.put("converted", old.converted()).set("before", old.definition()));
             result.set("after", after);
@@ -105,25 +106,12 @@ record FormatRoutes(WorkloadKind kind, KindFormat format, Optional<Notifier> not
     }
 
     /** The run of a schedule was checked with that schedule, and waits for its turn. */
-    private void checkWriters(List<VolumeUse> uses, Submission submission) {
-        if (submission.runOf().isEmpty()) {
-            turn.volumes().rejection(uses, Optional.of(submission)).ifPresent(message -> {
+    private void checkWriters(List<VolumeUse> uses, Optional<Submission> submission) {
+        if (submission.flatMap(Submission::runOf).isEmpty()) {
+            turn.volumes().rejection(uses, submission).ifPresent(message -> {
                 throw new RejectedException(409, message);
             });
         }
-    }
-
-    /** A chat's URL works like a password, and a query often holds one. */
-    private static Optional<String> visibleWebhook(String id, JsonNode definition) {
-        var notify = definition.path(NotifySpec.FIELD);
-        boolean confidential = notify.has("url")
-                && (!notify.path("format").asText("json").equals("json")
-                        || notify.path("url").asText().contains("?"));
-        return confidential
-                ? Optional.of(
-                        "Everyone who can read '%s' can see and use its webhook's URL. To hide it, store it with 'moor secret set NAME', and write 'secret: NAME' instead of 'url'."
-                                .formatted(id))
-                : Optional.empty();
     }
 
     Response definition(String id) {

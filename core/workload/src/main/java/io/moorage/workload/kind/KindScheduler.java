@@ -1,5 +1,7 @@
 package io.moorage.workload.kind;
 
+import io.moorage.api.scheduler.PluginLabels;
+import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.Blob;
 import io.moorage.api.DataLoss;
 import io.moorage.api.Experimental;
@@ -93,6 +95,15 @@ public abstract class KindScheduler extends TurnScheduler implements WorkloadKin
     /** Describes a framework that serves the workload kind of the same name. */
     public static SchedulerDescription describeKind(String kind) {
         return describe(kind, List.of()).withKinds(kind);
+    }
+
+    /**
+     * Describes such a framework whose workloads publish addresses. Operators are alerted when one of them has no ready task.
+     *
+     * @since 0.6
+     */
+    public static SchedulerDescription describeServingKind(String kind) {
+        return describeKind(kind).withLabel(ServiceAddresses.LABEL, "true").withLabel(PluginLabels.ALWAYS_ON, "true");
     }
 
     @Experimental

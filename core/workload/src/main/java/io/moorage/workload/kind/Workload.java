@@ -241,7 +241,7 @@ public final class Workload {
     ListEntry toListEntry(Instant now) {
         var entry = new ListEntry(id(), role, readyTotal, desiredTotal)
                 .status(
-                        json.has("paused") ? ListEntry.Status.PAUSED : ListEntry.Status.valueOf(state().name()),
+                        json.has("paused") && state() != State.FAILED ? ListEntry.Status.PAUSED : ListEntry.Status.valueOf(state().name()),
                         json.path("message").asText());
         failedTask.ifPresent(entry::failedTask);
         if (json.has("revocable")) {

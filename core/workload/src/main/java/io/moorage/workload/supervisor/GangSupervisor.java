@@ -1,5 +1,7 @@
 package io.moorage.workload.supervisor;
 
+import io.moorage.api.discovery.ServiceHostName;
+import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.workload.kind.Change;
 import io.moorage.workload.kind.Action;
 import io.moorage.api.TaskId;
@@ -61,6 +63,9 @@ public final class GangSupervisor {
     private static final String PAUSED = "No task is started or replaced until 'moor resume'.";
 
     private final Map<String, List<Member>> wanted = new HashMap<>();
+    private final Map<String, Serving> serving = new HashMap<>();
+    private final MemberAddresses addresses = new MemberAddresses();
+    private final boolean publishes;
     private final TreeSet<String> changed = new TreeSet<>();
     private final Alarms<String> retries = new Alarms<>();
     private final RoleUse roles = new RoleUse();
@@ -76,6 +81,9 @@ public final class GangSupervisor {
     private final EventDispatcher<MemberTask> dispatcher;
     private Optional<DemandReporter> reporter = Optional.empty();
 
+    /** The component of a workload that has its port and health check. */
+    private record Serving(String component, MemberPort port) {}
+
     /**
      * Loads the tasks and volumes. Call {@link #want} for each stored workload next.
      *
@@ -84,7 +92,8 @@ public final class GangSupervisor {
     public GangSupervisor(
             FrameworkInfo framework, StateStore store, Function<MemberTask, Map<String, String>> variables) {
         this.variables = variables;
-        tasks = new MemberTasks(store, changed::add);
+        publishes = ServiceAddresses.publishedBy(framework);
+        tasks = new MemberTasks(store, changed::add, addresses::changed);
         pauses = new Pauses(store);
         volumes = new PersistentVolumes(framework.name(), store, roles);
         placer = new GangPlacer(this::launch, volumes);
@@ -137,6 +146,57 @@ public final class GangSupervisor {
         roles.add(gang.role());
         Optional.ofNullable(wanted.put(id, gang.members())).ifPresent(old -> roles.remove(role(old)));
         changed.add(id);
+        addresses.changed(id);
+    }
+
+    /**
+     * Gives the members of one component a port and a health check, from their next launch on. Other tasks reach the healthy ones at
+     * {@code ID.moorage}. Call it after each {@link #want}.
+     *
+     * @throws IllegalStateException unless the kind is described with {@code KindScheduler.describeServingKind}
+     * @since 0.6
+     */
+    public void serve(String id, String component, MemberPort port) {
+        if (!publishes) {
+            throw new IllegalStateException(
+                    "Cannot serve '%s': its framework publishes no addresses. Describe it with KindScheduler.describeServingKind."
+                            .formatted(id));
+        }
+        serving.put(id, new Serving(component, port));
+        changed.add(id);
+        addresses.changed(id);
+    }
+
+    private Optional<MemberPort> portOf(String id, String component) {
+        return Optional.ofNullable(serving.get(id))
+                .filter(served -> served.component().equals(component))
+                .map(Serving::port);
+    }
+
+    private Optional<ServiceAddresses> addresses(String id) {
+        var members = wanted.get(id);
+        var served = serving.get(id);
+        if (members == null || served == null) {
+            return Optional.empty();
+        }
+        return served.port().port().map(port -> MemberAddresses.of(id, role(members), port, healthy(id, served.component())));
+    }
+
+    private List<MemberTask> healthy(String id, String component) {
+        return tasks(id, component).stream().filter(tasks::serves).toList();
+    }
+
+    private Member withPort(String id, Member member) {
+        return member.ports() > 0 || portOf(id, member.component()).flatMap(MemberPort::port).isEmpty()
+                ? member
+                : new Member(
+                        member.component(),
+                        member.index(),
+                        member.spec(),
+                        1,
+                        member.preferredPorts(),
+                        member.volumes(),
+                        member.excludedAgents());
     }
 
     /** Kills all of a workload's tasks, and starts its members again when all are terminal. A pause defers this. */
@@ -195,6 +255,8 @@ public final class GangSupervisor {
     public void remove(Turn turn, String id, boolean purge) {
         Optional.ofNullable(wanted.remove(id)).ifPresent(old -> roles.remove(role(old)));
         pauses.end(id);
+        serving.remove(id);
+        addresses.changed(id);
         tasks.stopAll(turn, id);
         volumes.withPrefix(id + "/").stream().map(VolumeBinding::key).forEach(purge ? volumes::destroy : volumes::keep);
     }
@@ -205,20 +267,25 @@ public final class GangSupervisor {
                 .toList();
     }
 
+    /** Returns the number of a component's tasks that run, and pass their health check if they have one. */
     public int running(String id, String component) {
-        return (int) tasks(id, component).stream()
-                .filter(task -> task.state() == TaskState.TASK_RUNNING)
-                .count();
+        return healthy(id, component).size();
     }
 
     /** Starts a report with the workload's tasks, its last failure and the reason why it is waiting. */
     public Workload report(String id, Role role) {
         var report = new Workload(id, role).supervised(actions, this::replace);
         var live = tasks.tracker().of(id);
-        boolean complete = live.stream()
-                        .filter(task -> task.state() == TaskState.TASK_RUNNING)
-                        .count()
+        boolean complete = live.stream().filter(tasks::serves).count()
                 >= wanted.getOrDefault(id, List.of()).size();
+        Optional.ofNullable(serving.get(id))
+                .flatMap(served -> served.port().port())
+                .ifPresent(port -> ServiceHostName.of(MemberAddresses.name(id))
+                        .ifPresent(host -> report.endpoint("name", host + ":" + port)));
+        live.stream()
+                .filter(task -> task.state() == TaskState.TASK_RUNNING && !tasks.serves(task))
+                .findFirst()
+                .ifPresent(task -> report.message("%s does not pass its health check.".formatted(task.name())));
         var failure = tasks.failure(id).filter(last -> !complete);
         Stream.concat(live.stream(), failure.map(MemberTasks.Failure::task).stream())
                 .forEach(task -> report.task(task.component(), task.taskId(), task.agentId(), task.state()));
@@ -255,6 +322,7 @@ public final class GangSupervisor {
             plan(turn, changed.removeFirst());
         }
         placer.settle(turn, demand, Set.of(), Set.of());
+        addresses.settle(turn, this::addresses);
         reporter.ifPresent(demands -> demands.settle(turn));
         timer.wakeAt(
                 turn,
@@ -274,6 +342,7 @@ public final class GangSupervisor {
         var names = live.stream().map(MemberTask::name).collect(Collectors.toSet());
         var missing = members.stream()
                 .filter(member -> !names.contains(member.name()))
+                .map(member -> withPort(id, member))
                 .toList();
         var retryAt = tasks.failure(id)
                 .map(last -> last.backoff())
@@ -312,13 +381,22 @@ public final class GangSupervisor {
                 .toList();
         records.forEach(tasks::put);
         return assignments.stream()
-                .map(at -> {
-                    var task = records.get(at.rank());
-                    return at.task(variables.apply(task))
-                            .workload(gang.id())
-                            .build(task.taskId(), gang.id() + "." + task.name(), at.agentId());
-                })
+                .map(at -> taskInfo(records.get(at.rank()), at))
                 .toList();
+    }
+
+    private TaskInfo taskInfo(MemberTask task, Assignment at) {
+        var port = portOf(task.workload(), task.component());
+        var builder = at.task(variables.apply(task)).workload(task.workload());
+        if (port.flatMap(MemberPort::port).isPresent()) {
+            builder.overrideEnv(Map.of("PORT", at.ports().getFirst().toString()));
+        }
+        var info = builder.build(task.taskId(), task.workload() + "." + task.name(), at.agentId());
+        if (port.filter(MemberPort::checksHealth).isEmpty()) {
+            return info;
+        }
+        tasks.setHealth(task, false);
+        return info.toBuilder().healthChecks(port.get().checks(builder, at.ports())).build();
     }
 
     private static Role role(List<Member> members) {
@@ -341,6 +419,9 @@ public final class GangSupervisor {
         @Override
         public void subscribed() {
             demand.subscribed();
+            if (publishes) {
+                addresses.subscribed(serving.keySet());
+            }
         }
 
         @Override

@@ -25,14 +25,25 @@ final class MemberTasks implements InstanceListener<MemberTask> {
     private final StateTable<MemberTask> table;
     private final InstanceTracker<String, MemberTask> tracker = new InstanceTracker<>(MemberTask::workload);
     private final Map<String, Failure> failures = new HashMap<>();
+    private final StateTable<Health> health;
     private final Consumer<String> changed;
+    private final Consumer<String> updated;
     private BiPredicate<MemberTask, TaskEnd> failed = (task, end) -> end.cause() != TaskEnd.Cause.PREEMPTION;
 
     /** The latest task of a workload that terminated without being stopped. */
     record Failure(MemberTask task, String message, Backoff backoff) {}
 
-    MemberTasks(StateStore store, Consumer<String> changed) {
+    /** The latest result of a task's health check. A task without a check has no record. */
+    record Health(boolean passes) {}
+
+    /**
+     * @param changed receives the workloads to plan again
+     * @param updated receives the workloads whose tasks may have started or stopped to serve
+     */
+    MemberTasks(StateStore store, Consumer<String> changed, Consumer<String> updated) {
         this.changed = changed;
+        this.updated = updated;
+        health = store.table("moorage.health", Health.class);
         table = store.table("moorage.members", MemberTask.class);
         table.all().values().forEach(tracker::put);
     }
@@ -56,6 +67,18 @@ final class MemberTasks implements InstanceListener<MemberTask> {
     void put(MemberTask task) {
         table.put(task.taskId().value(), task);
         tracker.put(task);
+        updated.accept(task.workload());
+    }
+
+    void setHealth(MemberTask task, boolean passes) {
+        health.put(task.taskId().value(), new Health(passes));
+        updated.accept(task.workload());
+    }
+
+    /** Returns whether a task runs, and passes its health check if it has one. */
+    boolean serves(MemberTask task) {
+        return task.state() == TaskState.TASK_RUNNING
+                && health.get(task.taskId().value()).map(Health::passes).orElse(true);
     }
 
     void stopAll(Turn turn, String workload) {
@@ -80,12 +103,17 @@ final class MemberTasks implements InstanceListener<MemberTask> {
 
     private void remove(MemberTask task) {
         table.remove(task.taskId().value());
+        health.remove(task.taskId().value());
         tracker.remove(task);
+        updated.accept(task.workload());
         changed.accept(task.workload());
     }
 
     @Override
     public void reached(Turn turn, MemberTask task, TaskStatus status) {
+        status.healthy()
+                .filter(any -> health.get(task.taskId().value()).isPresent())
+                .ifPresent(passes -> setHealth(task, passes));
         if (!task.stopping() && task.state() != TaskState.TASK_RUNNING) {
             put(task.in(status.state()));
         }

@@ -131,4 +131,13 @@ class FieldTableTest {
     private static JsonNode parse(String text) {
         return ((Parsed.Document) JsonText.parse(text.replace('\'', '"'))).node();
     }
+
+    @Test
+    void shouldJoinTheSchemasOfSeveralKindsOnce() {
+        var one = new FieldTable("one", List.of(Field.text("a", "A text.")));
+        var two = new FieldTable("two", List.of(Field.flag("b", "A flag.")));
+
+        assertThat(JsonSchema.join(List.of(JsonSchema.of(List.of(one)), JsonSchema.of(List.of(two, one)))))
+                .isEqualTo(JsonSchema.of(List.of(one, two)));
+    }
 }

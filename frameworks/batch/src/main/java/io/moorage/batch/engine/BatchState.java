@@ -240,6 +240,7 @@ public final class BatchState {
 
     /** Forgets the records of a job that cannot be read; says which tasks may run. */
     List<TaskId> eraseSetAside(String jobId) {
+        erased.accept(jobId);
         var mayRun = new ArrayList<TaskId>();
         for (var key : List.copyOf(quarantine.errors().keySet())) {
             if (StateKey.jobOf(key).equals(jobId)) {

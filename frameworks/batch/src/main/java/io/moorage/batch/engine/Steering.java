@@ -143,7 +143,7 @@ final class Steering implements EventDispatcher.Planner {
     private void erase(Job job) {
         outputs.update(job);
         state.erase(job);
-        recordsLeft -= 2 + job.chunkCount();
+        recordsLeft -= 3 + job.chunkCount(); // Its definition, its course and its versions.
     }
 
     private static Optional<Instant> forgetAt(Job job, Instant ended) {

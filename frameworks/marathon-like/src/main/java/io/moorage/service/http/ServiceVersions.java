@@ -1,12 +1,11 @@
 package io.moorage.service.http;
 
+import io.moorage.service.format.StoredForm;
 import io.moorage.framework.model.Timestamps;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.AppHistory.Outcome;
-import io.moorage.service.format.ServiceWriter;
 import io.moorage.service.model.AppId;
-import io.moorage.service.model.AppWriter;
 import io.moorage.workload.Turn;
 import io.moorage.workload.kind.Change;
 import io.moorage.workload.kind.RejectedException;
@@ -31,7 +30,7 @@ record ServiceVersions(ServiceEngine engine) implements Versions {
                 Timestamps.print(app.version()),
                 Optional.of(app.version()),
                 engine.state().author(app),
-                app.definition().isNative() ? ServiceWriter.write(app.definition()) : AppWriter.write(app.definition()),
+                StoredForm.of(app.definition()),
                 outcome.map(known -> known.failure().isPresent() ? "failed" : "healthy"),
                 outcome.flatMap(Outcome::failure));
     }

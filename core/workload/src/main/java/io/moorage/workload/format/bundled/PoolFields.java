@@ -1,5 +1,6 @@
 package io.moorage.workload.format.bundled;
 
+import io.moorage.workload.spec.NotifyField;
 import io.moorage.workload.format.Field;
 import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.json.Cursor;
@@ -101,7 +102,8 @@ final class PoolFields {
                     Field.flag(
                                     "terminateUnknown",
                                     "Terminates the machines that the pool reports as left running, although another cluster may use them. It acts once, and is not stored.")
-                            .withoutDefault()));
+                            .withoutDefault(),
+                    NotifyField.FIELD));
 
     private PoolFields() {}
 }

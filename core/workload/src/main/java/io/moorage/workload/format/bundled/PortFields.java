@@ -1,5 +1,6 @@
 package io.moorage.workload.format.bundled;
 
+import io.moorage.api.Internal;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.workload.format.Field;
 import java.util.List;
@@ -8,7 +9,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The fields of a service or container that describe its ports and their checks. */
-final class PortFields {
+@Internal
+public final class PortFields {
     private static final int PORT_MAX = 65_535;
     private static final int PORTS_MAX = 99;
 
@@ -70,17 +72,7 @@ final class PortFields {
             .byDefault("5s")
             .formerly("timeoutSeconds");
 
-    static final List<Field> ALL = Field.merge(
-            PORT,
-            Field.object(
-                            "ports",
-                            "Further ports by name. Each has the fields port, protocol, hostPort, routes, publish and proxy. On the host's network, the program listens on $PORT_NAME.",
-                            Field.merge(
-                                    PORT,
-                                    Field.text("labels", "Labels of the port.").map("NAME", 256)))
-                    .shortFor("port")
-                    .map("NAME", PORTS_MAX),
-            Field.object(
+    public static final Field HEALTH = Field.object(
                             "health",
                             "The check that an instance must pass to get traffic. An instance that keeps failing it is replaced. Without path or command, it opens a connection.",
                             Field.text(
@@ -119,7 +111,19 @@ final class PortFields {
                     .byDefault(
                             "a connection to the first port, if that is TCP",
                             task -> Optional.of(hasTcpPort(task) ? Map.of() : "none"))
-                    .formerly("healthChecks", "healthCheck", "healthcheck", "livenessProbe"),
+                    .formerly("healthChecks", "healthCheck", "healthcheck", "livenessProbe");
+
+    static final List<Field> ALL = Field.merge(
+            PORT,
+            Field.object(
+                            "ports",
+                            "Further ports by name. Each has the fields port, protocol, hostPort, routes, publish and proxy. On the host's network, the program listens on $PORT_NAME.",
+                            Field.merge(
+                                    PORT,
+                                    Field.text("labels", "Labels of the port.").map("NAME", 256)))
+                    .shortFor("port")
+                    .map("NAME", PORTS_MAX),
+            HEALTH,
             Field.object(
                             "ready",
                             "An HTTP check that holds back traffic while it fails, and replaces nothing.",
