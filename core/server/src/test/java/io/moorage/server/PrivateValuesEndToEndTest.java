@@ -69,6 +69,9 @@ class PrivateValuesEndToEndTest {
                 var mesos = reader.stream("POST /api/v1 {'type':'SUBSCRIBE'}").body()) {
             moor("run", "--detach", write("all.json", WORKLOADS));
             moor("run", "--detach", "--force", write("web.json", WEB.replace(MARKER, MARKER + "2")));
+            var nightly = """
+                    {"moorage": 1, "kind": "job", "id": "nightly", "schedule": "0 4 * * *", "command": "true", @}""";
+            moor("run", "--detach", write("nightly.json", nightly.replace("@", TASK.replace(MARKER, MARKER + "2"))));
             for (var request : List.of(
                     "POST /v2/pods {'id':'pod','environment':{'PW':'@'},'containers':[{'name':'a','environment':{'B':'@'},'exec':{'command':{'shell':'sleep 600'}},'resources':{'cpus':0.1,'mem':32}}]}",
                     "POST /scheduler/iso8601 {'name':'chronos','command':'true','schedule':'R1//P1D','cpus':0.1,'mem':32,'environmentVariables':[{'name':'PW','value':'@'}]}",
@@ -97,6 +100,8 @@ class PrivateValuesEndToEndTest {
         assertThat(hidden)
                 .contains("GET /v2/apps/web", "GET /v2/pods", "GET /v1/scheduler/jobs")
                 .anyMatch(request -> request.endsWith("/motor?view=definition"))
+                .anyMatch(request -> request.endsWith("/web?view=versions"))
+                .anyMatch(request -> request.endsWith("/nightly?view=diff"))
                 .noneMatch(request -> request.endsWith("/service?view=fields"))
                 .anyMatch(request -> request.endsWith("/flow?view=definition"));
         var agent = "http://127.0.0.1:" + admin.json("/moorage/v1/state").at("/agents/0/port");
@@ -104,6 +109,11 @@ class PrivateValuesEndToEndTest {
             assertThat(reader.send(reader.request(request).uri(URI.create(agent + request.split(" ", -1)[1]))))
                     .doesNotContain(MARKER);
         }
+        assertThat(reader.send("POST /moorage/v1/workloads/service/web?action=kill {}"))
+                .startsWith("403");
+        assertThat(admin.json("/moorage/v1/workloads/cron/nightly?view=versions")
+                        .findValuesAsText("author"))
+                .hasSize(2);
         assertThat(admin.send("GET /v2/apps/last")).contains(MARKER);
         assertThat(admin.send("PUT /v2/apps/last {'env':"
                         + reader.json("/v2/apps/last").at("/app/env") + "}"))
@@ -228,7 +238,7 @@ class PrivateValuesEndToEndTest {
         }
         for (var kind : List.of("service", "batch", "cron", "job", "workflow", "engine")) {
             for (var id : List.of("", "/web", "/pod", "/once", "/nightly", "/flow", "/motor")) {
-                for (var view : List.of("", "definition", "rows", "fields", "sources")) {
+                for (var view : List.of("", "definition", "rows", "fields", "sources", "actions", "versions", "diff")) {
                     requests.add("GET /moorage/v1/workloads/%s%s?view=%s".formatted(kind, id, view));
                 }
                 requests.add("GET /moorage/v1/explain/work/" + kind + id);
