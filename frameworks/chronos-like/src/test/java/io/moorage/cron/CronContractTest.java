@@ -46,7 +46,7 @@ class CronContractTest extends SimulatedKindContract {
         cluster.put(kindPath(), definition());
         cluster.put(kindPath(), changedDefinition());
         act("pause", "");
-        assertThat(act("rollback", "").status()).isEqualTo(200);
+        assertThat(act("rollback", "").body()).contains("Rolling nightly back", "stays paused");
         cluster.advance(Duration.ofMinutes(11));
         act("resume", "");
         cluster.advance(Duration.ofSeconds(5));

@@ -116,6 +116,7 @@ class ActionsAndVersionsTest {
 
         assertThat(notes.get("a").path("text").asText()).isEqualTo("one");
         assertThat(notes.get("a").path("instances").asInt()).isEqualTo(39);
+        assertThat(act("rollback", "{'to': 'v1'}").body().toUtf8()).contains("already has the configuration");
     }
 
     @Test

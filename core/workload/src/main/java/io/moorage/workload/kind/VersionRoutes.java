@@ -1,5 +1,7 @@
 package io.moorage.workload.kind;
 
+import io.moorage.workload.format.Values;
+import java.util.ArrayList;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.scheduler.Response;
@@ -57,24 +59,34 @@ record VersionRoutes(WorkloadKind kind, Versions versions) {
     }
 
     Action rollback() {
-        return Action.of("rollback", "Return to an earlier version.", (change, arguments) -> {
-                    var name = arguments
-                            .optionalText("to")
-                            .or(() -> versions.rollbackTarget(change.turn(), change.id()))
-                            .orElseThrow(() -> new RejectedException(
-                                    409,
-                                    "Cannot roll back '%1$s': it has no earlier configuration that has worked. Correct the definition, or name a version from 'moor history %1$s'."
-                                            .formatted(change.id())));
-                    var version = find(change, all(change), name);
-                    var warnings = String.join(" ", versions.rollBack(change, version));
-                    return Action.Result.done("Rolling %s back to version %s. %s"
-                            .formatted(change.id(), version.name(), warnings)
-                            .strip());
-                })
+        return Action.of("rollback", "Return to an earlier version.", this::rollBack)
                 .withParameters(Field.text(
                         "to",
                         Cursor.NAME_LENGTH_MAX,
                         "A version's name, or the number of versions after it. By default, the previous configuration."));
+    }
+
+    private Action.Result rollBack(Change change, Values arguments) {
+        var id = change.id();
+        var name = arguments
+                .optionalText("to")
+                .or(() -> versions.rollbackTarget(change.turn(), id))
+                .orElseThrow(() -> new RejectedException(
+                        409,
+                        "Cannot roll back '%1$s': it has no earlier configuration that has worked. Correct the definition, or name a version from 'moor history %1$s'."
+                                .formatted(id)));
+        var before = all(change);
+        var version = find(change, before, name);
+        var sentences = new ArrayList<>(versions.rollBack(change, version));
+        boolean unchanged = versions.list(change.turn(), id).stream()
+                .limit(1)
+                .anyMatch(current -> current.name().equals(before.getFirst().name()));
+        sentences.addFirst((unchanged ? "%s already has the configuration of version %s." : "Rolling %s back to version %s.")
+                .formatted(id, version.name()));
+        if (kind.summary(change.turn(), id).filter(Workload::isPaused).isPresent()) {
+            sentences.add("It stays paused until 'moor resume %s'.".formatted(id));
+        }
+        return Action.Result.done(String.join(" ", sentences));
     }
 
     private List<Version> all(Change change) {

@@ -204,6 +204,10 @@ public final class Workload {
         return json.path("id").asText();
     }
 
+    boolean isPaused() {
+        return json.has("paused");
+    }
+
     List<Action> actions() {
         return actions;
     }
@@ -241,7 +245,7 @@ public final class Workload {
     ListEntry toListEntry(Instant now) {
         var entry = new ListEntry(id(), role, readyTotal, desiredTotal)
                 .status(
-                        json.has("paused") && state() != State.FAILED ? ListEntry.Status.PAUSED : ListEntry.Status.valueOf(state().name()),
+                        isPaused() && state() != State.FAILED ? ListEntry.Status.PAUSED : ListEntry.Status.valueOf(state().name()),
                         json.path("message").asText());
         failedTask.ifPresent(entry::failedTask);
         if (json.has("revocable")) {
