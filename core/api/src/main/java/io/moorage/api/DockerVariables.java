@@ -1,7 +1,7 @@
 package io.moorage.api;
 
 /**
- * The environment variables with which a task asks the Docker runtime to behave like Docker's own tools.
+ * How a launch tells the Docker runtime the {@code ImageSettings} of a task. Definitions have fields for them.
  */
 @Internal
 public final class DockerVariables {

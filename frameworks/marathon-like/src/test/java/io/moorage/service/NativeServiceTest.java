@@ -90,7 +90,7 @@ class NativeServiceTest extends FormatScenario {
                         List.of(new Role("images")))));
 
         var response = run(
-                "'image':'a','env':{'MOORAGE_HIDDEN_SERVICES':'/p/','MOORAGE_INTERNAL_NETWORK':'%b'},'role':'%s'"
+                "'image':{'name':'a','internal':%b},'env':{'MOORAGE_HIDDEN_SERVICES':'/p/'},'role':'%s'"
                         .formatted(internal, role),
                 201);
 

@@ -3,6 +3,7 @@ package io.moorage.workload.spec;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.Experimental;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The image and volumes of a task.
@@ -17,7 +18,8 @@ public record ContainerSpec(
         boolean privileged,
         List<ContainerInfo.Parameter> parameters,
         List<ContainerInfo.Volume> volumes,
-        List<DriverVolumeSpec> driverVolumes) {
+        List<DriverVolumeSpec> driverVolumes,
+        @Experimental(since = "0.6") ImageSettings settings) {
     /** A process without volumes. */
     public static final ContainerSpec PROCESS = new ContainerSpec(Type.MESOS, "", false, false, List.of(), List.of());
 
@@ -25,6 +27,8 @@ public record ContainerSpec(
         parameters = List.copyOf(parameters);
         volumes = List.copyOf(volumes);
         driverVolumes = List.copyOf(driverVolumes);
+        // Plugins store specifications as JSON, and older records lack it.
+        settings = Objects.requireNonNullElse(settings, ImageSettings.NONE);
     }
 
     /** Describes a container that has only host volumes. */
@@ -35,7 +39,11 @@ public record ContainerSpec(
             boolean privileged,
             List<ContainerInfo.Parameter> parameters,
             List<ContainerInfo.Volume> volumes) {
-        this(type, image, forcePullImage, privileged, parameters, volumes, List.of());
+        this(type, image, forcePullImage, privileged, parameters, volumes, List.of(), ImageSettings.NONE);
+    }
+
+    ContainerSpec withSettings(ImageSettings other) {
+        return new ContainerSpec(type, image, forcePullImage, privileged, parameters, volumes, driverVolumes, other);
     }
 
     /** The containerizer that the user named. Docker runs the images of both. */

@@ -13,6 +13,7 @@ final class ImageField {
     static final Field FIELD = Field.object(
                     "image",
                     "The Docker image to run. Without one, the task is a process on the host.",
+                    Field.merge(List.of(
                     Field.text(
                             NAME,
                             "The image's name, such as python:3.12, or stored:sha256:HEX for one in the cluster's store."),
@@ -32,7 +33,8 @@ final class ImageField {
                     Field.flag("privileged", "Whether the container has access to the host."),
                     Field.text("options", "Options of 'docker run' as KEY=VALUE, such as shm-size=256m.")
                             .list(SpecLimits.PARAMETERS_MAX)
-                            .formerly("parameters"))
+                            .formerly("parameters")),
+                    ImageSettingsFields.FIELDS))
             .shortFor(NAME)
             .formerly("container");
 

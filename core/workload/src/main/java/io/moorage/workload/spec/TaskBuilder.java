@@ -41,6 +41,7 @@ public final class TaskBuilder {
         this.spec = spec;
         env = new TreeMap<>(variables);
         env.putAll(spec.env());
+        spec.container().ifPresent(container -> env.putAll(container.settings().toVariables()));
         spec.secrets().env().keySet().forEach(env::remove);
         command = spec.command();
         resources = spec.sizes().toResources();

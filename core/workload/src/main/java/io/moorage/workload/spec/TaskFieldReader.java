@@ -44,7 +44,7 @@ record TaskFieldReader(Values task, Predicate<String> launchVariables) {
                 new TreeMap<>(),
                 machines(placement),
                 TaskOptions.read(task));
-        return spec.withFiles(new ConfigFileReader(task.cursor(), spec, launchVariables, secrets.canRestart())
+        return ImageSettingsFields.takeFromVariables(spec).withFiles(new ConfigFileReader(task.cursor(), spec, launchVariables, secrets.canRestart())
                 .read(textFiles(), volumePaths(spec)));
     }
 
@@ -123,7 +123,9 @@ record TaskFieldReader(Values task, Predicate<String> launchVariables) {
                 fields.is("pull", "always"),
                 fields.flag("privileged"),
                 options,
-                volumes));
+                volumes,
+                List.of(),
+                ImageSettingsFields.read(fields)));
     }
 
     private static NetworkSpec network(Values placement, boolean hasImage) {

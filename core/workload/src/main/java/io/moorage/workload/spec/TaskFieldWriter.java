@@ -22,6 +22,10 @@ import java.util.stream.Stream;
 record TaskFieldWriter(ObjectNode json, TaskSpec spec, Consumer<String> lost) {
     private static final Pattern SECRET_TAG = Pattern.compile("(?<!\\\\)(\\{\\{\\s*secret\\s+)([^\\s}]+)");
 
+    TaskFieldWriter {
+        spec = ImageSettingsFields.takeFromVariables(spec);
+    }
+
     void program() {
         command();
         container();
@@ -92,6 +96,7 @@ record TaskFieldWriter(ObjectNode json, TaskSpec spec, Consumer<String> lost) {
                             container.parameters().stream(),
                             container.driverVolumes().stream().map(DriverVolumeSpec::parameter))
                     .forEach(option -> image.withArrayProperty("options").add(option.key() + "=" + option.value()));
+            ImageSettingsFields.write(image, container.settings());
         }
         for (var volume : container.volumes()) {
             var volumes = json.withObjectProperty("volumes");

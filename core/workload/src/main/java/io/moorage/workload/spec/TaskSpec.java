@@ -75,6 +75,24 @@ public record TaskSpec(
                 TaskOptions.NONE);
     }
 
+    TaskSpec with(Map<String, String> otherEnv, ContainerSpec otherContainer) {
+        return new TaskSpec(
+                command,
+                otherEnv,
+                fetch,
+                user,
+                executor,
+                Optional.of(otherContainer),
+                network,
+                sizes,
+                claim,
+                constraints,
+                secrets,
+                files,
+                machines,
+                options);
+    }
+
     TaskSpec withFiles(SortedMap<String, ConfigFile> others) {
         return new TaskSpec(
                 command,
@@ -318,7 +336,8 @@ public record TaskSpec(
                 old.privileged(),
                 Stream.concat(old.parameters().stream(), added.stream()).toList(),
                 old.volumes(),
-                old.driverVolumes()));
+                old.driverVolumes(),
+                old.settings()));
         return new TaskSpec(
                 command,
                 env,
@@ -350,7 +369,8 @@ public record TaskSpec(
                 old.volumes().stream()
                         .filter(volume -> persistent.stream().noneMatch(volume::mountsPersistent))
                         .toList(),
-                old.driverVolumes()));
+                old.driverVolumes(),
+                old.settings()));
         return new TaskSpec(
                 command,
                 env,

@@ -21,6 +21,7 @@ import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.Problems;
+import io.moorage.workload.spec.ImageSettingsFields;
 import io.moorage.workload.state.StoredJson;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +39,7 @@ final class StateCodec {
 
     static ObjectNode writeJob(Job job) {
         var json = begin(VERSION);
-        json.set("definition", StoredForm.of(job.definition()));
+        json.set("definition", ImageSettingsFields.withoutNewFields(StoredForm.of(job.definition())));
         job.definition()
                 .step()
                 .ifPresent(step -> json.set(

@@ -13,6 +13,7 @@ import io.moorage.workload.offer.Sizes;
 import io.moorage.workload.spec.ContainerReader;
 import io.moorage.workload.spec.ContainerSpec;
 import io.moorage.workload.spec.ExecutorSpec;
+import io.moorage.workload.spec.ImageSettings;
 import io.moorage.workload.spec.MachineChoice;
 import io.moorage.workload.spec.NetworkSpec;
 import io.moorage.workload.spec.SpecLimits;
@@ -140,7 +141,8 @@ final class CronSpecReader extends SpecReader {
                     false,
                     ContainerReader.parameters(container),
                     ContainerReader.volumes(container),
-                    ExternalVolumeJson.readAll(container, image.isPresent()));
+                    ExternalVolumeJson.readAll(container, image.isPresent()),
+                    ImageSettings.NONE);
         });
     }
 

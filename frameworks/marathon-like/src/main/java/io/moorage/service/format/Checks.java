@@ -1,6 +1,7 @@
 package io.moorage.service.format;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.DockerVariables;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppLimits;
 import io.moorage.service.model.HealthCheckDefinition;
@@ -29,9 +30,13 @@ final class Checks {
                             .filter(index -> hasNumber(networking.ports().get(index), number))
                             .findFirst());
                     Optional<Integer> index = numbered;
-                    if (check.has("command")) {
-                        if (check.text("command").isBlank() || check.has("path") || check.has("port")) {
-                            check.invalid("command", "Must not be empty, or be combined with 'path' or 'port'.");
+                    var command = command(check);
+                    if (check.flag("fromImage") && !task.has("image")) {
+                        check.invalid("fromImage", "Needs an image.");
+                    }
+                    if (command.isPresent()) {
+                        if (command.get().isBlank() || check.has("path") || check.has("port")) {
+                            check.invalid(check.has("command") ? "command" : "fromImage", "Must not be empty, or be combined with 'path' or 'port'.");
                         }
                     } else if (fixed.isEmpty()) {
                         index = Optional.of(portIndex(check, networking, own));
@@ -41,7 +46,7 @@ final class Checks {
                             path(check),
                             index,
                             numbered.isPresent() ? Optional.empty() : fixed,
-                            check.optionalText("command").orElse(""),
+                            command.orElse(""),
                             check.seconds("startTimeout"),
                             check.seconds("every"),
                             check.seconds("timeout"),
@@ -85,6 +90,11 @@ final class Checks {
         task.healthChecks().stream()
                 .findFirst()
                 .ifPresent(check -> writeHealth(json.putObject("health"), check, ports, own));
+        if (task.spec().image().isPresent()
+                && json.get("health") instanceof ObjectNode health
+                && health.path("command").asText().equals(DockerVariables.IMAGE_HEALTHCHECK)) {
+            health.put("fromImage", true).remove("command");
+        }
         task.lifecycle().rollout().readiness().ifPresent(check -> {
             var ready = json.putObject("ready")
                     .put("path", check.path().startsWith("/") ? check.path() : "/" + check.path())
@@ -144,8 +154,13 @@ final class Checks {
         return found.orElse(own.isEmpty() ? 0 : own.getFirst());
     }
 
+    private static Optional<String> command(Values check) {
+        return check.optionalText("command")
+                .or(() -> Optional.of(DockerVariables.IMAGE_HEALTHCHECK).filter(any -> check.flag("fromImage")));
+    }
+
     private static Protocol protocol(Values check) {
-        if (check.has("command")) {
+        if (command(check).isPresent()) {
             return Protocol.COMMAND;
         }
         if (check.flag("https")) {

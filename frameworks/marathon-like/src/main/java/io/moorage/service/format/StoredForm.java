@@ -8,6 +8,7 @@ import io.moorage.service.model.AppReader;
 import io.moorage.service.model.AppWriter;
 import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.format.bundled.BundledFields;
+import io.moorage.workload.spec.ImageSettingsFields;
 import io.moorage.workload.state.StoredJson;
 import java.util.List;
 
@@ -31,7 +32,7 @@ public final class StoredForm {
     public static ObjectNode write(AppDefinition app) {
         var json = of(app);
         if (Syntax.of(app.spec()) == Syntax.FORMAT) {
-            json.put("instances", app.instances());
+            ImageSettingsFields.withoutNewFields(json).put("instances", app.instances());
         }
         if (lacksServicePorts(app)) {
             app.networking().servicePorts().forEach(json.putArray("servicePorts")::add);

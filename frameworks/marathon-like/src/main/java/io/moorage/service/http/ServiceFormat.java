@@ -1,7 +1,6 @@
 package io.moorage.service.http;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.DockerVariables;
 import io.moorage.api.Role;
 import io.moorage.api.discovery.ServiceHostName;
 import io.moorage.api.tenancy.ImageUser;
@@ -183,7 +182,7 @@ record ServiceFormat(ServiceEngine engine) implements KindFormat {
                 .filter(spec -> !spec.env()
                                 .getOrDefault(ServiceHostName.HIDDEN_VARIABLE, "")
                                 .isEmpty()
-                        && !"true".equals(spec.env().get(DockerVariables.INTERNAL_NETWORK)))
+                        && spec.container().stream().noneMatch(own -> own.settings().internal()))
                 .toList();
         if (separated.isEmpty()) {
             return Optional.empty();

@@ -118,7 +118,6 @@ final class InternalNetwork {
     }
 
     private static IllegalArgumentException failure(String cause) {
-        return new IllegalArgumentException("its network cannot be internal, as %s requests, because %s"
-                .formatted(DockerVariables.INTERNAL_NETWORK, cause));
+        return new IllegalArgumentException("its network cannot be internal, because " + cause);
     }
 }

@@ -1,7 +1,7 @@
 package io.moorage.cli.workload.compose;
 
-import io.moorage.api.DockerVariables;
 import java.util.List;
+import java.util.Optional;
 
 /** Translates a service's {@code healthcheck}. */
 final class HealthChecks {
@@ -27,11 +27,11 @@ final class HealthChecks {
             check.skip();
         } else if (words.size() >= 2 && words.getFirst().matches("CMD|CMD-SHELL")) {
             var rest = words.subList(1, words.size());
-            add(service, words.getFirst().equals("CMD") ? ShellWords.join(rest) : String.join(" ", rest));
+            add(service, Optional.of(words.getFirst().equals("CMD") ? ShellWords.join(rest) : String.join(" ", rest)));
         } else if (!words.isEmpty()) {
             throw test.invalid("must be NONE, or CMD or CMD-SHELL followed by a command");
         } else if (check.present()) {
-            add(service, DockerVariables.IMAGE_HEALTHCHECK);
+            add(service, Optional.empty());
         }
     }
 
@@ -39,27 +39,27 @@ final class HealthChecks {
     static boolean require(Service service) {
         boolean own = service.get(Project.EXTENSION).json().has("health");
         if (!service.job() && !own && !service.get("healthcheck").present()) {
-            add(service, DockerVariables.IMAGE_HEALTHCHECK);
+            add(service, Optional.empty());
         }
         return own || service.json().path("health").isContainerNode();
     }
 
-    private static void add(Service service, String command) {
+    /** @param command empty for the image's HEALTHCHECK */
+    private static void add(Service service, Optional<String> command) {
         var check = service.get("healthcheck");
         long interval = positive(
                 check.get("interval"),
-                command.equals(DockerVariables.IMAGE_HEALTHCHECK) ? IMAGE_INTERVAL_SECONDS : INTERVAL_SECONDS);
+                command.isEmpty() ? IMAGE_INTERVAL_SECONDS : INTERVAL_SECONDS);
         // Both are validated, but the check has no use for them.
         var unusedRetries = check.get("retries").count();
         var unusedStartInterval = check.get("start_interval").seconds();
         long grace =
                 Math.max(GRACE_SECONDS_MIN, check.get("start_period").seconds().orElse(0L));
         long timeout = positive(check.get("timeout"), 30);
+        var health = service.json().putObject("health");
+        command.ifPresentOrElse(line -> health.put("command", line), () -> health.put("fromImage", true));
         // As in Compose, an unhealthy container keeps running.
-        service.json()
-                .putObject("health")
-                .put("command", command)
-                .put("every", interval + "s")
+        health.put("every", interval + "s")
                 .put("timeout", timeout + "s")
                 .put("startTimeout", grace + "s")
                 .put("failures", 0);

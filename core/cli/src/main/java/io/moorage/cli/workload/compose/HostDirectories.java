@@ -2,7 +2,6 @@ package io.moorage.cli.workload.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.DockerVariables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +26,7 @@ final class HostDirectories {
     void mount(Service service, Mount mount, String path, ObjectNode json) {
         json.put("host", path);
         if (mount.createsSource() && !path.matches(NO_DATA)) {
-            service.addPath(DockerVariables.CREATE_DIRECTORIES, Mount.clean(mount.target()));
+            service.addPath("createDirectories", Mount.clean(mount.target()));
         }
         mount.from().warn("mounts '%s' of the agent; to send a local file, use a relative path".formatted(path));
         var clean = Mount.clean(path);

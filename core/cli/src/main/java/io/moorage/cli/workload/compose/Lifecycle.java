@@ -1,7 +1,5 @@
 package io.moorage.cli.workload.compose;
 
-import io.moorage.api.DockerVariables;
-
 /** Translates how the containers of a service restart, stop and are replaced. */
 final class Lifecycle {
     static final String RESTART_LABEL = "MOORAGE_RESTART";
@@ -10,7 +8,7 @@ final class Lifecycle {
     private Lifecycle() {}
 
     static void translate(Service service) {
-        service.json().withObjectProperty("env").put(DockerVariables.USE_STOP_SIGNAL, "true");
+        service.docker().put("stopSignal", true);
         service.json()
                 .put("stopTimeout", service.get("stop_grace_period").seconds().orElse(STOP_GRACE_SECONDS) + "s");
         restart(service);

@@ -1,7 +1,6 @@
 package io.moorage.cli.workload.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.moorage.api.DockerVariables;
 import io.moorage.api.discovery.ServiceHostName;
 import java.util.Collections;
 import java.util.HashMap;
@@ -40,7 +39,7 @@ final class Networking {
             var owner = pods.owner(service);
             boolean internal = !owner.get("network_mode").present() && closed.containsAll(HostNames.networks(owner));
             if (internal) {
-                service.json().withObjectProperty("env").put(DockerVariables.INTERNAL_NETWORK, "true");
+                service.docker().put("internal", true);
             }
             (internal ? Optional.of("/") : hiddenGroup(owner))
                     .ifPresent(group ->

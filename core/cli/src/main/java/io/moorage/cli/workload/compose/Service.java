@@ -3,7 +3,6 @@ package io.moorage.cli.workload.compose;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.DockerVariables;
 import java.util.Locale;
 
 /**
@@ -39,12 +38,9 @@ record Service(String name, Setting setting, boolean job, JsonNode stored, Objec
         json.withObjectProperty("labels").put(key, value);
     }
 
-    /** Adds a path of the container to one of the {@link DockerVariables}. */
-    void addPath(String variable, String path) {
-        var env = json.withObjectProperty("env");
-        env.put(
-                variable,
-                env.optional(variable).map(paths -> paths.asText() + ":").orElse("") + path);
+    /** Adds a path of the container to a list in {@code image}. */
+    void addPath(String field, String path) {
+        docker().withArrayProperty(field).add(path);
     }
 
     int instances() {

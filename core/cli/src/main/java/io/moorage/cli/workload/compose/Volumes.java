@@ -1,7 +1,6 @@
 package io.moorage.cli.workload.compose;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.DockerVariables;
 import io.moorage.workload.format.Units;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -217,7 +216,7 @@ final class Volumes {
                             .formatted(directoryVolume(path)));
             declare(service, mount, json, directoryVolume(path), SIZE_MIB);
             shareAmongReplicas(service, mount, json);
-            kept.forEach(directory -> service.addPath(DockerVariables.CREATE_DIRECTORIES, target + "/" + directory));
+            kept.forEach(directory -> service.addPath("createDirectories", target + "/" + directory));
         } else if (!Files.exists(path)) {
             mount.from().warn("is an empty directory, because '%s' does not exist".formatted(path));
             json.put("temporary", "empty");
@@ -252,7 +251,7 @@ final class Volumes {
     private static void declare(Service service, Mount mount, ObjectNode json, String name, long mib) {
         json.put("name", name).put("size", Units.size((double) mib));
         if (mount.noCopy() || mount.type() == Mount.Type.BIND) {
-            service.addPath(DockerVariables.EMPTY_VOLUMES, Mount.clean(mount.target()));
+            service.addPath("emptyVolumes", Mount.clean(mount.target()));
         }
     }
 

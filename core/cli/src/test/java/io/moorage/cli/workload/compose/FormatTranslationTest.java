@@ -71,7 +71,7 @@ class FormatTranslationTest {
             init: false                            | /network            | own
             init: false                            | /health             | none
             init: false                            | /labels             | {MOORAGE_RESTART:on-failure,MOORAGE_ADDRESS_VARIABLES:false}
-            init: false                            | /env                | {MOORAGE_USE_STOP_SIGNAL:true}
+            init: false                            | /image/stopSignal   | true
             init: false                            | /limits             | {cpus:unlimited,mem:unlimited}
             init: false                            | /update             | {keep:0%,surge:0%}
             scale: 2                               | /update             | {keep:50%,surge:0%}
@@ -82,9 +82,9 @@ class FormatTranslationTest {
             restart: always, deploy: {restart_policy: {condition: none}} | /labels/MOORAGE_RESTART | on-failure
             mem_limit: 1.5g                        | /limits/mem         | 1536MiB
             entrypoint: [e, f], command: g         | /command            | [f,g]
-            entrypoint: e, pull_policy: always     | /image              | {name:w,pull:always,options:[entrypoint=e,hostname=web]}
+            entrypoint: e, pull_policy: always     | /image              | {name:w,pull:always,options:[entrypoint=e,hostname=web],stopSignal:true}
             healthcheck: {test: a}                 | /health             | {command:a,every:30s,timeout:30s,startTimeout:300s,failures:0}
-            healthcheck: {interval: 2s}            | /health/command     | : the HEALTHCHECK of the image
+            healthcheck: {interval: 2s}            | /health/fromImage   | true
             healthcheck: {test: a, start_period: 10m} | /update/timeout  | 900s
             network_mode: host, container_name: c, ports: [80] | /ports  | -
             network_mode: none                     | /image/options      | [network=none]
@@ -93,25 +93,25 @@ class FormatTranslationTest {
             ports: ['10.0.0.1:8080:80']            | /ports              | {tcp80:{port:80}}
             ports: ['54:53/udp', '54:53']          | /ports              | {udp53:{port:53,protocol:udp,publish:54},tcp53:{port:53,publish:54}}
             ports: ['127.0.0.1:53:53/udp']         | /ports/udp53/proxy  | {allow:[127.0.0.0/8,::1/128]}
-            networks: [back]                       | /env/MOORAGE_INTERNAL_NETWORK | true
+            networks: [back]                       | /image/internal     | true
             networks: [back], ports: ['80:80']     | /ports              | {tcp80:{port:80}}
-            networks: [back, front]                | /env/MOORAGE_INTERNAL_NETWORK | -
+            networks: [back, front]                | /image/internal     | -
             image: postgres                        | /ports              | {tcp5432:{port:5432}}
             volumes: ['data:/d/']                  | /volumes            | {/d:{name:p_data,size:1GiB}}
             volumes: ['big:/d:ro']                 | /volumes            | {/d:{name:shared,size:20GiB,readOnly:true}}
             volumes: ['theirs:/d']                 | /volumes            | {/d:{name:theirs}}
             volumes: ['bound:/d']                  | /volumes            | {/d:{host:/srv/b}}
-            volumes: ['data:/d:nocopy']            | /env/MOORAGE_EMPTY_VOLUMES | /d
+            volumes: ['data:/d:nocopy']            | /image/emptyVolumes | [/d]
             volumes: [/var/db]                     | /volumes            | {/var/db:{name:p_web.var.db,size:1GiB,perInstance:true}}
             volumes: ['./app:/app', /app/lib]      | /volumes            | {/app:{upload:./app},/app/lib:{temporary:image}}
             volumes: ['./app/main.py:/m:ro']       | /volumes            | {/m:{upload:./app/main.py,readOnly:true}}
             volumes: ['./absent:/d']               | /volumes            | {/d:{name:p_dir.absent,size:1GiB}}
             volumes: ['./absent:/d:ro']            | /volumes            | {/d:{temporary:empty,readOnly:true}}
-            volumes: ['./kept:/d']                 | /env/MOORAGE_CREATE_DIRECTORIES | /d/db
-            volumes: ['./kept:/d']                 | /env/MOORAGE_EMPTY_VOLUMES | /d
+            volumes: ['./kept:/d']                 | /image/createDirectories | [/d/db]
+            volumes: ['./kept:/d']                 | /image/emptyVolumes | [/d]
             volumes: ['/srv/a:/a']                 | /constraints        | [[hostname,IS,free]]
             volumes: ['/srv/a:/a'], scale: 2       | /update             | {keep:0%,surge:0%}
-            volumes: ['/srv/a:/a']                 | /env/MOORAGE_CREATE_DIRECTORIES | /a
+            volumes: ['/srv/a:/a']                 | /image/createDirectories | [/a]
             volumes: ['/srv/a:/a'], x-moorage: {constraints: []} | /constraints | []
             volumes: ['/srv/a:/a:ro', '/var/run/docker.sock:/s'] | /constraints | -
             tmpfs: '/run:size=1m'                  | /volumes            | {/run:{temporary:memory,options:size=1m}}
@@ -191,7 +191,7 @@ class FormatTranslationTest {
                 .isEqualTo("/p/cache");
         assertThat(translation.field("migrate", "/after")).isEqualTo("[service:/p/db]");
         assertThat(translation.field("migrate", "/volumes")).isEqualTo(translation.field("db", "/volumes"));
-        assertThat(translation.field("db", "/health/command")).contains("HEALTHCHECK");
+        assertThat(translation.field("db", "/health/fromImage")).isEqualTo("true");
     }
 
     @Test

@@ -153,7 +153,7 @@ class ProjectDataTest {
         var json = new Translation(directory).web("volumes: ['./data:/data']").json();
 
         assertThat(json.at("/volumes/~1data/name").asText()).isEqualTo("p_dir.data");
-        assertThat(json.at("/env/MOORAGE_CREATE_DIRECTORIES").asText()).isEqualTo(created);
+        assertThat(json.at("/image/createDirectories/0").asText()).isEqualTo(created);
     }
 
     private static Optional<FailedException> replace(Translation translation, Service service, boolean takeOver) {

@@ -51,7 +51,7 @@ class ProjectTest {
         assertThat(web.get("env"))
                 .isEqualTo(
                         json(
-                                "{'A':'first','B':'010','C':'1.10','D':'$x','SHELL_VALUE':'shell','MOORAGE_USE_STOP_SIGNAL':'true'}"));
+                                "{'A':'first','B':'010','C':'1.10','D':'$x','SHELL_VALUE':'shell'}"));
         assertThat(warnings).isEmpty();
     }
 

@@ -78,6 +78,8 @@ public final class PortFields {
                             Field.text(
                                     "path", "The path of an HTTP request, which passes with a status from 200 to 399."),
                             Field.text("command", "A shell command that runs in the task and passes with exit code 0."),
+                            Field.flag("fromImage", "Whether the image's HEALTHCHECK is the default of 'command'. An image without one passes.")
+                                    .withoutDefault(),
                             CHECKED_PORT,
                             HTTPS,
                             Field.duration(

@@ -1,0 +1,87 @@
+package io.moorage.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.api.DockerVariables;
+import io.moorage.api.HealthCheck;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ImageSettingsTest extends FormatScenario {
+    private static final String FIELDS = """
+            'image':{'name':'db','stopSignal':true,'internal':true,'createDirectories':['/d/a','/d/b'],'emptyVolumes':'/d'},
+            'health':{'fromImage':true}""";
+
+    private static final String VARIABLES = """
+            'image':'db','health':{'command':': the HEALTHCHECK of the image'},
+            'env':{'MOORAGE_USE_STOP_SIGNAL':'true','MOORAGE_INTERNAL_NETWORK':'true',
+                   'MOORAGE_CREATE_DIRECTORIES':'/d/a:/d/b','MOORAGE_EMPTY_VOLUMES':'/d'}""";
+
+    @ParameterizedTest
+    @ValueSource(strings = {FIELDS, VARIABLES})
+    void shouldTellTheAgentTheSettings(String fields) {
+        start(fields);
+
+        var task = host.live().getFirst().info();
+        assertThat(task.command().environment())
+                .containsAllEntriesOf(Map.of(
+                        DockerVariables.USE_STOP_SIGNAL, "true",
+                        DockerVariables.INTERNAL_NETWORK, "true",
+                        DockerVariables.CREATE_DIRECTORIES, "/d/a:/d/b",
+                        DockerVariables.EMPTY_VOLUMES, "/d"));
+        assertThat(((HealthCheck.Command) task.healthCheck().orElseThrow().probe())
+                        .command()
+                        .value())
+                .isEqualTo(DockerVariables.IMAGE_HEALTHCHECK);
+    }
+
+    @Test
+    void shouldShowStoredVariablesAsFieldsAndRestartNothing() {
+        start(VARIABLES);
+        var before = running();
+        host.restart();
+
+        assertThat(stored().toString()).contains("stopSignal", "fromImage").doesNotContain("MOORAGE_");
+        assertThat(run(FIELDS, 200).required("changed").asBoolean()).isFalse();
+        pass(20);
+        assertThat(running()).hasSize(1).isEqualTo(before);
+    }
+
+    @Test
+    void shouldStoreWhatThePreviousReleaseCanRead() {
+        start(FIELDS);
+
+        assertThat(host.committed().get("app:/web").toUtf8())
+                .contains(DockerVariables.INTERNAL_NETWORK, DockerVariables.IMAGE_HEALTHCHECK)
+                .doesNotContain("stopSignal", "internal", "createDirectories", "emptyVolumes", "fromImage");
+    }
+
+    @Test
+    void shouldConvertAnAppWithTheVariablesWithoutARestart() {
+        var app = "{'id':'/web','container':{'docker':{'image':'db'}},'env':{'MOORAGE_USE_STOP_SIGNAL':'true'}}";
+        send("POST", "/v2/apps", app, 201);
+        pass(3);
+        var before = running();
+
+        var converted = stored();
+        send("PUT", KIND, converted.toString(), 200);
+        pass(20);
+
+        assertThat(converted.at("/image/stopSignal").asBoolean()).isTrue();
+        assertThat(running()).hasSize(1).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            'image':{'name':'a','emptyVolumes':'data'}                    | /image/emptyVolumes
+            'image':{'name':'a','createDirectories':'/a:/b'}              | /image/createDirectories
+            'command':'a','health':{'fromImage':true}                     | /health/fromImage
+            'image':'a','port':80,'health':{'fromImage':true,'path':'/a'} | /health/fromImage
+            """)
+    void shouldRejectInvalidSettings(String fields, String path) {
+        assertThat(run(fields, 422).at("/details/0/path").asText()).isEqualTo(path);
+    }
+}
