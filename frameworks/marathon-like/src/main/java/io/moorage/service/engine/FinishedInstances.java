@@ -13,10 +13,9 @@ import java.util.Optional;
  * {@code MOORAGE_RESTART=on-failure}. The count belongs to one version, so any change or restart runs them again.
  */
 public record FinishedInstances(ServiceState state) {
-    private static final String LABEL = "MOORAGE_RESTART";
 
     public static boolean staysFinished(AppDefinition app) {
-        return "on-failure".equals(app.labels().get(LABEL)) && !app.isPod() && !app.everyAgent();
+        return app.behavior().staysFinished() && !app.isPod() && !app.everyAgent();
     }
 
     public int count(App app) {

@@ -4,7 +4,6 @@ import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Deployment.Step;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppId;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -15,21 +14,18 @@ import java.util.function.Predicate;
  * @param complete whether an app has completed its step, as one that is scaled to zero or has finished
  */
 record StartedDependencies(ServiceState state, Predicate<AppId> complete) {
-    private static final String LABEL = "MOORAGE_STARTED_DEPENDENCIES";
 
     /** Only entries of {@code dependencies} count, because those have no cycle. */
     static boolean includes(AppDefinition app, String id) {
-        var label = app.labels().get(LABEL);
         // An app on every agent is launched by its stage alone.
-        return label != null
-                && !app.everyAgent()
-                && List.of(label.split(",", -1)).contains(id)
+        return !app.everyAgent()
+                && app.behavior().startedDependencies().contains(id)
                 && app.dependencies().contains(id);
     }
 
     /** Returns a dependency that the app's present step waits for. A step that has begun does not wait again. */
     Optional<AppId> awaited(App app) {
-        if (!app.definition().labels().containsKey(LABEL)
+        if (app.definition().behavior().startedDependencies().isEmpty()
                 || state.instances(app.id()).stream().anyMatch(app::matches)) {
             return Optional.empty();
         }

@@ -3,6 +3,7 @@ package io.moorage.service.format;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.Autoscale;
+import io.moorage.service.model.Behavior;
 import io.moorage.service.model.Networking;
 import io.moorage.service.model.RequestScale;
 import io.moorage.workload.format.Units;
@@ -90,7 +91,7 @@ final class ScaleField {
                     "scale",
                     "A persistent volume reserves resources while the service sleeps. Give the volume a name.");
         }
-        if (app.labels().containsKey("MOORAGE_RESTART")) {
+        if (app.labels().containsKey(Behavior.RESTART_LABEL)) {
             service.invalid("labels/MOORAGE_RESTART", "Does not apply to a service that follows requests. Remove it.");
         }
     }

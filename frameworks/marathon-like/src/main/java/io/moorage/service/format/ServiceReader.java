@@ -257,7 +257,7 @@ public final class ServiceReader {
                 Optional.empty(),
                 false,
                 Routing.DEFAULT,
-                Behavior.standard(AddressVariables.ofContainer(labels, hasHostVariable(networking))));
+                Behavior.standard(AddressVariables.ofContainer(labels, hasHostVariable(networking)), Map.of()));
         return new PodDefinition.Container(
                 name,
                 kind,
@@ -350,7 +350,7 @@ public final class ServiceReader {
                 service.flag("preferRegion"),
                 ports.routing(),
                 Behavior.standard(AddressVariables.ofApp(
-                        labels, hasHostVariable(ports.networking()), AddressVariables.Port.LISTENING)));
+                        labels, hasHostVariable(ports.networking()), AddressVariables.Port.LISTENING), labels));
     }
 
     /** Many images listen on HOST, which a container with its own network cannot do. */

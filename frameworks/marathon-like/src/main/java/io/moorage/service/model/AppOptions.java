@@ -120,7 +120,7 @@ public record AppOptions(
                 Optional.empty(),
                 false,
                 Routing.DEFAULT,
-                Behavior.standard(AddressVariables.NONE));
+                Behavior.standard(AddressVariables.NONE, Map.of()));
     }
 
     /** Adds the settings that agents receive as Docker parameters. */

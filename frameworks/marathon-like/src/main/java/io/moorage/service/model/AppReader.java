@@ -79,7 +79,7 @@ public final class AppReader {
         var networking = NetworkReader.read(app, specReader.mode());
         var labels = app.textByName("labels", AppLimits.LABELS_MAX);
         var proxies = new ProxyLabelReader(labels, networking);
-        var behavior = Behavior.marathon(AddressVariables.ofApp(labels, true, AddressVariables.Port.ON_HOST));
+        var behavior = Behavior.marathon(AddressVariables.ofApp(labels, true, AddressVariables.Port.ON_HOST), labels);
         var options = AppOptions.read(app, spec, networking, proxies.routing(), behavior);
         var checks = app.objects("healthChecks", AppLimits.HEALTH_CHECKS_MAX).stream()
                 .map(check -> HealthCheckReader.read(check, networking.ports().size()))

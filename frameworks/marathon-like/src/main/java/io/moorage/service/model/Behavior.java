@@ -1,7 +1,10 @@
 package io.moorage.service.model;
 
+import java.util.List;
+import java.util.Map;
+
 /**
- * The settings of a service that no syntax has a field for. Each reader sets those that its users expect.
+ * The settings of a service that no syntax has a field for. Each reader sets those that its users expect, or that a label asks for.
  *
  * @param pinsImages whether all instances of a version run the image that its tag named first
  * @param keepsImageData whether a task continues with the data that its predecessor left in the volumes that its image declares
@@ -11,6 +14,9 @@ package io.moorage.service.model;
  * @param scalingLocks whether a deployment that only changes the count blocks other changes
  * @param anyChangeRestarts whether a change of routes or of the rules for updates replaces the instances too
  * @param alwaysAwaitsHealth whether {@link Rollout#minHealthySeconds} also applies where no instance is replaced
+ * @param staysFinished whether an instance that exits with code 0 is not replaced
+ * @param singleInstance whether every setting that could run a second instance is rejected
+ * @param startedDependencies the IDs of the dependencies that need only be running
  */
 public record Behavior(
         AddressVariables variables,
@@ -21,14 +27,62 @@ public record Behavior(
         boolean permanentServicePorts,
         boolean scalingLocks,
         boolean anyChangeRestarts,
-        boolean alwaysAwaitsHealth) {
+        boolean alwaysAwaitsHealth,
+        boolean staysFinished,
+        boolean singleInstance,
+        List<String> startedDependencies) {
 
-    /** Returns the behavior that the format {@code moorage: 1} documents. */
-    public static Behavior standard(AddressVariables variables) {
-        return new Behavior(variables, true, true, true, true, false, false, false, false);
+    public static final String RESTART_LABEL = "MOORAGE_RESTART";
+    public static final String SINGLE_INSTANCE_LABEL = "MARATHON_SINGLE_INSTANCE_APP";
+    private static final String STARTED_DEPENDENCIES_LABEL = "MOORAGE_STARTED_DEPENDENCIES";
+
+    public Behavior {
+        startedDependencies = List.copyOf(startedDependencies);
     }
 
-    static Behavior marathon(AddressVariables variables) {
-        return new Behavior(variables, false, false, false, false, true, true, true, true);
+    /** Returns the behavior that the format {@code moorage: 1} documents. */
+    public static Behavior standard(AddressVariables variables, Map<String, String> labels) {
+        return new Behavior(
+                variables,
+                true,
+                true,
+                true,
+                true,
+                false,
+                false,
+                false,
+                false,
+                staysFinished(labels),
+                singleInstance(labels),
+                startedDependencies(labels));
+    }
+
+    static Behavior marathon(AddressVariables variables, Map<String, String> labels) {
+        return new Behavior(
+                variables,
+                false,
+                false,
+                false,
+                false,
+                true,
+                true,
+                true,
+                true,
+                staysFinished(labels),
+                singleInstance(labels),
+                startedDependencies(labels));
+    }
+
+    private static boolean staysFinished(Map<String, String> labels) {
+        return "on-failure".equals(labels.get(RESTART_LABEL));
+    }
+
+    private static boolean singleInstance(Map<String, String> labels) {
+        return "true".equals(labels.get(SINGLE_INSTANCE_LABEL));
+    }
+
+    private static List<String> startedDependencies(Map<String, String> labels) {
+        var ids = labels.get(STARTED_DEPENDENCIES_LABEL);
+        return ids == null ? List.of() : List.of(ids.split(",", -1));
     }
 }

@@ -3,18 +3,18 @@ package io.moorage.service.engine.rules;
 import io.moorage.framework.model.Refusal;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.Autoscale;
+import io.moorage.service.model.Behavior;
 import io.moorage.service.model.Refusals;
 import java.util.Optional;
 
-/** The rules for an app whose label {@value #LABEL} is true. They exclude every setting that runs a second instance. */
+/** The rules for an app with {@link Behavior#singleInstance}. They exclude every setting that runs a second instance. */
 public final class SingleInstanceRules {
-    private static final String LABEL = "MARATHON_SINGLE_INSTANCE_APP";
 
     private SingleInstanceRules() {}
 
     /** Checks a submission. A stored app that breaks the rules can still be scaled down. */
     public static Optional<Refusal> check(AppDefinition app, Optional<AppDefinition> stored) {
-        if (app.isPod() || !"true".equals(app.labels().get(LABEL))) {
+        if (app.isPod() || !app.behavior().singleInstance()) {
             return Optional.empty();
         }
         var scaled = stored.filter(before -> !app.differsBeyondCount(before));
@@ -41,6 +41,6 @@ public final class SingleInstanceRules {
     }
 
     private static Optional<Refusal> reject(String path, String rule) {
-        return Optional.of(Refusals.invalidObject(path, "An app with the label %s %s.".formatted(LABEL, rule)));
+        return Optional.of(Refusals.invalidObject(path, "An app with the label %s %s.".formatted(Behavior.SINGLE_INSTANCE_LABEL, rule)));
     }
 }
