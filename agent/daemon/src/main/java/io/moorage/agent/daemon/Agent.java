@@ -351,7 +351,7 @@ public final class Agent implements AutoCloseable {
         link.start();
         settings.lookup().map(this::followLeader).ifPresent(closers::push);
         old.start();
-        disk.start(rotation);
+        disk.start(rotation, settings.dataDirectory());
         usage.start();
         disk.startAccount(accounting);
         // A link that answers pings for a loop that is dead would keep the master from acting.

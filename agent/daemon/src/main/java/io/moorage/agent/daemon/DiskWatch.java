@@ -97,7 +97,7 @@ final class DiskWatch implements AutoCloseable {
         return times;
     }
 
-    void start(LogRotation rotation) throws IOException {
+    void start(LogRotation rotation, Path dataDirectory) throws IOException {
         Files.createDirectories(workDirectory);
         repeat(
                 "task-log-times",
@@ -111,8 +111,12 @@ final class DiskWatch implements AutoCloseable {
                 return TRIM_INTERVAL;
             });
         }
+        var quotas = DiskQuotas.open(
+                relief.managedFiles(),
+                limits.enforceQuota() && limits.manageDisk(),
+                dataDirectory.resolve("sandbox-quotas"),
+                image.get().liveContainers());
         if (limits.enforceQuota()) {
-            var quotas = new DiskQuotas(relief.managedFiles(), limits.manageDisk());
             repeat("disk-quota", new Semaphore(0), () -> checkQuotas(quotas));
         }
     }

@@ -39,7 +39,7 @@ class DiskQuotasTest {
         var running = List.of(member("a"), member("b"));
         Files.write(group.resolve("shared/data"), new byte[2 * MIB]);
 
-        assertThat(new DiskQuotas(HostDisk.NONE, managed).measure(running))
+        assertThat(open(HostDisk.NONE, managed, List.of()).measure(running))
                 .map(usage -> usage.usedBytes() / MIB)
                 .containsExactly(mib, 0L);
         assertThat(SandboxUsage.toEvict(SandboxUsage.measure(running), MIB, 0))
@@ -58,7 +58,7 @@ class DiskQuotasTest {
             }
         };
 
-        assertThat(new DiskQuotas(host, managed).measure(List.of(member("a"))))
+        assertThat(open(host, managed, List.of()).measure(List.of(member("a"))))
                 .map(usage -> usage.usedBytes() / MIB)
                 .containsExactly(mib);
     }
@@ -66,7 +66,7 @@ class DiskQuotasTest {
     @Test
     void shouldKillAVolumesWriterOnlyWhileItGrowsBeyondItsSize() throws IOException {
         var running = List.of(member("a"));
-        var quotas = new DiskQuotas(HostDisk.NONE, true);
+        var quotas = open(HostDisk.NONE, true, List.of());
         var path = group.resolve("shared").toString();
 
         assertThat(List.of(30, 30, 20, 21, 5, 9))
@@ -93,6 +93,38 @@ class DiskQuotasTest {
         assertThat(DiskEvictions.forDockerInodes(running, docker, space))
                 .map(DiskEvictions.Eviction::container)
                 .contains(running.getLast());
+    }
+
+    @Test
+    void shouldKeepTheAccountOfEarlierTasksAcrossRestarts() throws IOException {
+        var host = new HostDisk() {
+            @Override
+            public Map<ContainerId, ContainerBytes> containerBytes() {
+                var layer = new ContainerBytes(3 * MIB, 0);
+                return Map.of(new ContainerId("earlier"), layer, new ContainerId("later"), layer);
+            }
+        };
+        var running = List.of(member("earlier"), member("later"));
+        var volume = group.resolve("shared").toString();
+        open(host, true, running.subList(0, 1));
+
+        var restarted = open(host, true, running);
+
+        assertThat(restarted.measure(running))
+                .filteredOn(usage -> usage.excessBytes() > 0)
+                .map(SandboxUsage::container)
+                .containsExactly(running.getLast());
+        restarted.forVolumes(List.of(new VolumeUsage(volume, 20, 10)), running);
+        assertThat(restarted.forVolumes(List.of(new VolumeUsage(volume, 21, 10)), running))
+                .map(DiskEvictions.Eviction::container)
+                .containsExactly(running.getLast());
+
+        open(host, false, running);
+        assertThat(open(host, true, running).measure(running)).allMatch(usage -> usage.excessBytes() <= 0);
+    }
+
+    private DiskQuotas open(HostDisk host, boolean managed, List<ContainerConfig> live) throws IOException {
+        return DiskQuotas.open(host, managed, group.resolve("earlier"), live);
     }
 
     private ContainerConfig member(String name) throws IOException {
