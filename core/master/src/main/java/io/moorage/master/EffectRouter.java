@@ -38,6 +38,7 @@ final class EffectRouter implements LoopOutlet {
     public void began(Epoch epoch) {
         elected = Instant.now();
         features.replication.began(epoch, features.resources.registry().status().appliedIndex());
+        features.encryption.began(features.image.decided());
         var archive = features.archive.filter(any -> features.archivesLogs());
         archive.ifPresent(target -> target.began(epoch));
         features.agents.links().archiveLogsWith(archive.map(target -> target::rotate));

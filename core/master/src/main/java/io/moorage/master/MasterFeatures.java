@@ -10,7 +10,6 @@ import io.moorage.engine.command.CapabilityGate;
 import io.moorage.engine.offer.Allocators;
 import io.moorage.engine.state.Decided;
 import io.moorage.engine.turn.DecidedImage;
-import io.moorage.link.previous.PreviousMasters;
 import io.moorage.master.agents.AgentFeature;
 import io.moorage.master.agents.AgentLinkConfig;
 import io.moorage.master.agents.AgentLossWatch;
@@ -70,7 +69,6 @@ import io.moorage.master.mesos.operator.ThisMaster;
 import io.moorage.master.metrics.MetricsRoutes;
 import io.moorage.master.outbound.WebhookSender;
 import io.moorage.master.peers.MasterAddress;
-import io.moorage.master.plugins.PluginHost;
 import io.moorage.master.plugins.allocator.AllocatorHost;
 import io.moorage.master.plugins.http.KindRequests;
 import io.moorage.master.plugins.http.PendingResponses;
@@ -108,11 +106,12 @@ import io.moorage.master.status.Readiness;
 import io.moorage.master.status.StatusRoutes;
 import io.moorage.master.storage.ClusterStores;
 import io.moorage.master.storage.StoreChanges;
+import io.moorage.master.storage.StoreConversion;
+import io.moorage.master.storage.StoreEncryption;
 import io.moorage.master.storage.StoreReplacement;
 import io.moorage.master.storage.StoreRoutes;
 import io.moorage.master.storecopy.StoreCopies;
 import io.moorage.master.storecopy.StoreCopyRoutes;
-import io.moorage.master.stores.EncryptedStore;
 import io.moorage.master.stores.Grants;
 import io.moorage.master.stores.PeerStoreRoutes;
 import io.moorage.master.stores.StoreArea;
@@ -172,6 +171,7 @@ final class MasterFeatures {
     final UsageHistory usage;
     final TaskHistory history;
     final ClusterStores stores;
+    final StoreEncryption encryption;
     final Optional<Archive> archive;
     final RuleUpdates rules;
     final SettingsFeature settingsFeature;
@@ -190,6 +190,7 @@ final class MasterFeatures {
     private final Bundles bundles;
     private final Optional<AutomaticBackups> backups;
     private final boolean hasStore;
+    private final StoreConversion conversion;
     private final StoreCopies storeCopies;
     private final StoreThreads storeThreads;
     private final StoreGate storeGate;
@@ -317,13 +318,16 @@ final class MasterFeatures {
             usage.recorder().reported(agentId, report);
             history.recorder().reported(agentId, report);
         });
+        encryption = new StoreEncryption(
+                loop, resources.storeKeys(), membership::otherCapabilities, secrets.exchange()::hasStoreKeys);
         stores = new ClusterStores(
                 context,
                 resources.stores(),
                 () -> settings.get().stores(),
-                raw -> new EncryptedStore(raw, resources.storeKeys(), () -> !PreviousMasters.canLead(membership.otherCapabilities(), PluginHost.enginesIn(image.decided()))),
+                encryption,
                 () -> settings.get().stores().backsUpToArchive()
                         || !history.archivedBytes().isEmpty());
+        conversion = new StoreConversion(context, stores, encryption, history);
         settingsFeature = new SettingsFeature(
                 context,
                 stored,
@@ -532,7 +536,8 @@ final class MasterFeatures {
                         .or(stores::problem)
                         .or(bundles::problem)
                         .or(snapshots::problem)
-                        .or(checkpoints::problem),
+                        .or(checkpoints::problem)
+                        .or(conversion::problem),
                 () -> storeBackups.status().problem().or(storeCopies::problem),
                 namedVolumes,
                 authority,
@@ -665,6 +670,7 @@ final class MasterFeatures {
         bundles.close();
         snapshots.close();
         checkpoints.close();
+        conversion.close();
         storeCopies.close();
         storeThreads.close();
         stores.close();

@@ -191,7 +191,7 @@ public final class StoreRestore {
     }
 
     private void checkBundles(BackupIndex index, Keyring keys) throws IOException {
-        var objects = new BundleObjects(new EncryptedStore(repository.store(), keys, () -> true));
+        var objects = new BundleObjects(new EncryptedStore(repository.store(), keys));
         var intact = new HashSet<String>();
         for (var manifest : index.summary().bundles()) {
             try {

@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.api.PluginId;
 import io.moorage.api.store.ObjectStore;
+import io.moorage.master.peers.MasterAddress;
+import io.moorage.master.server.HttpConfig;
 import io.moorage.master.stores.UnusableStoreException;
 import io.moorage.testing.Await;
+import io.moorage.testing.Ports;
 import io.moorage.trust.ClusterSecret;
 import io.moorage.trust.RecoveryKey;
 import io.vertx.core.json.JsonArray;
@@ -20,8 +23,11 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -128,6 +134,67 @@ class StoreSettingsTest {
             assertThat(master.master.features.history.config().ageMax()).hasDays(1);
             assertThat(master.get("/moorage/v1/settings").body()).contains("lasts one day despite");
         }
+    }
+
+    @Test
+    void shouldMoveAndEncryptWhatThePreviousReleaseStored() throws IOException {
+        var longName = "checkpoints/files/engine/" + "x".repeat(200);
+        plant("m/store", longName, longName);
+        plant("a", CHECKPOINT, CHECKPOINT);
+        plant("a", "checkpoints/directories/engine", "*\n0123456789abcdef\nanother cluster");
+
+        try (var master = start("m", Map.of("archive", home + "/a"))) {
+            Await.eventually("the pass is done", () -> Files.exists(home.resolve("m/store-encrypted")));
+
+            assertThat(home.resolve("a").resolve(CHECKPOINT)).doesNotExist();
+            assertThat(home.resolve("a/checkpoints/directories/engine")).doesNotExist();
+            for (var key : List.of(CHECKPOINT, longName)) {
+                assertThat(bundles(master).read(key, 0, 999)).asString(UTF_8).isEqualTo(key);
+            }
+        }
+    }
+
+    /** Each master has its own key, because they have no cluster secret. */
+    @Test
+    void shouldEncryptWhileAMasterIsDownAndWaitForTheKeyOnANewOne() throws IOException {
+        var addresses = Stream.generate(Ports::masterAddress)
+                .limit(3)
+                .map(MasterAddress::parse)
+                .toList();
+        var masters = new ArrayList<RunningMaster>();
+        try {
+            for (var address : addresses) {
+                if (masters.size() == 2) {
+                    Await.eventually("a master leads", () -> leader(masters).isPresent());
+                    put(archive(leader(masters).orElseThrow()), LOG);
+                    assertThat(home.resolve("a").resolve(LOG)).doesNotExist();
+                }
+                var config = config("m" + address.port(), Map.of("archive", home + "/a"))
+                        .listeningOn(HttpConfig.on(address.host(), address.port()));
+                masters.add(new RunningMaster(Master.start(config.among(addresses))));
+            }
+
+            Await.eventually(
+                    "the new master has the registry",
+                    () -> masters.getLast().master.features.context.loop().registryCaughtUp());
+            assertThat(archive(masters.getLast()).read(LOG, 0, 99))
+                    .asString(UTF_8)
+                    .isEqualTo(LOG);
+        } finally {
+            masters.forEach(RunningMaster::close);
+        }
+    }
+
+    private static Optional<RunningMaster> leader(List<RunningMaster> masters) {
+        return masters.stream()
+                .filter(master -> master.master.features.context.loop().published().leads())
+                .findFirst();
+    }
+
+    private void plant(String store, String key, String content) throws IOException {
+        var file = home.resolve(store).resolve(key);
+        Files.createDirectories(file.resolveSibling(""));
+        Files.writeString(file, content);
     }
 
     private RunningMaster start(String directory, Map<String, String> flags) throws IOException {

@@ -38,6 +38,15 @@ class BinaryCompatibilityTest {
                         file -> file.getFields()
                                 .removeIf(field -> field.getName().equals("IMAGE_USERS_CAPABILITY"))));
 
+        // So is this one. A compiled plugin's own method is no longer called.
+        var store = "io/moorage/api/store/ObjectStore.class";
+        released.put(
+                store,
+                ApiSignatures.edit(
+                        released.get(store),
+                        file -> file.getMethods()
+                                .removeIf(method -> method.getName().equals("signedUrl"))));
+
         assertThat(incompatibilities(jar("released", released), jar("current", ApiSignatures.read())))
                 .as("Changes that break released plugins; see docs/operate/upgrades.md")
                 .isEmpty();

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 
 /** Writes a release's fixtures. {@code write-fixtures} runs it with the release's jars first on the class path. */
 final class FixtureWriter {
-    private static final String KEPT = "backup|master/(registry/.*|usage/.*|secret)"
+    private static final String KEPT = "backup|master/(registry/.*|usage/.*|secret|store-keys/.*)"
             + "|agent/(journal/.*|keeper/keeper.log|extensions/.*|agent-plugins/[^/]*[.]properties)";
 
     private FixtureWriter() {}

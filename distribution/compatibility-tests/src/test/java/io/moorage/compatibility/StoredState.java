@@ -16,13 +16,17 @@ import io.moorage.engine.registry.RegistryListener;
 import io.moorage.engine.turn.DecidedImage;
 import io.moorage.engine.turn.SnapshotRecords;
 import io.moorage.master.DataRestore;
+import io.moorage.master.FileRestore;
 import io.moorage.master.backup.BackupManifest;
+import io.moorage.master.backup.EncryptedBackup;
 import io.moorage.master.loop.CborChangeCodec;
 import io.moorage.master.usage.history.BlockSection;
 import io.moorage.master.usage.history.UsageFiles;
 import io.moorage.registry.RaftRegistry;
 import io.moorage.registry.RegistryConfig;
 import io.moorage.testing.Ports;
+import io.moorage.trust.ClusterSecret;
+import io.moorage.trust.RecoveryKey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -77,10 +81,17 @@ record StoredState(Path home, DecidedImage registry, Recovery journal, List<Stri
         }
     }
 
-    /** Restores a backup below an empty directory, and returns what a master finds there. */
+    /** Restores a backup, which is beside the data of its master, below an empty directory, and returns what a master finds there. */
     static JsonNode restore(Path backup, Path home) throws Exception {
-        var manifest = DataRestore.restore(backup, home.resolve("master"), Instant.EPOCH)
-                .backup();
+        var data = home.resolve("master");
+        var restored = EncryptedBackup.keyId(backup).isEmpty()
+                ? DataRestore.restore(backup, data, Instant.EPOCH)
+                : FileRestore.restore(
+                        backup,
+                        RecoveryKey.of(ClusterSecret.read(backup.resolveSibling("master/secret"))),
+                        data,
+                        Instant.EPOCH);
+        var manifest = restored.backup();
         var plugins = List.copyOf(Archives.read(home.resolve("master/plugins")).keySet());
         try (var registry = new RaftRegistry(config(home))) {
             return Trees.JSON.readTree(RecordCodec.json(Restored.class)

@@ -73,7 +73,7 @@ final class MasterDownload extends InputStream {
                 return new ByteArrayInputStream(response.data().toBytes());
             }
             try {
-                return started(http.get(response.download().get(), position));
+                return started(http.get(response.download().get()));
             } catch (MasterHttp.UnavailableException e) {
                 pause(e);
             } catch (IOException e) {

@@ -8,28 +8,20 @@ import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
-import java.net.URLConnection;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.HttpsURLConnection;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Moves files to and from the master on connections of their own, so that the link's messages never wait behind them. A ticket or a
  * grant from the link authorizes each request. Thread-safe; blocks.
  */
 final class MasterHttp {
-    private static final Logger LOG = LoggerFactory.getLogger(MasterHttp.class);
     private static final int CONNECT_MILLIS_MAX = 5_000;
     private static final int SILENCE_MILLIS_MAX = 60_000;
-    private static final int TEMPORARY_REDIRECT = 307;
-    private static final Duration DIRECT_PAUSE = Duration.ofMinutes(10);
 
     private final Supplier<Optional<AgentSettings.Address>> master;
     private final Optional<AgentIdentity> identity;
-    private volatile long directFromNanos = System.nanoTime();
 
     /** The master is overloaded, or cannot use its store. */
     static final class UnavailableException extends IOException {
@@ -45,10 +37,9 @@ final class MasterHttp {
         this.identity = identity;
     }
 
-    /** Returns the bytes of a download, which starts at the offset of its file. */
-    InputStream get(ToAgent.InputData.Download download, long offset) throws IOException {
-        boolean direct = !download.grant().isEmpty() && System.nanoTime() - directFromNanos >= 0;
-        var connection = toMaster(download.path() + (direct ? "&direct=true" : ""));
+    /** Returns the bytes of a download. */
+    InputStream get(ToAgent.InputData.Download download) throws IOException {
+        var connection = toMaster(download.path());
         if (!download.grant().isEmpty()) {
             connection.setRequestProperty("Authorization", "Bearer " + download.grant());
         }
@@ -56,37 +47,10 @@ final class MasterHttp {
         if (status == HttpURLConnection.HTTP_OK) {
             return connection.getInputStream();
         }
-        if (direct && status == TEMPORARY_REDIRECT) {
-            connection.getInputStream().close();
-            return fromStore(connection.getHeaderField("location"), offset).orElseThrow(UnavailableException::new);
-        }
         connection.disconnect();
         throw status == HttpURLConnection.HTTP_UNAVAILABLE
                 ? new UnavailableException()
                 : new IOException("the master responded with status " + status);
-    }
-
-    /** After a failure, the next downloads go through the master. The messages omit the URL, because it gives access. */
-    private Optional<InputStream> fromStore(String url, long offset) {
-        String cause;
-        try {
-            var connection = limited(URI.create(url).toURL().openConnection());
-            connection.setRequestProperty("Range", "bytes=" + offset + "-");
-            int status = connection.getResponseCode();
-            if (status == HttpURLConnection.HTTP_PARTIAL || (status == HttpURLConnection.HTTP_OK && offset == 0)) {
-                return Optional.of(connection.getInputStream());
-            }
-            connection.disconnect();
-            cause = "status " + status;
-        } catch (IOException e) {
-            cause = e.getClass().getSimpleName();
-        }
-        directFromNanos = System.nanoTime() + DIRECT_PAUSE.toNanos();
-        LOG.warn(
-                "Cannot download from the store itself ({}). Using the master for {} minutes.",
-                cause,
-                DIRECT_PAUSE.toMinutes());
-        return Optional.empty();
     }
 
     /** Writes a body. */
@@ -117,16 +81,9 @@ final class MasterHttp {
                 ? "[" + address.host() + "]"
                 : address.host();
         var url = (identity.isPresent() ? "https://" : "http://") + host + ":" + address.port() + path;
-        var connection = limited(URI.create(url).toURL().openConnection(Proxy.NO_PROXY));
+        var connection = (HttpURLConnection) URI.create(url).toURL().openConnection(Proxy.NO_PROXY);
         if (connection instanceof HttpsURLConnection tls) {
             identity.orElseThrow().secure(tls);
-        }
-        return connection;
-    }
-
-    private static HttpURLConnection limited(URLConnection opened) throws IOException {
-        if (!(opened instanceof HttpURLConnection connection)) {
-            throw new IOException("the URL is not one of HTTP");
         }
         connection.setConnectTimeout(CONNECT_MILLIS_MAX);
         connection.setReadTimeout(SILENCE_MILLIS_MAX);

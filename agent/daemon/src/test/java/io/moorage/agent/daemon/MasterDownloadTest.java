@@ -35,11 +35,7 @@ class MasterDownloadTest {
         "break break, master@0 master@40000 master@80000",
         "503, master@0 master@0",
         "403, master@0 link@0 master@40000",
-        "empty, master@0 link@0 master@40000",
-        "redirect, master@0 store@0",
-        "redirect break redirect, master@0 store@0 master@40000 store@40000",
-        "redirect 403 redirect, master@0 store@0 master@0",
-        "break redirect whole, master@0 master@40000 store@40000 master@40000"
+        "empty, master@0 link@0 master@40000"
     })
     void shouldGetEveryByteOnceWhateverHappens(String reactions, String expected) throws IOException {
         new Random(1).nextBytes(content);
@@ -69,25 +65,14 @@ class MasterDownloadTest {
     }
 
     private void respond(HttpExchange exchange) throws IOException {
-        boolean store = exchange.getRequestURI().getPath().equals("/store");
-        var asked = store
-                ? exchange.getRequestHeaders().getFirst("Range")
-                : exchange.getRequestURI().getQuery();
-        int offset = Integer.parseInt(asked.replaceAll("\\D", ""));
-        boolean misplacedGrant = store == exchange.getRequestHeaders().containsKey("Authorization");
-        sources.add((store ? "store@" : "master@") + offset + (misplacedGrant ? "!" : ""));
+        int offset = Integer.parseInt(exchange.getRequestURI().getQuery().replaceAll("\\D", ""));
+        boolean hasGrant = exchange.getRequestHeaders().containsKey("Authorization");
+        sources.add("master@" + offset + (hasGrant ? "" : "!"));
         var reaction = Objects.requireNonNullElse(script.poll(), "ok");
-        if (reaction.equals("redirect") && asked.contains("direct=true")) {
-            exchange.getResponseHeaders()
-                    .set(
-                            "Location",
-                            "http://127.0.0.1:%d/store"
-                                    .formatted(exchange.getLocalAddress().getPort()));
-            exchange.sendResponseHeaders(307, -1);
-        } else if (reaction.matches("\\d+|empty")) {
+        if (reaction.matches("\\d+|empty")) {
             exchange.sendResponseHeaders(reaction.equals("empty") ? 200 : Integer.parseInt(reaction), -1);
         } else {
-            exchange.sendResponseHeaders(store && !reaction.equals("whole") ? 206 : 200, 0);
+            exchange.sendResponseHeaders(200, 0);
             exchange.getResponseBody()
                     .write(content, offset, reaction.equals("break") ? PIECE_BYTES : content.length - offset);
             exchange.getResponseBody().flush();

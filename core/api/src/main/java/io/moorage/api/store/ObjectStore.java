@@ -3,10 +3,7 @@ package io.moorage.api.store;
 import io.moorage.api.Stable;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URI;
-import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.pf4j.ExtensionPoint;
 
 /**
@@ -47,14 +44,6 @@ public interface ObjectStore extends ExtensionPoint {
      * @throws java.nio.file.NoSuchFileException if the object does not exist
      */
     byte[] read(String key, long offset, int length) throws IOException;
-
-    /**
-     * Returns a URL from which anybody can download an object for a limited time, if agents should read it from the store itself
-     * rather than through a master. The server must support {@code Range} requests. The object need not exist.
-     */
-    default Optional<URI> signedUrl(String key, Duration lifetime) throws IOException {
-        return Optional.empty();
-    }
 
     /** Returns the objects directly in a directory, in any order. The directory is a key, and need not exist. */
     List<Entry> list(String directory) throws IOException;

@@ -33,7 +33,11 @@ public final class PreviousMasters {
      * @param stored the plugin's framework. A cluster that lacks it has had no leader of 0.5 with the plugin
      */
     public static boolean canLead(Collection<Set<String>> others, Optional<FrameworkInfo> stored) {
-        boolean upgraded = stored.map(PreviousMasters::hasLabel).orElse(true);
+        return canLead(others, stored.map(PreviousMasters::hasLabel).orElse(true));
+    }
+
+    /** The same, where {@code upgraded} says what is recorded of the masters that have not responded. */
+    public static boolean canLead(Collection<Set<String>> others, boolean upgraded) {
         return others.stream().anyMatch(other -> other.isEmpty() ? !upgraded : !other.contains(Capabilities.WITNESSES));
     }
 

@@ -14,6 +14,7 @@ import io.moorage.master.stores.StoreArea;
 import io.moorage.master.stores.WatchedStore;
 import io.moorage.master.taskhistory.PeriodicWork;
 import io.moorage.master.taskhistory.TaskHistory;
+import io.moorage.protocol.api.HistoryApi;
 import io.moorage.protocol.api.StoreApi;
 import java.io.IOException;
 import java.time.Duration;
@@ -87,6 +88,11 @@ public final class Archive implements StoreArea, AutoCloseable {
                         }),
                 new PeriodicWork("start uploads to the archive", CHECK_INTERVAL, this::check),
                 new PeriodicWork("delete old tasks from the archive", DELETE_INTERVAL, this::deleteExpired));
+    }
+
+    /** Returns the directory of a task's objects in the store. */
+    public static String directory(HistoryApi.TaskRun run) {
+        return StoredTask.directory(run);
     }
 
     public ArchiveReader reader() {

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -22,6 +23,12 @@ import java.util.function.Supplier;
 public final class BundleStore {
     /** The directory that has an object for each role with bundles. */
     public static final String ROLES = BundleKeys.MARKERS;
+
+    /** The directory that has an object for each engine with checkpoints. */
+    public static final String ENGINES = "checkpoints/directories";
+
+    /** The parent of each engine's directory. */
+    public static final String ENGINE_FILES = "checkpoints/files";
 
     private static final List<String> MOVE_ORDER = List.of(ROLES, "bundles/manifests", "bundles/parts", "checkpoints");
 
@@ -78,6 +85,19 @@ public final class BundleStore {
         } finally {
             lock.unlock();
         }
+    }
+
+    /** Returns all directories of bundles and checkpoints. Each has a marker of the same name. */
+    public List<String> directories() throws IOException {
+        var directories = new ArrayList<>(List.of(ROLES, ENGINES));
+        for (var marker : get().list(ROLES)) {
+            var keys = new BundleKeys(BundleKeys.lastName(marker.key()));
+            directories.addAll(List.of(keys.manifests(), keys.parts()));
+        }
+        for (var marker : get().list(ENGINES)) {
+            directories.add(ENGINE_FILES + "/" + BundleKeys.lastName(marker.key()));
+        }
+        return directories;
     }
 
     private boolean isUnrecorded() {

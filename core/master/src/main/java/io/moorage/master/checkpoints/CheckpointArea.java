@@ -21,9 +21,6 @@ import java.util.function.Predicate;
  * The store's area of checkpoints. A directory is kept while a plugin's state has the key {@code checkpoints/ID}. Thread-safe.
  */
 public final class CheckpointArea implements StoreArea, AutoCloseable {
-    /** The directory that has an object for each engine with checkpoints. */
-    public static final String DIRECTORIES = CheckpointDirectory.MARKERS;
-
     private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(30);
 
     /** What checkpoints must leave free on a disk that also has the registry. */
@@ -75,7 +72,6 @@ public final class CheckpointArea implements StoreArea, AutoCloseable {
 
     /** Throws an {@link HttpException} if a file would fill the master's disk. */
     void requireRoom(long bytes) throws IOException {
-
         if (store.ownUsableBytes().orElse(Long.MAX_VALUE) < bytes + DISK_RESERVE_BYTES) {
             throw new HttpException(
                     413,

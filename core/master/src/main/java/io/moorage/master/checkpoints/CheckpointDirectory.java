@@ -5,13 +5,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.moorage.api.Role;
 import io.moorage.api.bundle.BundleManifest;
 import io.moorage.api.store.ObjectKeys;
+import io.moorage.master.bundles.BundleStore;
 
 /** The flat directory of one engine. The role is part of its key, so no role can name another's directory. */
 record CheckpointDirectory(Role role, String id) {
     static final String AREA = "checkpoints";
 
     /** Has one object for each directory, because a store cannot list directories. */
-    static final String MARKERS = AREA + "/directories";
+    static final String MARKERS = BundleStore.ENGINES;
 
     CheckpointDirectory {
         if (!id.matches("[0-9a-f]{16,64}")) {
@@ -24,7 +25,7 @@ record CheckpointDirectory(Role role, String id) {
     }
 
     String key() {
-        return AREA + "/files/" + name();
+        return BundleStore.ENGINE_FILES + "/" + name();
     }
 
     String key(String file) {

@@ -553,7 +553,7 @@ public final class PluginHost implements AutoCloseable {
     }
 
     /** Returns the framework that records whether {@link PreviousMasters} can lead. */
-    public static Optional<FrameworkInfo> enginesIn(Decided decided) {
+    private static Optional<FrameworkInfo> enginesIn(Decided decided) {
         return decided.plugin(PreviousMasters.PLUGIN)
                 .frameworkId()
                 .flatMap(decided::framework)

@@ -44,7 +44,9 @@ public final class KeyExchange {
     private final Supplier<Decided> decided;
     private final PeerClient client;
     private final Map<MasterAddress, Set<String>> confirmed = new ConcurrentHashMap<>();
+    private final Map<MasterAddress, Set<String>> storeKeysOfOthers = new ConcurrentHashMap<>();
     private volatile boolean currentUsed;
+    private volatile boolean hasStoreKeys;
 
     public KeyExchange(Vertx vertx, Peers peers, Keyring keys, Keyring storeKeys, Supplier<Decided> decided) {
         this.storeKeys = storeKeys;
@@ -108,6 +110,24 @@ public final class KeyExchange {
         return share(storeKeys, PeerApi.LIST_PEER_STORE_KEYS.path(), Set.copyOf(storeKeys.ids()));
     }
 
+    /**
+     * Returns whether this master has had every key of the store that the masters of a majority have. Later keys are pushed to it
+     * before their master can lead for long.
+     */
+    public boolean hasStoreKeys() {
+        var others = peers.others();
+        if (!hasStoreKeys && !others.isEmpty()) {
+            var lists = others.stream()
+                    .flatMap(master -> Stream.ofNullable(storeKeysOfOthers.get(master)))
+                    .toList();
+            if (lists.size() >= (others.size() + 1) / 2
+                    && lists.stream().flatMap(Set::stream).allMatch(storeKeys::has)) {
+                hasStoreKeys = true;
+            }
+        }
+        return hasStoreKeys || others.isEmpty();
+    }
+
     /** Returns the members that lack a key, or have not confirmed it to this master. */
     List<MasterAddress> lacking(String id) {
         var self = peers.self();
@@ -129,7 +149,15 @@ public final class KeyExchange {
     }
 
     private Future<?> share(Keyring ring, String path, Set<String> ids, MasterAddress master) {
-        return client.get(master, path, TIMEOUT).map(Buffer::toJsonArray).compose(listed -> {
+        var listing = client.get(master, path, TIMEOUT).map(Buffer::toJsonArray);
+        if (ring.equals(storeKeys)) {
+            // A master that is down cannot send its keys, so nobody waits for them.
+            listing.onComplete(
+                    listed -> storeKeysOfOthers.put(
+                            master, listed.stream().map(String::valueOf).collect(Collectors.toSet())),
+                    error -> storeKeysOfOthers.remove(master));
+        }
+        return listing.compose(listed -> {
             var known = new HashSet<String>();
             listed.forEach(id -> known.add(String.valueOf(id)));
             // A slow response must not erase what a later request has confirmed.

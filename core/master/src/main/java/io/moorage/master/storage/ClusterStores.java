@@ -7,6 +7,7 @@ import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.peers.MasterClientOptions;
 import io.moorage.master.server.MasterContext;
 import io.moorage.master.stores.DefaultStore;
+import io.moorage.master.stores.EncryptedStore;
 import io.moorage.master.stores.GuardedStore;
 import io.moorage.master.stores.LocalStore;
 import io.moorage.master.stores.LoopStoreRegistry;
@@ -25,6 +26,7 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -34,7 +36,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -50,6 +51,9 @@ public final class ClusterStores implements AutoCloseable {
     final GuardedStore main;
 
     final Path data;
+    final EncryptedStore encryptedMain;
+    final EncryptedStore encryptedBundles;
+    private final StoreEncryption encryption;
     private final MasterContext master;
     private final StorePlugins plugins;
     private final Supplier<StoreConfig> config;
@@ -57,7 +61,6 @@ public final class ClusterStores implements AutoCloseable {
     private final Map<StorePurpose, GuardedStore> guards = new EnumMap<>(StorePurpose.class);
     private final Map<List<?>, StoreSite> sites = new ConcurrentHashMap<>();
     private final ObjectStore watchedMain;
-    private final ObjectStore encryptedMain;
     private final ObjectStore backups;
     private final BundleStore bundles;
     private final PeriodicWork worker;
@@ -74,11 +77,12 @@ public final class ClusterStores implements AutoCloseable {
             MasterContext master,
             StorePlugins plugins,
             Supplier<StoreConfig> config,
-            UnaryOperator<ObjectStore> encrypt,
+            StoreEncryption encryption,
             ArchiveUse archiveUse) {
         this.master = master;
         this.plugins = plugins;
         this.config = config;
+        this.encryption = encryption;
         data = plugins.data;
         var own = data.resolve(StorePlugins.DEFAULT_DIRECTORY);
         var client = MasterClientOptions.client(
@@ -107,10 +111,11 @@ public final class ClusterStores implements AutoCloseable {
                                 && !StoreEvidence.hasBundles(store)
                                 && StoreEvidence.hasBundles(main)));
         watchedMain = watched(StorePurpose.MAIN);
-        encryptedMain = encrypt.apply(watchedMain);
+        encryptedMain = encryption.wrap(watchedMain);
+        encryptedBundles = encryption.wrap(watched(StorePurpose.BUNDLES));
         backups = watched(StorePurpose.BACKUPS);
         bundles = new BundleStore(
-                encrypt.apply(watched(StorePurpose.BUNDLES)),
+                encryptedBundles,
                 own,
                 () -> Optional.of(main)
                         .filter(any -> config.get().archive().isEmpty()
@@ -190,6 +195,9 @@ public final class ClusterStores implements AutoCloseable {
         // Until then, only the flags are known.
         if (master.loop().committed().isEmpty()) {
             return;
+        }
+        if (exists()) {
+            encryption.record(Instant.now());
         }
         var current = config.get();
         var previous = checked.getAndSet(current);

@@ -3,7 +3,6 @@ package io.moorage.master.storage;
 import io.moorage.api.store.ObjectStore;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.master.bundles.BundleStore;
-import io.moorage.master.checkpoints.CheckpointArea;
 import io.moorage.master.snapshots.StoredSnapshots;
 import io.moorage.master.stores.StoreLocations;
 import java.io.IOException;
@@ -37,7 +36,7 @@ record StoreEvidence(Supplier<ClusterState> state, Path own) {
     /** Returns whether a store, as it is below the encryption, has bundles or checkpoints. */
     static boolean hasBundles(ObjectStore store) throws IOException {
         return !store.list(BundleStore.ROLES).isEmpty()
-                || !store.list(CheckpointArea.DIRECTORIES).isEmpty();
+                || !store.list(BundleStore.ENGINES).isEmpty();
     }
 
     /** Returns whether a directory that an earlier release has used has nothing. Other stores cannot list everything. */

@@ -6,7 +6,6 @@ import io.moorage.trust.Keyring;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URI;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,6 +13,8 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -23,19 +24,46 @@ import java.util.stream.Stream;
  *
  * <p>An object is stored as {@code NAME.KEY_ID.enc}, so a listing tells its format, key and size without a read. An object without that
  * suffix is unencrypted. An object with an unknown key belongs to another cluster, and is neither listed nor deleted.
- *
- * @param encrypts whether new objects are encrypted, which they are unless a master could not read them
  */
-public record EncryptedStore(ObjectStore raw, Keyring keys, BooleanSupplier encrypts) implements ObjectStore {
+public final class EncryptedStore implements ObjectStore {
     private static final Pattern ENCRYPTED = Pattern.compile("(.+)\\.[0-9a-f]{8}\\.enc");
     private static final int SEGMENTS_MAX = Integer.MAX_VALUE / ObjectCipher.SEGMENT_BYTES;
+
+    private static final Duration DELETE_WAIT = Duration.ofSeconds(1);
+
+    private final ObjectStore raw;
+    private final Keyring keys;
+    private final BooleanSupplier encrypts;
+    private final KeyWait keyWait;
+    private final KeyLocks writes = new KeyLocks();
+
+    /** A conversion deletes under the write lock, so a read or listing finds an object in one form or the other. */
+    private final ReentrantReadWriteLock lookups = new ReentrantReadWriteLock();
+
+    /** Returns once this master has the keys of all objects, or throws. */
+    public interface KeyWait {
+        void await() throws IOException;
+    }
 
     /** One way in which an object can be stored. */
     private record Form(String key, Optional<ObjectCipher> cipher) {}
 
+    /** @param encrypts whether new objects are encrypted, which they are unless a master could not read them */
+    public EncryptedStore(ObjectStore raw, Keyring keys, BooleanSupplier encrypts, KeyWait keyWait) {
+        this.raw = raw;
+        this.keys = keys;
+        this.encrypts = encrypts;
+        this.keyWait = keyWait;
+    }
+
+    /** Creates a store that has all its keys, and encrypts. */
+    public EncryptedStore(ObjectStore raw, Keyring keys) {
+        this(raw, keys, () -> true, () -> {});
+    }
+
     /** Returns the store that has the objects as they are stored. */
     public static ObjectStore below(ObjectStore store) {
-        return store instanceof EncryptedStore encrypted ? encrypted.raw() : store;
+        return store instanceof EncryptedStore encrypted ? encrypted.raw : store;
     }
 
     /** Returns false for a key in the store {@link #below} that is encrypted already, or too long for the suffix. */
@@ -59,6 +87,74 @@ public record EncryptedStore(ObjectStore raw, Keyring keys, BooleanSupplier encr
 
     @Override
     public void put(String key, InputStream content, long length) throws IOException {
+        keyWait.await();
+        writes.share(key);
+        try {
+            write(key, content, length);
+        } finally {
+            writes.release(key);
+        }
+    }
+
+    /**
+     * Encrypts the unencrypted objects of a directory. Each is deleted only after its encrypted form is stored, and readers prefer
+     * that, so it can be interrupted and repeated.
+     *
+     * @param mayWrite whether this master still leads
+     * @return false if an object is left for a later call
+     */
+    public boolean convert(String directory, BooleanSupplier mayWrite) throws IOException, InterruptedException {
+        keyWait.await();
+        boolean complete = true;
+        for (var entry : raw.list(directory)) {
+            if (!canEncrypt(entry.key())) {
+                continue;
+            }
+            if (mayWrite.getAsBoolean() && encrypts.getAsBoolean() && writes.tryExclusive(entry.key())) {
+                try {
+                    complete &= convertObject(entry, mayWrite);
+                } finally {
+                    writes.release(entry.key());
+                }
+            } else {
+                complete = false;
+            }
+        }
+        return complete;
+    }
+
+    private boolean convertObject(Entry plain, BooleanSupplier mayWrite) throws IOException, InterruptedException {
+        var key = plain.key();
+        Form first = null;
+        for (var form : forms(key)) {
+            if (first == null && exists(form)) {
+                first = form;
+            }
+        }
+        if (first == null) {
+            return true;
+        }
+        if (first.cipher().isEmpty()) {
+            var target = encrypted(key, keys.currentId());
+            // While this master encrypts, an unencrypted object can disappear, but not change.
+            long length = plain.size();
+            raw.put(
+                    target.key(),
+                    target.cipher().orElseThrow().encrypt(new ObjectStream(raw, key, 0, length), length),
+                    ObjectCipher.storedSize(length));
+        }
+        if (!mayWrite.getAsBoolean() || !lookups.writeLock().tryLock(DELETE_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
+            return false;
+        }
+        try {
+            raw.delete(key);
+        } finally {
+            lookups.writeLock().unlock();
+        }
+        return true;
+    }
+
+    private void write(String key, InputStream content, long length) throws IOException {
         var target = encrypts.getAsBoolean() ? encrypted(key, keys.currentId()) : new Form(key, Optional.empty());
         if (!ObjectKeys.isValid(target.key()) || isEncrypted(key)) {
             throw new IllegalArgumentException(
@@ -84,6 +180,16 @@ public record EncryptedStore(ObjectStore raw, Keyring keys, BooleanSupplier encr
 
     @Override
     public byte[] read(String key, long offset, int length) throws IOException {
+        keyWait.await();
+        lookups.readLock().lock();
+        try {
+            return readAnyForm(key, offset, length);
+        } finally {
+            lookups.readLock().unlock();
+        }
+    }
+
+    private byte[] readAnyForm(String key, long offset, int length) throws IOException {
         long first = offset / ObjectCipher.CONTENT_BYTES;
         int skipped = (int) (offset % ObjectCipher.CONTENT_BYTES);
         long segments = Math.ceilDiv(skipped + (long) length, ObjectCipher.CONTENT_BYTES);
@@ -109,17 +215,16 @@ public record EncryptedStore(ObjectStore raw, Keyring keys, BooleanSupplier encr
         throw new NoSuchFileException(key);
     }
 
-    /** Only masters have the keys, so agents read an encrypted object through a master. */
-    @Override
-    public Optional<URI> signedUrl(String key, Duration lifetime) throws IOException {
-        var url = raw.signedUrl(key, lifetime);
-        return url.isPresent() && exists(new Form(key, Optional.empty())) ? url : Optional.empty();
-    }
-
     @Override
     public List<Entry> list(String directory) throws IOException {
+        keyWait.await();
         var sizes = new HashMap<String, Long>();
-        raw.list(directory).forEach(entry -> sizes.put(entry.key(), entry.size()));
+        lookups.readLock().lock();
+        try {
+            raw.list(directory).forEach(entry -> sizes.put(entry.key(), entry.size()));
+        } finally {
+            lookups.readLock().unlock();
+        }
         var entries = new ArrayList<Entry>();
         sizes.keySet().stream()
                 .map(stored -> ENCRYPTED.matcher(stored).replaceFirst("$1"))
@@ -138,8 +243,14 @@ public record EncryptedStore(ObjectStore raw, Keyring keys, BooleanSupplier encr
     /** The form that readers prefer goes last, so that a failure does not bring an older content back. */
     @Override
     public void delete(String key) throws IOException {
-        for (var form : forms(key).reversed()) {
-            raw.delete(form.key());
+        keyWait.await();
+        writes.share(key);
+        try {
+            for (var form : forms(key).reversed()) {
+                raw.delete(form.key());
+            }
+        } finally {
+            writes.release(key);
         }
     }
 

@@ -5,7 +5,6 @@ import io.moorage.api.store.ObjectStore.Entry;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
-import java.net.URI;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.List;
@@ -111,11 +110,6 @@ public final class GuardedStore implements ObjectStore {
                 throw missing;
             }
         });
-    }
-
-    @Override
-    public Optional<URI> signedUrl(String key, Duration lifetime) throws IOException {
-        return attempt(true, () -> forReading().signedUrl(key, lifetime));
     }
 
     @Override

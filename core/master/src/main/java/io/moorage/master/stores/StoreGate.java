@@ -14,7 +14,6 @@ import io.moorage.protocol.Empty;
 import io.moorage.protocol.api.StoreApi;
 import io.vertx.core.Future;
 import io.vertx.ext.web.RoutingContext;
-import java.net.URI;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.Map;
@@ -123,21 +122,11 @@ public final class StoreGate implements Feature {
         if (!offset.matches("[0-9]{1,18}")) {
             throw new IllegalArgumentException("'offset' must be a non-negative integer.");
         }
-        boolean direct = "true".equals(context.request().getParam("direct"));
         threads.submit(area, () -> {
-                    var store = area.store();
-                    var url = direct ? store.signedUrl(key, Grants.LIFETIME) : Optional.<URI>empty();
-                    if (url.isPresent()) {
-                        context.response()
-                                .setStatusCode(307)
-                                .putHeader("location", url.get().toString())
-                                .end();
-                    } else {
-                        ResponseBytes.copy(
-                                context.request(),
-                                OptionalLong.empty(),
-                                new ObjectStream(store, key, Long.parseLong(offset), Long.MAX_VALUE));
-                    }
+                    ResponseBytes.copy(
+                            context.request(),
+                            OptionalLong.empty(),
+                            new ObjectStream(area.store(), key, Long.parseLong(offset), Long.MAX_VALUE));
                     return key;
                 })
                 .onFailure(error -> StoreThreads.fail(

@@ -6,12 +6,9 @@ import io.moorage.hosting.ExtensionKind;
 import io.moorage.hosting.ExtensionZips;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The object store that serves a location, loaded from its zip. Thread-safe. */
@@ -122,11 +119,6 @@ public final class StoreZips implements AutoCloseable {
         @Override
         public byte[] read(String key, long offset, int length) throws IOException {
             return call(() -> plugin.read(key, offset, length));
-        }
-
-        @Override
-        public Optional<URI> signedUrl(String key, Duration lifetime) throws IOException {
-            return call(() -> plugin.signedUrl(key, lifetime));
         }
 
         @Override

@@ -4,7 +4,6 @@ import io.moorage.api.store.ObjectStore;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -88,11 +87,6 @@ public final class WatchedStore implements ObjectStore {
     @Override
     public byte[] read(String key, long offset, int length) throws IOException {
         return counted(1, () -> store.read(key, offset, length));
-    }
-
-    @Override
-    public Optional<URI> signedUrl(String key, Duration lifetime) throws IOException {
-        return store.signedUrl(key, lifetime);
     }
 
     @Override

@@ -150,6 +150,17 @@ public final class TaskHistory implements AutoCloseable {
                 limit));
     }
 
+    /** Returns the next tasks that were launched before a time, by their places in the history. */
+    public List<Map.Entry<Long, HistoryEntry.Task>> launchedBefore(Instant time, long afterPlace, int limit)
+            throws IOException {
+        return read(db -> db.query(
+                "SELECT seq, body FROM entries WHERE seq > ? AND family IS NOT NULL AND launched < ? ORDER BY seq LIMIT ?",
+                row -> Map.entry(row.getLong(1), HistoryDatabase.task(row)),
+                afterPlace,
+                time.toEpochMilli(),
+                limit));
+    }
+
     /** Passes all records to the sink. Returns an error message if some cannot be read. */
     public Optional<String> export(HistoryExport.Sink sink) throws IOException {
         flushIfPossible();

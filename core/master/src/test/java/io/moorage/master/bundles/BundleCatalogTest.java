@@ -64,7 +64,7 @@ class BundleCatalogTest {
     @Test
     void shouldAcceptUploadsBesideADamagedEncryptedManifest(@TempDir Path directory) throws IOException {
         var keys = Keyring.ofStore(RecoveryKey.of(ClusterSecret.random()), directory);
-        var store = new EncryptedStore(new FakeStore(), keys, () -> true);
+        var store = new EncryptedStore(new FakeStore(), keys);
         catalog = new BundleCatalog(() -> CONFIG, store, () -> inUse, () -> now);
         var damaged = upload(TEAM, 1);
         objects.replaceAll((key, content) -> key.contains("/manifests/") ? new byte[content.length] : content);

@@ -2,6 +2,7 @@ package io.moorage.master.stores;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.api.store.ObjectStore;
@@ -33,6 +34,7 @@ class EncryptedStoreTest {
     @TempDir
     private Path home;
 
+    private Keyring keys;
     private EncryptedStore store;
 
     @BeforeEach
@@ -119,7 +121,7 @@ class EncryptedStoreTest {
     void shouldWriteWhatThePreviousReleaseReadsWhileItCanLead() throws IOException {
         put(store, "a/b", random(5));
 
-        put(new EncryptedStore(raw, store.keys(), () -> false), "a/b", random(6));
+        put(new EncryptedStore(raw, keys, () -> false, () -> {}), "a/b", random(6));
 
         assertThat(raw.read("a/b", 0, 9)).isEqualTo(random(6));
         assertThat(store.read("a/b", 0, 9)).isEqualTo(random(6));
@@ -160,9 +162,44 @@ class EncryptedStoreTest {
         assertThat(raw.objects).isEmpty();
     }
 
+    @Test
+    void shouldConvertOlderObjectsAndLoseNoneToAnInterruption() throws Exception {
+        var tooLong = "a/" + "x".repeat(188);
+        put(raw, "a/big", random(3 * BLOCK + 7));
+        put(raw, "a/empty", random(0));
+        put(raw, tooLong, random(1));
+        raw.afterPut = key -> {
+            throw new IOException("The master has crashed.");
+        };
+
+        assertThatThrownBy(() -> store.convert("a", () -> true)).hasMessageContaining("crashed");
+        raw.afterPut = key -> {};
+        assertThat(store.list("a")).hasSize(3);
+        assertThat(store.convert("a", () -> false)).isFalse();
+        assertThat(store.convert("a", () -> true)).isTrue();
+
+        assertThat(raw.objects.keySet()).hasSize(3).allMatch(key -> key.endsWith(".enc") || key.equals(tooLong));
+        assertThat(store.read("a/big", 0, 4 * BLOCK)).isEqualTo(random(3 * BLOCK + 7));
+        assertThat(store.read("a/empty", 0, 1)).isEmpty();
+        assertThat(store.read(tooLong, 0, 9)).isEqualTo(random(1));
+    }
+
+    @Test
+    void shouldNotConvertAnObjectThatIsBeingReplaced() throws IOException {
+        put(raw, "a/b", random(5));
+        raw.afterPut = key -> assertThatCode(
+                        () -> assertThat(store.convert("a", () -> true)).isFalse())
+                .doesNotThrowAnyException();
+
+        put(store, "a/b", random(6));
+
+        assertThat(store.read("a/b", 0, 9)).isEqualTo(random(6));
+        assertThat(storedKey()).endsWith(".enc");
+    }
+
     private EncryptedStore withNewSecret(String directory) throws IOException {
-        var keys = Keyring.ofStore(RecoveryKey.of(ClusterSecret.random()), home.resolve(directory));
-        return new EncryptedStore(raw, keys, () -> true);
+        keys = Keyring.ofStore(RecoveryKey.of(ClusterSecret.random()), home.resolve(directory));
+        return new EncryptedStore(raw, keys);
     }
 
     private String storedKey() {

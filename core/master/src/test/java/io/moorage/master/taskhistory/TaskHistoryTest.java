@@ -344,6 +344,11 @@ class TaskHistoryTest {
 
         history.prune();
         assertThat(history.archivedBytes()).containsExactly(Map.entry("ml", 800L), Map.entry("web", 200L));
+        var page = history.launchedBefore(scene.now().plusSeconds(1), 0, 1);
+        assertThat(history.launchedBefore(scene.now().plusSeconds(1), page.getFirst().getKey(), 100))
+                .isNotEmpty()
+                .doesNotContainAnyElementsOf(page);
+        assertThat(history.launchedBefore(Instant.EPOCH, 0, 100)).isEmpty();
         scene.advance(HistoryPruner.KEPT_AT_LEAST.plusSeconds(1));
         history.prune();
 

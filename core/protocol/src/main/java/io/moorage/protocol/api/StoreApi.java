@@ -36,12 +36,7 @@ public final class StoreApi {
     public static final Operation<Empty, Void> READ_STORE_OBJECT = Operation.get(
                     "/store/objects/{objectName*}", OWN_CREDENTIAL, "Download an object of a grant's area")
             .onStandby(FORWARD)
-            .with(
-                    Parameter.integer("offset", ""),
-                    Parameter.flag(
-                            "direct",
-                            "Allows a redirect to the store itself, which needs a `Range` header for the offset."))
-            .or(307, "The store serves the object.")
+            .with(Parameter.integer("offset", ""))
             .or(403, NEEDS_GRANT)
             .returns(media("application/octet-stream"));
 

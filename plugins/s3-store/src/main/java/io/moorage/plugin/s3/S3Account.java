@@ -21,8 +21,6 @@ import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.profiles.ProfileFileSystemSetting;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
-import software.amazon.awssdk.services.s3.S3Configuration;
-import software.amazon.awssdk.services.s3.presigner.S3Presigner;
 
 /** The settings that specify where requests go and who signs them. */
 final class S3Account {
@@ -38,10 +36,8 @@ final class S3Account {
             matching("secretAccessKey", "an access key's secret", "\\p{Graph}+");
     private static final Setting<Optional<String>> SESSION_TOKEN =
             matching("sessionToken", "a session token", "\\p{Graph}+");
-    private static final Setting<Optional<Boolean>> DIRECT = Setting.flag(
-                    "direct", "whether agents download from the server itself, with signed URLs")
-            .optional();
-    static final List<Setting<?>> SETTINGS = List.of(ENDPOINT, REGION, KEY_ID, SECRET_KEY, SESSION_TOKEN, DIRECT);
+    
+    static final List<Setting<?>> SETTINGS = List.of(ENDPOINT, REGION, KEY_ID, SECRET_KEY, SESSION_TOKEN);
 
     private static final Pattern AMAZON = Pattern.compile("(?i)https?://[^/]+\\.amazonaws\\.com(\\.cn)?([:/].*)?");
 
@@ -80,22 +76,6 @@ final class S3Account {
         } else {
             role().ifPresent(builder::credentialsProvider);
         }
-        return builder.build();
-    }
-
-    boolean servesAgents() {
-        return settings.get(DIRECT).orElse(false);
-    }
-
-    /** Creates a signer with the region and the identity of a client. */
-    S3Presigner signer(S3Client client) {
-        var used = client.serviceClientConfiguration();
-        var builder = S3Presigner.builder().region(used.region()).credentialsProvider(used.credentialsProvider());
-        settings.get(ENDPOINT)
-                .ifPresent(url -> builder.endpointOverride(URI.create(url))
-                        .serviceConfiguration(S3Configuration.builder()
-                                .pathStyleAccessEnabled(true)
-                                .build()));
         return builder.build();
     }
 

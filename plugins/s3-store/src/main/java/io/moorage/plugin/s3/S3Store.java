@@ -7,13 +7,11 @@ import io.moorage.api.store.ObjectKeys;
 import io.moorage.api.store.ObjectStore;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URI;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -29,7 +27,6 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.S3Exception;
-import software.amazon.awssdk.services.s3.presigner.S3Presigner;
 
 /** Stores objects under a prefix in a bucket of Amazon S3 or a compatible server. */
 @Extension
@@ -42,7 +39,6 @@ public final class S3Store implements ObjectStore, Configurable {
     private final Supplier<SdkHttpClient> http;
     private final Duration timeout;
     private final AtomicReference<@Nullable S3Client> client = new AtomicReference<>();
-    private final AtomicReference<@Nullable S3Presigner> signer = new AtomicReference<>();
     private S3Account account = new S3Account(Settings.of(S3Account.SETTINGS, Map.of()));
     private String bucket = "";
     private String prefix = "";
@@ -139,23 +135,6 @@ public final class S3Store implements ObjectStore, Configurable {
         } catch (IOException e) {
             throw RetryableException.create(String.valueOf(e.getMessage()), e);
         }
-    }
-
-    @Override
-    public Optional<URI> signedUrl(String key, Duration lifetime) throws IOException {
-        if (!account.servesAgents()) {
-            return Optional.empty();
-        }
-        return Optional.of(call(
-                "sign",
-                key,
-                (s3, path) -> URI.create(Objects.requireNonNull(
-                                signer.updateAndGet(known -> known == null ? account.signer(s3) : known))
-                        .presignGetObject(request -> request.signatureDuration(lifetime)
-                                .getObjectRequest(
-                                        object -> object.bucket(bucket).key(path)))
-                        .url()
-                        .toString())));
     }
 
     @Override

@@ -13,11 +13,9 @@ import io.moorage.testing.SeaweedFs;
 import io.moorage.testkit.store.ObjectStoreContract;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.net.Proxy;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -87,23 +85,6 @@ class S3StoreTest extends ObjectStoreContract {
                 .isThrownBy(() -> store.put("log", new ByteArrayInputStream(new byte[1]), 1))
                 .withMessageContaining("Status Code: 403")
                 .withMessageNotContaining("mistyped");
-    }
-
-    @Test
-    void shouldSignAUrlForARangeOnlyIfAgentsAreToUseIt() throws IOException {
-        open().put("signed", new ByteArrayInputStream(new byte[] {1, 2, 3}), 3);
-        assertThat(open().signedUrl("signed", Duration.ofMinutes(5))).isEmpty();
-        var settings = new HashMap<>(server.settings());
-        settings.put("direct", "true");
-
-        var url = open(SeaweedFs.BUCKET + "/some/prefix/", settings)
-                .signedUrl("signed", Duration.ofMinutes(5))
-                .orElseThrow();
-
-        assertThat(url.toString()).contains("X-Amz-Expires=300").doesNotContain(settings.get("secretAccessKey"));
-        var connection = url.toURL().openConnection(Proxy.NO_PROXY);
-        connection.setRequestProperty("Range", "bytes=1-");
-        assertThat(connection.getInputStream()).hasBinaryContent(new byte[] {2, 3});
     }
 
     @Test
