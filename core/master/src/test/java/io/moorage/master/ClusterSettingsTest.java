@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.moorage.api.PluginId;
+import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.master.identity.Acls;
 import io.moorage.master.identity.Credentials;
 import io.moorage.master.identity.IdentityConfig;
+import io.moorage.master.identity.RuleContent;
+import io.moorage.master.identity.RuleKind;
+import io.moorage.master.login.FakeProvider;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.server.HttpConfig;
 import io.moorage.protocol.api.LoginApi;
@@ -32,6 +36,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
@@ -211,6 +216,33 @@ class ClusterSettingsTest {
             assertThat(features.context.loop().config().agentReregisterTimeout()).hasMinutes(10);
             assertThat(features.plugins.host().outbound().allowedFor(new PluginId("relay")))
                     .contains("hooks.invalid");
+        }
+    }
+
+    @Test
+    void shouldKeepTheAclsAndGroupsWithoutTheirFlags() throws IOException {
+        var acls = RuleContent.parse(RuleKind.ACLS, "{\"permissive\": false}", Optional.empty());
+        var groups = RuleContent.parse(RuleKind.OIDC_GROUPS, FakeProvider.GROUPS_FILE, Optional.empty());
+        var open = RunningMaster.config(data, Map.of());
+        var flagged = new IdentityConfig(
+                false,
+                false,
+                false,
+                Credentials.NONE,
+                Acls.parse(acls.text()),
+                Optional.empty(),
+                LaunchPolicy.NONE,
+                List.of(acls, groups));
+        try (var master = RunningMaster.start(open.asking(flagged))) {
+            Await.eventually(
+                    "the flags are stored",
+                    () -> master.master.features.image.decided().rules().version() > 0);
+        }
+
+        try (var master = RunningMaster.start(open)) {
+            var rules = master.master.features.context.authority().rules();
+            assertThat(rules.current().acls().permissive()).isFalse();
+            assertThat(rules.groups().groups()).containsKey("ops");
         }
     }
 

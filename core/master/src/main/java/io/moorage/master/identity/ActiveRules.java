@@ -14,6 +14,9 @@ import org.slf4j.LoggerFactory;
 
 /** The rules in force on this master: the newest stored files that it knows, and its flags for the others. Thread-safe. */
 public final class ActiveRules {
+    /** The author of a file that was stored as the flags had it. */
+    public static final String FIRST_FLAG = "start";
+
     private static final Logger LOG = LoggerFactory.getLogger(ActiveRules.class);
 
     private final IdentityConfig flags;
@@ -71,7 +74,8 @@ public final class ActiveRules {
                 || (loop.registryCaughtUp()
                         && Stream.of(RuleKind.values())
                                 .map(RuleKind::key)
-                                .noneMatch(current().stored().files()::containsKey));
+                                .flatMap(key -> Stream.ofNullable(current().stored().files().get(key)))
+                                .allMatch(file -> file.author().equals(FIRST_FLAG)));
     }
 
     private void advance(ClusterRules stored) {

@@ -5,6 +5,7 @@ import io.moorage.codec.Sha256;
 import io.moorage.codec.text.UserText;
 import io.moorage.engine.change.ClusterRules;
 import io.moorage.master.identity.RuleContent;
+import io.moorage.master.identity.RuleKind;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -43,6 +44,12 @@ public final class FlagFiles {
      * @param editedAt when it last changed between two starts of this master; the epoch if it never did
      */
     record Flag(RuleContent content, Instant editedAt) {
+
+        /** Returns whether a master without the flag would lack these ACLs or groups. */
+        boolean isUnstored(ClusterRules stored) {
+            return (content.kind() == RuleKind.ACLS || content.kind() == RuleKind.OIDC_GROUPS)
+                    && !stored.files().containsKey(content.kind().key());
+        }
 
         /** Returns whether this edit is newer than the stored file. Blocks. */
         boolean replaces(ClusterRules stored) {

@@ -8,9 +8,11 @@ import io.moorage.api.scheduler.Response;
 import io.moorage.engine.change.ClusterRules;
 import io.moorage.engine.effect.Ticket;
 import io.moorage.engine.state.Decided;
+import io.moorage.master.identity.ActiveRules;
 import io.moorage.master.plugins.PluginHost;
 import io.moorage.master.server.MasterContext;
 import io.moorage.workload.TurnScheduler;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -111,7 +113,10 @@ public final class RuleUpdates {
         var changes = new RuleChanges(master.authority().rules()::encode);
         for (var flag : flags.atStart()) {
             try {
-                if (flag.replaces(stored)) {
+                if (flag.isUnstored(stored)) {
+                    changes.add(
+                            flag.content(), RuleChanges.source(flag.content(), master), ActiveRules.FIRST_FLAG, Instant.now());
+                } else if (flag.replaces(stored)) {
                     changes.add(
                             RuleMerge.keepingProtection(flag.content(), stored),
                             RuleChanges.source(flag.content(), master),
