@@ -63,6 +63,7 @@ class StableApiTest {
     @Test
     void shouldUseOnlyTheStableApiInTutorials() throws IOException {
         var sources = new HashMap<>(Map.of("HelloSchedulerFactory", SCAFFOLDS.get("HelloSchedulerFactory")));
+        sources.put("CrewSchedulerFactory", sources.get("HelloSchedulerFactory").replace("Hello", "Crew"));
         for (var tutorial : files(ROOT.resolve("docs/extend"), "your-first-.*")) {
             var text = Files.readString(tutorial);
             var classes = TUTORIAL_CLASS.matcher(text).results().toList();
