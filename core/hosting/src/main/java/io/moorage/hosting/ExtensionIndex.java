@@ -1,5 +1,8 @@
 package io.moorage.hosting;
 
+import io.moorage.api.isolation.Preparation;
+import io.moorage.api.isolation.Isolator;
+import java.util.stream.Stream;
 import io.moorage.api.settings.Configurable;
 import io.moorage.api.settings.Setting;
 import io.moorage.api.settings.Settings;
@@ -64,6 +67,7 @@ final class ExtensionIndex {
         try {
             var extensions = new ArrayList<Object>();
             for (var type : select(kind)) {
+                checkIsolates(type);
                 extensions.add(instantiate(type));
             }
             Settings.apply(extensions, withoutOtherKinds(kind, extensions, settings));
@@ -91,6 +95,21 @@ final class ExtensionIndex {
                     .formatted(selected.size(), kind.extensionPoints(), max));
         }
         return selected;
+    }
+
+    /** The JVM accepts a method that overrides nothing, and the tasks would then run without their isolation. */
+    private static void checkIsolates(Class<?> type) throws PluginRefusedException {
+        if (!Isolator.class.isAssignableFrom(type)) {
+            return;
+        }
+        var prepares = Stream.of(type.getMethods())
+                .filter(method -> method.getName().equals("prepare") && method.getReturnType() == Preparation.class)
+                .toList();
+        if (prepares.size() > 1 && prepares.stream().anyMatch(method -> method.getDeclaringClass() == Isolator.class)) {
+            throw new PluginRefusedException(
+                    "Isolator '%s' has a method 'prepare' that the agent never calls. Implement prepare(Launch) instead."
+                            .formatted(type.getName()));
+        }
     }
 
     private void checkLoaded() throws PluginRefusedException {

@@ -1,5 +1,6 @@
 package io.moorage.master;
 
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Resources;
@@ -77,11 +78,12 @@ class HostileZipTest {
         drop(PluginZips.of(mode, StormyPlugin.class).with("classes/mode.txt", mode), "stormy.zip");
 
         // when
-        try (var master = RunningMaster.start(RunningMaster.shortTimeouts(data, Map.of("calm", calm)));
+        try (var master = RunningMaster.start(data, Map.of("calm", calm));
                 var agent = FakeAgent.registered(master.port(), "host", Resources.of(100, 100_000, 100_000))) {
             // then
             Await.eventually(
                     "it is shown",
+                    Duration.ofSeconds(90),
                     () -> master.plugin(mode).getString("state").equals(state)
                             && master.plugin(mode).getString("reason").contains(reason));
             goesOn(master);

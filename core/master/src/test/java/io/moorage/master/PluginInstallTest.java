@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plugins come, go and change while the master runs. */
-@Tag("slow")
+@Tag("gate")
 class PluginInstallTest {
     private static final int UPGRADES = Boolean.getBoolean("moorage.test.full") ? 40 : 3;
 

@@ -29,6 +29,22 @@ class BinaryCompatibilityTest {
     @Test
     void shouldKeepEveryStableClassAndMethod() throws Exception {
         var released = new TreeMap<>(Archives.read(Release.last().fixture(ApiSignatures.API)));
+        // The changelog lists these two. An isolator with that method is refused, and no zip contains tests.
+        var isolator = "io/moorage/api/isolation/Isolator.class";
+        released.put(
+                isolator,
+                ApiSignatures.edit(
+                        released.get(isolator),
+                        file -> file.getMethods()
+                                .removeIf(method -> method.getName().equals("prepare")
+                                        && method.getDescriptor().contains("Limits"))));
+        var kit = "io/moorage/testkit/cluster/";
+        released.remove(kit + "Answer.class");
+        released.put(
+                kit + "SimulatedCluster.class",
+                ApiSignatures.edit(
+                        released.get(kit + "SimulatedCluster.class"),
+                        file -> file.renameClass(kit + "Answer", kit + "SimulatedResponse")));
         // The changelog lists this removal. Compiled plugins have their own copy of a constant.
         var type = "io/moorage/api/ContainerInfo.class";
         released.put(

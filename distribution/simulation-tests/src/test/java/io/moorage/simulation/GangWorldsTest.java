@@ -7,7 +7,7 @@ import io.moorage.api.Resources;
 import io.moorage.api.TaskState;
 import io.moorage.crew.CrewSchedulerFactory;
 import io.moorage.testkit.SchedulerHost;
-import io.moorage.testkit.cluster.Answer;
+import io.moorage.testkit.cluster.SimulatedResponse;
 import io.moorage.testkit.cluster.RunningTask;
 import io.moorage.testkit.cluster.SimulatedAgent;
 import io.moorage.testkit.cluster.SimulatedCluster;
@@ -66,7 +66,7 @@ class GangWorldsTest {
     void shouldKeepOneVolumeAndLeakNothingWhenTheMasterCrashesAtAnyStep(long seed) {
         var cluster = threeAgents(seed);
         var random = new Random(seed);
-        Consumer<Answer> crashAfter = answer -> {
+        Consumer<SimulatedResponse> crashAfter = answer -> {
             assertThat(answer.status()).as(answer.body()).isLessThan(300);
             cluster.advance(Duration.ofMillis(random.nextInt(60)));
             cluster.powerCycleMaster();

@@ -8,7 +8,7 @@ import io.moorage.api.settings.Settings;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.service.ServiceSchedulerFactory;
-import io.moorage.testkit.cluster.Answer;
+import io.moorage.testkit.cluster.SimulatedResponse;
 import io.moorage.testkit.cluster.RunningTask;
 import io.moorage.testkit.cluster.SimulatedAgent;
 import io.moorage.testkit.cluster.SimulatedCluster;
@@ -374,7 +374,7 @@ class ResidentWorldsTest {
         return cluster.now().plus(Duration.ofHours(hours));
     }
 
-    private Answer request(String method, String path, String body) {
+    private SimulatedResponse request(String method, String path, String body) {
         return cluster.request(method, path, body.replace('\'', '"'));
     }
 
@@ -385,7 +385,7 @@ class ResidentWorldsTest {
         return started;
     }
 
-    private Answer send(String method, String path, String body) {
+    private SimulatedResponse send(String method, String path, String body) {
         var answer = request(method, path, body);
         assertThat(answer.status()).as(answer.body()).isLessThan(300);
         cluster.settle();

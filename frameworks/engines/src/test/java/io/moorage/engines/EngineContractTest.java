@@ -2,7 +2,7 @@ package io.moorage.engines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.testkit.cluster.Answer;
+import io.moorage.testkit.cluster.SimulatedResponse;
 import io.moorage.testkit.kind.KindContract;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -11,9 +11,9 @@ class EngineContractTest extends KindContract {
     private final EngineHost engines = new EngineHost();
 
     @Override
-    protected Answer request(String method, String pathAndQuery, String body) {
+    protected SimulatedResponse request(String method, String pathAndQuery, String body) {
         var response = engines.host.requestExactly(method, pathAndQuery, body);
-        return new Answer(response.status(), response.body().toUtf8());
+        return new SimulatedResponse(response.status(), response.body().toUtf8());
     }
 
     @Override

@@ -4,7 +4,7 @@ import io.moorage.api.machine.ProviderException;
 import io.moorage.api.machine.ProviderCall;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.testkit.cluster.Answer;
+import io.moorage.testkit.cluster.SimulatedResponse;
 import io.moorage.testkit.kind.KindContract;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -13,9 +13,9 @@ class PoolContractTest extends KindContract {
     private final PoolHost pools = new PoolHost();
 
     @Override
-    protected Answer request(String method, String pathAndQuery, String body) {
+    protected SimulatedResponse request(String method, String pathAndQuery, String body) {
         var response = pools.host.requestExactly(method, pathAndQuery, body);
-        return new Answer(response.status(), response.body().toUtf8());
+        return new SimulatedResponse(response.status(), response.body().toUtf8());
     }
 
     @Override

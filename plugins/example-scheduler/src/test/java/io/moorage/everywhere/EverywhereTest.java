@@ -3,7 +3,7 @@ package io.moorage.everywhere;
 import static io.moorage.testkit.cluster.ClusterAssert.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.testkit.cluster.Answer;
+import io.moorage.testkit.cluster.SimulatedResponse;
 import io.moorage.testkit.cluster.SchedulerTest;
 import io.moorage.testkit.cluster.Seeds;
 import io.moorage.testkit.cluster.SimulatedAgent;
@@ -224,7 +224,7 @@ class EverywhereTest {
     void shouldRefuseWithASentence(
             String method, String path, String body, int status, String sentence, SimulatedCluster cluster) {
         // when
-        Answer answer = cluster.request(method, JOBS + path, body);
+        SimulatedResponse answer = cluster.request(method, JOBS + path, body);
 
         // then
         assertThat(answer.status()).as(answer.body()).isEqualTo(status);

@@ -1,5 +1,8 @@
 package io.moorage.agent.runtime;
 
+import java.util.Map;
+import java.util.OptionalInt;
+import io.moorage.api.isolation.Launch;
 import io.moorage.api.ContainerId;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.Isolator;
@@ -58,7 +61,7 @@ public final class IsolatorChain {
 
     private static Preparation prepare(Isolator isolator, ContainerConfig config, Limits limits) {
         try {
-            return isolator.prepare(config, limits);
+            return isolator.prepare(new Launch(config, limits, OptionalInt.empty(), Map.of(), List.of()));
         } catch (RuntimeException e) {
             LOG.error(
                     "Isolator '{}' failed for container '{}'.",

@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime;
 
+import io.moorage.api.isolation.Launch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.AgentId;
@@ -88,7 +89,7 @@ class IsolatorChainTest {
             }
 
             @Override
-            public Preparation prepare(ContainerConfig config, Limits limits) {
+            public Preparation prepare(Launch launch) {
                 return preparation;
             }
 
@@ -117,7 +118,7 @@ class IsolatorChainTest {
         }
 
         @Override
-        public Preparation prepare(ContainerConfig config, Limits limits) {
+        public Preparation prepare(Launch launch) {
             throw new IllegalStateException("broken");
         }
 

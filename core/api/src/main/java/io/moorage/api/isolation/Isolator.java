@@ -38,18 +38,9 @@ public interface Isolator extends AgentExtension, ExtensionPoint {
      */
     default void recover(List<ContainerConfig> known) {}
 
-    /**
-     * Returns the settings required to start the container. Called once per launch, before the first process starts.
-     *
-     * @param limits the limits derived from the container's resources and tightened by earlier isolators
-     */
-    default Preparation prepare(ContainerConfig config, Limits limits) {
-        return Preparation.Isolation.none(limits);
-    }
-
-    /** Like {@link #prepare(ContainerConfig, Limits)}, with the user, units and mounts. Override one of the two. */
+    /** Returns the settings required to start the container. Called once per launch, before the first process starts. */
     default Preparation prepare(Launch launch) {
-        return prepare(launch.config(), launch.limits());
+        return launch.unchanged();
     }
 
     /**

@@ -266,19 +266,19 @@ public final class SimulatedCluster {
         requests.actAs(caller);
     }
 
-    public Answer get(String pathAndQuery) {
+    public SimulatedResponse get(String pathAndQuery) {
         return request("GET", pathAndQuery, "");
     }
 
-    public Answer delete(String pathAndQuery) {
+    public SimulatedResponse delete(String pathAndQuery) {
         return request("DELETE", pathAndQuery, "");
     }
 
-    public Answer post(String pathAndQuery, String body) {
+    public SimulatedResponse post(String pathAndQuery, String body) {
         return request("POST", pathAndQuery, body);
     }
 
-    public Answer put(String pathAndQuery, String body) {
+    public SimulatedResponse put(String pathAndQuery, String body) {
         return request("PUT", pathAndQuery, body);
     }
 
@@ -286,23 +286,23 @@ public final class SimulatedCluster {
      * Sends an HTTP request to the scheduler and advances time until the response is sent. As in production, the master
      * itself responds with 404 for an unclaimed path, 503 if the scheduler is not running and 504 on a timeout.
      */
-    public Answer request(String method, String pathAndQuery, String body) {
+    public SimulatedResponse request(String method, String pathAndQuery, String body) {
         var request = requests.build(method, pathAndQuery, Map.of("content-type", "application/json"), body);
         if (!request.path().startsWith(TurnScheduler.VOLUMES_PATH)
                 && scheduler.describe().servedPaths().stream()
                         .noneMatch(prefix ->
                                 request.path().equals(prefix) || request.path().startsWith(prefix + "/"))) {
-            return new Answer(404, "No plugin serves '%s'.".formatted(request.path()));
+            return new SimulatedResponse(404, "No plugin serves '%s'.".formatted(request.path()));
         }
-        var answer = new AtomicReference<Answer>();
-        if (!cluster.request(PLUGIN, request, response -> answer.set(Answer.of(response)))) {
-            return new Answer(503, "The scheduler is not running.");
+        var answer = new AtomicReference<SimulatedResponse>();
+        if (!cluster.request(PLUGIN, request, response -> answer.set(SimulatedResponse.of(response)))) {
+            return new SimulatedResponse(503, "The scheduler is not running.");
         }
         for (var end = now().plus(ANSWER_MAX); answer.get() == null && now().isBefore(end); ) {
             advance(Duration.ofMillis(10));
         }
         return Optional.ofNullable(answer.get())
-                .orElse(new Answer(504, "No response within %s.".formatted(ANSWER_MAX)));
+                .orElse(new SimulatedResponse(504, "No response within %s.".formatted(ANSWER_MAX)));
     }
 
     /** Returns the scheduler's streams, outbound requests and metrics. Results arrive when time advances. */

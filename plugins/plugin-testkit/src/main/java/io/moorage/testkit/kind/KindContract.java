@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Stable;
 import io.moorage.api.scheduler.SchedulerDescription;
-import io.moorage.testkit.cluster.Answer;
+import io.moorage.testkit.cluster.SimulatedResponse;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -27,7 +27,7 @@ public abstract class KindContract {
     protected KindContract() {}
 
     /** Sends a request to the master. The body is JSON or empty. */
-    protected abstract Answer request(String method, String pathAndQuery, String body);
+    protected abstract SimulatedResponse request(String method, String pathAndQuery, String body);
 
     /** Lets the cluster work for about a second. */
     protected abstract void advance();
@@ -57,7 +57,7 @@ public abstract class KindContract {
     }
 
     /** Runs an action on the workload. */
-    protected final Answer act(String action, String arguments) {
+    protected final SimulatedResponse act(String action, String arguments) {
         return request("POST", path() + "?confirm=true&action=" + action, arguments);
     }
 
@@ -273,13 +273,13 @@ public abstract class KindContract {
         return ok(request("GET", pathAndQuery, ""));
     }
 
-    private static JsonNode ok(Answer answer) {
+    private static JsonNode ok(SimulatedResponse answer) {
         assertThat(answer.status()).as(answer.body()).isBetween(200, 299);
         return answer.json();
     }
 
     private ObjectNode given() {
-        return (ObjectNode) new Answer(200, definition()).json();
+        return (ObjectNode) new SimulatedResponse(200, definition()).json();
     }
 
     private String path() {

@@ -1,7 +1,7 @@
 package io.moorage.testkit.kind;
 
 import io.moorage.api.Stable;
-import io.moorage.testkit.cluster.Answer;
+import io.moorage.testkit.cluster.SimulatedResponse;
 import io.moorage.testkit.cluster.SimulatedCluster;
 import java.time.Duration;
 import java.util.Objects;
@@ -33,7 +33,7 @@ public abstract class SimulatedKindContract extends KindContract {
     }
 
     @Override
-    protected Answer request(String method, String pathAndQuery, String body) {
+    protected SimulatedResponse request(String method, String pathAndQuery, String body) {
         return cluster().request(method, pathAndQuery, body);
     }
 

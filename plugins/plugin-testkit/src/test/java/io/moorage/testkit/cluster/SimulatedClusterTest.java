@@ -168,7 +168,7 @@ class SimulatedClusterTest {
         cluster.settle();
 
         // then
-        assertThat(cluster.get("/each")).isEqualTo(new Answer(200, "2"));
+        assertThat(cluster.get("/each")).isEqualTo(new SimulatedResponse(200, "2"));
     }
 
     @Test

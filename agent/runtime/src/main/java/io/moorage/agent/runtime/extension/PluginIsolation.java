@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.extension;
 
+import io.moorage.api.isolation.Launch;
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.RevocableContainers;
 import io.moorage.agent.runtime.account.UserIds;
@@ -10,7 +11,6 @@ import io.moorage.api.ContainerId;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.Containerizer;
 import io.moorage.api.isolation.Isolator;
-import io.moorage.api.isolation.Limits;
 import io.moorage.api.isolation.Preparation;
 import java.io.IOException;
 import java.util.HashMap;
@@ -53,11 +53,11 @@ public final class PluginIsolation {
             }
 
             @Override
-            public Preparation prepare(ContainerConfig config, Limits limits) {
-                return Optional.ofNullable(containers.get(config.containerId()))
+            public Preparation prepare(Launch launch) {
+                return Optional.ofNullable(containers.get(launch.config().containerId()))
                         .flatMap(IsolatedContainer::isolation)
                         .orElseThrow()
-                        .withLimits(limits);
+                        .withLimits(launch.limits());
             }
         };
     }

@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.isolation;
 
+import io.moorage.api.isolation.Launch;
 import io.moorage.agent.keeper.KeeperProcess;
 import io.moorage.agent.runtime.IsolatorChain;
 import io.moorage.agent.runtime.RevocableContainers;
@@ -157,7 +158,9 @@ public final class CgroupIsolator implements Isolator, IsolatorChain.KillCounter
     }
 
     @Override
-    public Preparation prepare(ContainerConfig config, Limits limits) {
+    public Preparation prepare(Launch launch) {
+        var config = launch.config();
+        var limits = launch.limits();
         boolean revocable = RevocableContainers.includes(config);
         if (cgroups.isEmpty()) {
             return Preparation.Isolation.execPrefix(

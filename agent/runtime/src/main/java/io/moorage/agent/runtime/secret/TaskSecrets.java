@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.secret;
 
+import io.moorage.api.isolation.Launch;
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.files.FileRefresher;
 import io.moorage.agent.runtime.files.FileUpdates;
@@ -11,7 +12,6 @@ import io.moorage.api.TaskKey;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.Containerizer;
 import io.moorage.api.isolation.Isolator;
-import io.moorage.api.isolation.Limits;
 import io.moorage.api.isolation.Preparation;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -84,13 +84,14 @@ public final class TaskSecrets {
             }
 
             @Override
-            public Preparation prepare(ContainerConfig config, Limits limits) {
-                var preparation = prepared.prepare(config, limits);
+            public Preparation prepare(Launch launch) {
+                var config = launch.config();
+                var preparation = prepared.prepare(launch);
                 var secrets = starting.get(config.containerId());
                 if (secrets == null || !(preparation instanceof Preparation.Isolation isolation)) {
                     return preparation;
                 }
-                var added = isolation.plus(Preparation.Isolation.environment(secrets.variables(), limits));
+                var added = isolation.plus(Preparation.Isolation.environment(secrets.variables(), launch.limits()));
                 if (!config.hasImage()) {
                     variables.save(config, added.environment());
                 }

@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.extension;
 
+import io.moorage.api.isolation.Launch;
 import static io.moorage.agent.runtime.extension.ExtendedRuntime.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,7 +14,6 @@ import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.Device;
 import io.moorage.api.isolation.Isolator;
 import io.moorage.api.isolation.Limitation;
-import io.moorage.api.isolation.Limits;
 import io.moorage.api.isolation.Preparation;
 import io.moorage.api.isolation.Preparation.Isolation;
 import io.moorage.testing.Await;
@@ -63,9 +63,9 @@ class PluginIsolatorsTest {
         }
 
         @Override
-        public Preparation prepare(ContainerConfig config, Limits limits) {
+        public Preparation prepare(Launch launch) {
             called("prepare");
-            return Isolation.none(limits).withAddress("blue", "192.0.2.7");
+            return Isolation.none(launch.limits()).withAddress("blue", "192.0.2.7");
         }
 
         @Override

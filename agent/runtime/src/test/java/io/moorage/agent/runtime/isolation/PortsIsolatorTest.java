@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.isolation;
 
+import io.moorage.api.isolation.Launch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.AgentId;
@@ -13,7 +14,6 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.Value.Ranges;
 import io.moorage.api.containerizer.ContainerConfig;
-import io.moorage.api.isolation.Limits;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -32,8 +32,8 @@ class PortsIsolatorTest {
         var isolator = new PortsIsolator();
 
         // when
-        var plain = isolator.prepare(holding(ports), Limits.NONE);
-        var reserved = isolator.prepare(holding(ports.reserve(Reservation.fixed(new Role("web")))), Limits.NONE);
+        var plain = isolator.prepare(Launch.of(holding(ports)));
+        var reserved = isolator.prepare(Launch.of(holding(ports.reserve(Reservation.fixed(new Role("web"))))));
 
         // then
         assertThat(reserved).isEqualTo(plain);

@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.process;
 
+import io.moorage.api.isolation.Launch;
 import static io.moorage.agent.runtime.extension.ExtendedRuntime.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,10 +14,8 @@ import io.moorage.api.CommandInfo;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.ContainerInfo.Volume;
 import io.moorage.api.TaskInfoBuilder;
-import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.isolation.Isolator;
-import io.moorage.api.isolation.Limits;
 import io.moorage.api.isolation.Mount;
 import io.moorage.api.isolation.Preparation;
 import io.moorage.testing.Await;
@@ -143,9 +142,9 @@ class MountTreeTest {
             }
 
             @Override
-            public Preparation prepare(ContainerConfig config, Limits limits) {
+            public Preparation prepare(Launch launch) {
                 var script = "until test -e \"$0\"; do sleep 0.01; done; exec \"$@\"";
-                return Preparation.Isolation.execPrefix(List.of("/bin/sh", "-c", script, gate.toString()), limits);
+                return Preparation.Isolation.execPrefix(List.of("/bin/sh", "-c", script, gate.toString()), launch.limits());
             }
         };
         var config = ProcessConfig.in(home.resolve("keeper")).with(HostUsers.named());

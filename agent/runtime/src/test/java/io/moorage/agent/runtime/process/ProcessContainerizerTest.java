@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.process;
 
+import io.moorage.api.isolation.Launch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
@@ -15,7 +16,6 @@ import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.Containerizer;
 import io.moorage.api.containerizer.SigtermScope;
 import io.moorage.api.isolation.Isolator;
-import io.moorage.api.isolation.Limits;
 import io.moorage.api.isolation.Preparation;
 import io.moorage.api.isolation.Preparation.Isolation;
 import io.moorage.testing.Await;
@@ -302,15 +302,15 @@ class ProcessContainerizerTest extends ContainerizerContract {
         }
 
         @Override
-        public Preparation prepare(ContainerConfig container, Limits limits) {
-            var stdout = Path.of(container.sandbox(), "stdout");
+        public Preparation prepare(Launch launch) {
+            var stdout = Path.of(launch.config().sandbox(), "stdout");
             try {
                 Files.deleteIfExists(stdout);
                 Files.createSymbolicLink(stdout, target);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-            return Isolation.none(limits);
+            return Isolation.none(launch.limits());
         }
     }
 

@@ -7,12 +7,12 @@ import io.moorage.api.Stable;
 import io.moorage.api.scheduler.Response;
 
 /** An HTTP response from the scheduler, or from the master on its behalf. */
-@Stable
-public record Answer(int status, String body) {
+@Stable(since = "0.6")
+public record SimulatedResponse(int status, String body) {
     private static final JsonMapper MAPPER = new JsonMapper();
 
-    static Answer of(Response response) {
-        return new Answer(response.status(), response.body().toUtf8());
+    static SimulatedResponse of(Response response) {
+        return new SimulatedResponse(response.status(), response.body().toUtf8());
     }
 
     /** Parses the body as JSON, failing the test if it is malformed. */
