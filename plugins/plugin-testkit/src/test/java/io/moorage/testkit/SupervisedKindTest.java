@@ -87,6 +87,7 @@ class SupervisedKindTest {
     void shouldCheckThePortByDefaultAndRejectACheckThatCannotRun() {
         Map.of(
                         "'health': '/ready'", "Needs 'port'",
+                        "'port': 80, 'routes': 'example.org'", "Only a service has routes",
                         "'port': 80, 'health': 'ready'", "Must start with",
                         "'port': 80, 'health': {'port': 'admin'}", "only port",
                         "'port': 80, 'health': {'path': '/', 'command': 'true'}", "Cannot be combined")

@@ -29,7 +29,8 @@ public final class MemberPort {
                     "The port to which clients connect under the workload's name. The program listens on $PORT."),
             PortFields.HEALTH.byDefault(
                     "a connection to the port, if there is one",
-                    definition -> Optional.of(definition.has(PORT) ? Map.of() : "none")));
+                    definition -> Optional.of(definition.has(PORT) ? Map.of() : "none")),
+            Field.rejected("routes", "Only a service has routes. Run one in front of this workload, or use an operator whose child service has them."));
 
     private final Optional<Integer> port;
     private final Optional<Values> health;
