@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 public final class ProxyLabelReader {
     /** The label that makes invalid paths and conflicts errors, and turns on the paths of an app from before release 0.3. */
-    public static final String PATH_ROUTING = "MOORAGE_PATH_ROUTING";
+    private static final String PATH_ROUTING = "MOORAGE_PATH_ROUTING";
 
     private static final int ROUTES_MAX = 1_000;
     private static final String PATH = "PATH";
