@@ -1,5 +1,5 @@
 # The dispatcher that Spark 3.5 needs for --deploy-mode cluster. Adjust the variables. See docs/workloads/spark.md.
-# Its ports have no authentication: whoever reaches them can run code on the cluster.
+# It has no authentication, so it listens on loopback. Connect with 'moor port-forward spark-dispatcher 7077:submit 8081:ui'.
 moorage: 1
 kind: service
 id: spark-dispatcher
@@ -19,7 +19,7 @@ ports:
 command: |
   set -e
   jar=${DRIVER_JAR:-$(moor classpath mesos)}
-  export JAVA_HOME="$SPARK_JAVA_HOME" SPARK_DAEMON_CLASSPATH="$jar" SPARK_LOCAL_IP="$MOORAGE_HOST_IP"
+  export JAVA_HOME="$SPARK_JAVA_HOME" SPARK_DAEMON_CLASSPATH="$jar" SPARK_LOCAL_IP=127.0.0.1
   exec "$SPARK_HOME/bin/spark-class" org.apache.spark.deploy.mesos.MesosClusterDispatcher \
-    --master "mesos://$MASTERS" --host "$MOORAGE_HOST_IP" --port "$PORT_SUBMIT" --webui-port "$PORT_UI" \
+    --master "mesos://$MASTERS" --host 127.0.0.1 --port "$PORT_SUBMIT" --webui-port "$PORT_UI" \
     --conf spark.mesos.dispatcher.driverDefault.spark.driver.extraClassPath="$jar"

@@ -18,6 +18,8 @@
     <maven.compiler.testRelease>21</maven.compiler.testRelease>
     <!-- The version that Mesos' messages were generated for. -->
     <protobuf.version>3.5.0</protobuf.version>
+    <!-- The filter interface of Spark 3's web UI. Not shipped. -->
+    <servlet.version>3.1.0</servlet.version>
   </properties>
 
   <dependencies>
@@ -25,6 +27,12 @@
       <groupId>org.apache.mesos</groupId>
       <artifactId>mesos</artifactId>
       <version>${mesos.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>javax.servlet</groupId>
+      <artifactId>javax.servlet-api</artifactId>
+      <version>${servlet.version}</version>
       <scope>provided</scope>
     </dependency>
     <!-- Optional, because the jar contains relocated copies of both. -->

@@ -74,7 +74,11 @@ class BinaryCompatibilityTest {
                 Path.of("../../frameworks/mesos-driver/target/classes"),
                 Path.of("../../frameworks/spark/target/classes"));
 
-        assertThat(incompatibilities(Release.last().fixture(ApiSignatures.DRIVERS), jar("current", current)))
+        var released = new TreeMap<>(Archives.read(Release.last().fixture(ApiSignatures.DRIVERS)));
+        // It was public only for Spark's cluster manager, whose jar has its own copy of the driver.
+        released.remove("io/moorage/driver/RightsQuery.class");
+
+        assertThat(incompatibilities(jar("released", released), jar("current", current)))
                 .as("Changes that break released frameworks; see docs/operate/upgrades.md")
                 .isEmpty();
     }

@@ -4,14 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.moorage.testing.Ports;
-import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,8 +44,7 @@ class DriverStartTest {
                 directory,
                 "spark.driver.port=" + driverPort,
                 "spark.files=http://127.0.0.1:%d/data"
-                        .formatted(files.getAddress().getPort()),
-                "spark.moorage.protect=true")) {
+                        .formatted(files.getAddress().getPort()))) {
             app.process.expectExit(1);
 
             assertThat(app.process.output()).contains("another process connected to the driver's port " + driverPort);
@@ -57,41 +53,6 @@ class DriverStartTest {
             for (var connection : connections) {
                 connection.close();
             }
-        }
-    }
-
-    /** The master's stand-in connects to the driver while the driver waits for its response. */
-    @Test
-    void shouldAcceptNoConnectionWhileItAsksWhetherItsTokenIsConfined() throws Exception {
-        int driverPort = Ports.free();
-        var loopback = InetAddress.getLoopbackAddress();
-        var firstByte = new CompletableFuture<Integer>();
-        var master = HttpServer.create(new InetSocketAddress(loopback, 0), 0, "/moorage/v1/access/rights", exchange -> {
-            try (exchange;
-                    var connection = new Socket(loopback, driverPort)) {
-                connection.setSoTimeout(20_000);
-                firstByte.complete(connection.getInputStream().read());
-                exchange.sendResponseHeaders(503, -1);
-            } catch (IOException e) {
-                firstByte.completeExceptionally(e);
-            }
-        });
-        master.start();
-        try (var app = new Application(
-                Spark.V4,
-                Spark.V4.scheme + "127.0.0.1:" + master.getAddress().getPort(),
-                directory,
-                "spark.driver.port=" + driverPort,
-                "spark.moorage.connectTimeout=1s",
-                "spark.moorage.principal=ann",
-                "spark.moorage.secretFile=" + Files.writeString(directory.resolve("token"), "token"))) {
-            app.process.expectExit(1);
-
-            assertThat(firstByte).isCompletedWithValue(-1);
-            assertThat(app.process.output())
-                    .contains("the driver is still starting", "Cannot register with master", "HTTP 503");
-        } finally {
-            master.stop(0);
         }
     }
 }

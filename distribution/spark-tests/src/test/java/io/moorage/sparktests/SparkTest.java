@@ -133,11 +133,7 @@ class SparkTest {
                 directory,
                 "spark.mesos.containerizer=" + containerizer,
                 spark.dockerPrefix + "image=" + image,
-                spark.dockerPrefix + "volumes=" + volumes,
-                "spark.moorage.protect=true",
-                // Spark 3 does not pass this property to executors on Mesos.
-                "spark.authenticate=" + (spark == Spark.V4),
-                "spark.authenticate.secret=test")) {
+                spark.dockerPrefix + "volumes=" + volumes)) {
             assertThat(app.run("on_executor cat /marker")).isEqualTo("['" + image + "']");
             app.stop();
         } finally {

@@ -64,13 +64,14 @@ class TenantIsolationTest {
         hosts.stop();
     }
 
-    @Test
-    void shouldProtectSpark4ByDefault() throws Exception {
+    @ParameterizedTest
+    @EnumSource
+    void shouldProtectByDefault(Spark spark) throws Exception {
         var submitted = Files.writeString(directory.resolve("submitted.txt"), "text");
-        try (var app = submit(Spark.V4, RED.role, "spark.ui.enabled true\nspark.files " + submitted)) {
+        try (var app = submit(spark, RED.role, "spark.ui.enabled true\nspark.files " + submitted)) {
             var addresses = app.run("publish");
 
-            var outcomes = visit(Spark.V4, addresses);
+            var outcomes = visit(spark, addresses);
 
             assertRejected(outcomes);
             assertUiRejected(outcomes);
@@ -83,7 +84,7 @@ class TenantIsolationTest {
                     .doesNotContain(password, secret);
             assertThat(app.process.output())
                     .contains(passwordFile.toString())
-                    .doesNotContain(password, "Other tenants");
+                    .doesNotContain(password, "Anyone who can connect");
             assertThat(permissions(passwordFile)).isEqualTo("rw-------");
             try (var files = Files.list(directory)) {
                 assertThat(files.filter(file -> file.getFileName().toString().startsWith("blockmgr-")))
@@ -104,7 +105,7 @@ class TenantIsolationTest {
                 .results()
                 .map(block -> block.group(1).replace(" SECRET\n", " " + secret + "\n"))
                 .toList();
-        try (var app = submit(spark, RED.role, spark == Spark.V4 ? settings.getFirst() : String.join("", settings))) {
+        try (var app = submit(spark, RED.role, settings.getFirst())) {
             assertRejected(visit(spark, app.run("publish")));
             assertThat(assertWorksAndHidesItsSecret(app)).isEqualTo(secret);
             app.stop();
@@ -117,26 +118,14 @@ class TenantIsolationTest {
     void shouldLetAnotherTenantInWithoutProtection(Spark spark) throws Exception {
         try (var app = submit(spark, RED.role, "spark.ui.enabled true\nspark.ui.filters\nspark.authenticate false")) {
             assertOpen(visit(spark, app.run("publish")));
-            if (spark == Spark.V4) {
-                assertThat(app.process.output())
-                        .contains("Other tenants can run code", "Other tenants can use the web UI");
-            }
+            assertThat(app.process.output()).contains("can run code in this application", "can use the web UI");
             app.stop();
         }
     }
 
     @Test
-    void shouldLeaveTheApplicationOfAnUnconfinedPrincipalUnchanged() throws Exception {
+    void shouldProtectTheApplicationOfAnUnconfinedPrincipal() throws Exception {
         try (var app = submit(Spark.V4, "operator", "spark.ui.enabled true")) {
-            assertOpen(visit(Spark.V4, app.run("publish")));
-            assertThat(app.process.output()).doesNotContain("tenants");
-            app.stop();
-        }
-    }
-
-    @Test
-    void shouldProtectTheApplicationOfAnUnconfinedPrincipalOnRequest() throws Exception {
-        try (var app = submit(Spark.V4, "operator", "spark.ui.enabled true\nspark.moorage.protect true")) {
             var outcomes = visit(Spark.V4, app.run("publish"));
 
             assertRejected(outcomes);

@@ -58,10 +58,6 @@ final class HttpConnection implements Closeable {
         return send("POST " + endpoint.getPath(), content, headers, body);
     }
 
-    Response get(String path, Map<String, String> headers) throws IOException {
-        return send("GET " + path, "Connection: close\r\n", headers, new byte[0]);
-    }
-
     /** Sends a request with a JSON body, which may be empty. */
     Response json(String method, String path, Map<String, String> headers, byte[] body) throws IOException {
         String content = "Connection: close\r\nContent-Type: application/json\r\nAccept: application/json\r\n"

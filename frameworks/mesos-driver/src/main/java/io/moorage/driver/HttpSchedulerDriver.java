@@ -1,5 +1,6 @@
 package io.moorage.driver;
 
+import java.util.Optional;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -7,8 +8,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.logging.Logger;
 import org.apache.mesos.Protos.Credential;
 import org.apache.mesos.Protos.ExecutorID;
 import org.apache.mesos.Protos.Filters;
@@ -33,9 +32,7 @@ import org.jspecify.annotations.Nullable;
  * The driver logs through {@code java.util.logging} as {@code io.moorage.driver}.
  */
 public class HttpSchedulerDriver implements InverseOfferDriver {
-    private static final Logger LOG = Logger.getLogger(HttpSchedulerDriver.class.getName());
-
-    private final AtomicBoolean warnedOfSpark = new AtomicBoolean();
+    private final Optional<String> sparkSecret;
     private final Map<String, String> environment = System.getenv();
     private final String master;
     private final @Nullable Credential credential;
@@ -52,6 +49,7 @@ public class HttpSchedulerDriver implements InverseOfferDriver {
         Objects.requireNonNull(scheduler, "scheduler");
         this.master = Objects.requireNonNull(master, "master");
         this.credential = credential;
+        sparkSecret = SparkProtection.applyTo(scheduler);
         session = new Session(
                 callback -> callback.invoke(scheduler, this),
                 new Registration(framework, credential, suppressedRoles, new byte[0]),
@@ -102,15 +100,8 @@ public class HttpSchedulerDriver implements InverseOfferDriver {
 
     @Override
     public Status launchTasks(Collection<OfferID> offers, Collection<TaskInfo> tasks, Filters filters) {
-        // A credential shows that the cluster has users to keep apart.
-        if (credential != null
-                && tasks.stream().anyMatch(SparkCommands::isOpenExecutor)
-                && warnedOfSpark.compareAndSet(false, true)) {
-            LOG.warning(
-                    "Spark's executors get no secret, so anyone who reaches this application's ports may run code in it. See 'Spark 3' in docs/workloads/spark.md.");
-        }
         Offer.Operation.Launch.Builder launch = Offer.Operation.Launch.newBuilder();
-        tasks.forEach(task -> launch.addTaskInfos(SparkCommands.applyTo(task, System.getProperty("java.home"))));
+        tasks.forEach(task -> launch.addTaskInfos(SparkCommands.applyTo(task, System.getProperty("java.home"), sparkSecret)));
         Offer.Operation operation = Offer.Operation.newBuilder()
                 .setType(Offer.Operation.Type.LAUNCH)
                 .setLaunch(launch)

@@ -1,15 +1,13 @@
 package io.moorage.driver;
 
+import org.apache.mesos.Protos.Environment;
+import java.util.Optional;
 import static io.moorage.driver.FakeMaster.parse;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.logging.Logger;
-import org.apache.mesos.MesosSchedulerDriver;
-import org.apache.mesos.Protos.Credential;
 import org.apache.mesos.Protos.ExecutorID;
 import org.apache.mesos.Protos.Filters;
 import org.apache.mesos.Protos.FrameworkID;
@@ -162,27 +160,23 @@ class CallsTest extends DriverFixture {
     }
 
     @Test
-    void shouldWarnOnceOfSparkExecutorsWithoutASecretIfTheFrameworkSignsIn() throws Exception {
-        var open = parse(TASK.toBuilder(), "command {value: '/s/bin/spark-class org.apache.spark.executor.X'}")
+    void shouldGiveSparkExecutorsTheSecretOutsideTheirCommand() throws Exception {
+        var executor = parse(TASK.toBuilder(), "command {value: '/s/bin/spark-class org.apache.spark.executor.X'}")
                 .build();
-        var closed = parse(open.toBuilder(), "command {environment {variables {name: '_SPARK_AUTH_SECRET'}}}")
+        var own = parse(executor.toBuilder(), "command {environment {variables {name: '_SPARK_AUTH_SECRET'}}}")
                 .build();
-        var credential = Credential.newBuilder().setPrincipal("ann").build();
-        var signedIn = new MesosSchedulerDriver(scheduler, FRAMEWORK, master.address(), credential);
-        var log = Logger.getLogger(HttpSchedulerDriver.class.getName());
-        var warnings = new ArrayList<String>();
-        log.setFilter(entry -> !warnings.add(entry.getMessage()));
-        try {
-            driver.launchTasks(OFFER, List.of(open));
-            signedIn.launchTasks(OFFER, List.of(TASK, closed));
-            assertThat(warnings).isEmpty();
 
-            signedIn.launchTasks(OFFER, List.of(open));
-            signedIn.launchTasks(OFFER, List.of(open));
-            assertThat(warnings).singleElement().asString().contains("get no secret");
-        } finally {
-            log.setFilter(null);
-        }
+        var command = SparkCommands.applyTo(executor, "/j", Optional.of("hidden")).getCommand();
+
+        assertThat(command.getValue()).contains("-Dspark.authenticate=true").doesNotContain("hidden");
+        assertThat(command.getEnvironment().getVariablesList())
+                .containsExactly(parse(
+                                Environment.Variable.newBuilder(),
+                                "name: '_SPARK_AUTH_SECRET' type: SECRET secret {type: VALUE value {data: 'hidden'}}")
+                        .build());
+        assertThat(SparkCommands.applyTo(own, "/j", Optional.of("hidden")).getCommand().getEnvironment())
+                .isEqualTo(own.getCommand().getEnvironment());
+        assertThat(SparkCommands.applyTo(TASK, "/j", Optional.of("hidden"))).isEqualTo(TASK);
     }
 
     @Test

@@ -18,7 +18,6 @@ import scala.Option;
 /** The Spark properties that describe the framework and the number and size of its executors. */
 final class ApplicationConfig {
     static final String ELASTIC_LABEL = "moorage.tasks.elastic";
-    static final String PROTECT = "spark.moorage.protect";
     static final String DECOMMISSION = "spark.decommission.enabled";
     static final String DRIVER_ENV = "spark.moorage.driverEnv.";
     /** Set only by cluster mode, to a {@link DriverAttempt}. */
@@ -129,9 +128,9 @@ final class ApplicationConfig {
         });
     }
 
-    /** Returns whether the application is protected from other tenants; empty if that depends on its credential. */
-    Optional<Boolean> protect() {
-        return get(PROTECT).map(value -> flag("protect", false));
+    /** Returns whether the application is protected with a secret and a password. */
+    boolean protect() {
+        return flag("protect", true);
     }
 
     /** Returns whether executors run on revocable resources. */

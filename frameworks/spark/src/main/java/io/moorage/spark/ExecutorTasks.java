@@ -94,10 +94,10 @@ final class ExecutorTasks {
     }
 
     /** The master stores a secret variable encrypted, and no endpoint returns it. */
-    private Environment.Variable variable(String name, String value) {
+    private static Environment.Variable variable(String name, String value) {
         var variable = Environment.Variable.newBuilder().setName(name);
         boolean secret = name.equals(AUTH_SECRET) || name.startsWith("_SPARK_SSL_");
-        if (!secret || value.isEmpty() || !config.protect().orElse(false)) {
+        if (!secret || value.isEmpty()) {
             return variable.setValue(value).build();
         }
         variable.setType(Environment.Variable.Type.SECRET)

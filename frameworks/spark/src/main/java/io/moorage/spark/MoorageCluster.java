@@ -1,5 +1,8 @@
 package io.moorage.spark;
 
+import org.apache.spark.network.server.TransportServerBootstrap;
+import java.util.List;
+import io.moorage.driver.SparkProtection;
 import org.apache.spark.SparkContext;
 import org.apache.spark.scheduler.ExternalClusterManager;
 import org.apache.spark.scheduler.SchedulerBackend;
@@ -28,7 +31,12 @@ public final class MoorageCluster implements ExternalClusterManager {
             throw new IllegalArgumentException(
                     "Cannot use '%s' in client mode. Submit with '--deploy-mode cluster'.".formatted(DriverLease.NAME));
         }
-        DriverProtection.apply(context, master.substring(SCHEME.length()));
+        if (new ApplicationConfig(context.conf()).protect()) {
+            var unused = SparkProtection.apply(
+                    context.env(),
+                    UiPasswordFilter.class.getName(),
+                    List.<TransportServerBootstrap>of(FileServerGuard::new));
+        }
         return new TaskSchedulerImpl(context);
     }
 

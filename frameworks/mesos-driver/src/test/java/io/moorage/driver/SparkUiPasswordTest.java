@@ -1,4 +1,4 @@
-package io.moorage.spark;
+package io.moorage.driver;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,11 +7,11 @@ import java.util.Base64;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-class UiPasswordFilterTest {
+class SparkUiPasswordTest {
     @Test
     void shouldAcceptThePasswordWithAnyUserName() {
-        assertThat(UiPasswordFilter.accepts("a:ü", basic("ann:a:ü"))).isTrue();
-        assertThat(UiPasswordFilter.accepts("open", basic(":open").replace("Basic", "basic ")))
+        assertThat(SparkUiPassword.accepts("a:ü", basic("ann:a:ü"))).isTrue();
+        assertThat(SparkUiPassword.accepts("open", basic(":open").replace("Basic", "basic ")))
                 .isTrue();
     }
 
@@ -30,8 +30,8 @@ class UiPasswordFilterTest {
             basic("a:open1")
         };
 
-        assertThat(headers).noneMatch(header -> UiPasswordFilter.accepts("open", header));
-        assertThat(UiPasswordFilter.accepts("", basic("ann:"))).isFalse();
+        assertThat(headers).noneMatch(header -> SparkUiPassword.accepts("open", header));
+        assertThat(SparkUiPassword.accepts("", basic("ann:"))).isFalse();
     }
 
     @Test
@@ -42,8 +42,8 @@ class UiPasswordFilterTest {
             random.nextBytes(bytes);
             var text = new String(bytes, UTF_8);
 
-            assertThat(UiPasswordFilter.accepts("open", "Basic " + text)).isFalse();
-            assertThat(UiPasswordFilter.accepts("open", basic(text))).isFalse();
+            assertThat(SparkUiPassword.accepts("open", "Basic " + text)).isFalse();
+            assertThat(SparkUiPassword.accepts("open", basic(text))).isFalse();
         }
     }
 
