@@ -11,7 +11,7 @@
 #   moor volume destroy kafka    # once its task has stopped
 #
 # The first start downloads Kafka from Maven Central. '--var JARS=DIR' uses the jars in that directory of the agents instead.
-# The broker has no password, so use protect_services where teams share a cluster. It keeps records for seven days.
+# The broker has no password: the firewall keeps other roles from its ports. It keeps records for seven days.
 # A drain moves the broker with its data. After the loss of its host, 'moor volume recover kafka' restores the last snapshot.
 moorage: 1
 kind: service

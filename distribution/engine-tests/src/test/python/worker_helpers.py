@@ -17,7 +17,9 @@ class Probe:
 
 def reports_raylet():
     url = os.environ["RAY_API_SERVER_ADDRESS"] + "/nodes?view=summary"
-    workers = [node for node in requests.get(url).json()["data"]["summary"] if not node["raylet"]["isHeadNode"]]
+    with open(os.environ["RAY_AUTH_TOKEN_PATH"]) as token:
+        summary = requests.get(url, headers={"Authorization": "Bearer " + token.read()}).json()["data"]["summary"]
+    workers = [node for node in summary if not node["raylet"]["isHeadNode"]]
     return any("".join(node.get("cmdline", [])[:1]).endswith("/raylet") for node in workers)
 
 

@@ -22,7 +22,7 @@ import { WorkloadLogs, WorkloadTasks } from './tasks';
 const ENDPOINTS_MAX = 200;
 
 function Access({ workload: { endpoints, hints, protected: isProtected } }: { workload: WorkloadDetail }) {
-  const ports: Fact = ['Ports', isProtected ? 'Protected from other tenants. Connect from your own tasks or with moor exec.' : 'Open to everyone on the network'];
+  const ports: Fact = ['Ports', isProtected ? 'Protected. Connect with moor exec or moor port-forward.' : 'Open to everyone on the network'];
   const items = [
     ...(isProtected === undefined ? [] : [ports]),
     ...endpoints.slice(0, ENDPOINTS_MAX).map(({ name, address }): Fact => [name, [<ExternalLink url={address} />, <CopyButton text={address} />]]),

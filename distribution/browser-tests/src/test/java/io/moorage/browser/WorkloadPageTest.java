@@ -48,7 +48,7 @@ class WorkloadPageTest extends DetailPageTest {
                 "{'id':'guarded','user':'nobody','protected':%s,'template':{'components':{'part':{'command':'true','scalable':true,'count':0}}}}";
         up.api().post(ENGINES, json(definition.formatted(true)));
         visit("/workloads/engine/guarded");
-        assertThat(page.locator("main")).containsText("Protected from other tenants");
+        assertThat(page.locator("main")).containsText("Protected. Connect with");
 
         up.api().post(ENGINES, json(definition.formatted(false)));
         assertThat(page.locator("main")).containsText("Open to everyone on the network");

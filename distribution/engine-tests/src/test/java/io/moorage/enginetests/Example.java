@@ -32,6 +32,11 @@ record Example(ObjectNode json) {
         return new Example(merged);
     }
 
+    /** Returns a copy that may listen on the network without authentication or a firewall. */
+    Example open() throws IOException {
+        return with("{'protected': false}");
+    }
+
     String id() {
         return json.path("id").asText();
     }

@@ -20,7 +20,7 @@ class HadoopTest {
     void shouldCountWordsThroughFaults() throws Exception {
         try (var host = OfflineHost.onHostAddress("hadoop")) {
             // given a running job
-            var hadoop = host.run(Example.of("hadoop"));
+            var hadoop = host.run(Example.of("hadoop").open());
             var job = hadoop.client("resourcemanager", PUT_WORDS + "; " + WORD_COUNT);
             var apps = hadoop.endpoint("dashboard") + "/ws/v1/cluster/apps";
             job.await(

@@ -66,7 +66,7 @@ class RayTest {
     @Test
     void shouldRunAnOlderRayWhoseWorkerCannotUseTheHeadsDirectory() throws Exception {
         // given a worker that sees no process of the head, as on another host
-        var example = Example.of("ray").with("""
+        var example = Example.of("ray").open().with("""
                 {'version': '2.40.0', 'env': {'IDLE_SECONDS': '5'}, 'components': {'worker':
                   {'scale': {'max': 1}, 'command': 'exec env IP=192.0.2.2 unshare --pid --fork --mount-proc bin/run bin/start'}}}""");
         try (var host = OfflineHost.onHostAddress(example)) {

@@ -17,7 +17,7 @@ class SharingTest {
             // given room for one worker each
             host.shell.run("moor quota set ml --limit cpus=1; moor quota set streams --limit cpus=1");
             var ray = host.run(Example.of("ray").with("{'role': 'ml'}"));
-            var flink = host.run(Example.of("flink").with("{'role': 'streams'}"));
+            var flink = host.run(Example.of("flink").open().with("{'role': 'streams'}"));
 
             // when
             host.shell.run("moor scale --detach ray 2; moor scale --detach flink 2");
@@ -27,6 +27,8 @@ class SharingTest {
             // then
             assertThat(product.expect(0).lines()).contains("42");
             assertThat(sum.expect(0)).contains("sum=5000050000");
+            assertThat(host.shell.run("curl -s --noproxy '*' -w ' %{http_code}' " + ray.endpoint("dashboard") + "/api/jobs/"))
+                    .endsWith(" 401");
             assertThat(ray.tasks("worker")).hasSize(1);
             assertThat(flink.tasks("taskmanager")).hasSize(1);
             assertThat(host.shell.run("moor explain flink")).contains("taskmanager", "limit");
@@ -48,8 +50,12 @@ class SharingTest {
     void shouldRunTwoClustersOfOneEngineOnOneHost() throws Exception {
         try (var host = OfflineHost.onHostAddress("flink")) {
             // given
-            var first = host.run(Example.of("flink"));
-            var second = host.run(Example.of("flink").with("{'id': 'second'}"));
+            assertThat(host.shell
+                            .start("moor run " + Example.of("flink").write(host.shell.home()))
+                            .expect(1))
+                    .contains("'protected' to false");
+            var first = host.run(Example.of("flink").open());
+            var second = host.run(Example.of("flink").open().with("{'id': 'second'}"));
 
             // when
             var sums = List.of(first.submitSuggestedJob(), second.submitSuggestedJob());

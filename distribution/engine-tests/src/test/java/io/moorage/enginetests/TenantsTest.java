@@ -41,7 +41,7 @@ class TenantsTest {
             "container", DOCKER,
             "bridge", DOCKER + ", 'networks': [{'mode': 'container/bridge'}]");
 
-    private static final Pattern HINT = Pattern.compile("(?m)^  [A-Z][\\w ]*: +(.*)$");
+    private static final Pattern HINT = Pattern.compile("(?m)^  [A-Z][\\w ]*: +(moor exec .*)$");
     private static final Pattern ENDPOINT = Pattern.compile("(?m)^  ([a-z]+): +(\\w+://\\S+)$");
     private static final String CURL_TIMEOUT = "curl: (28)";
     private static final String JAVA_TIMEOUT = "ConnectTimeoutException";
@@ -91,8 +91,9 @@ class TenantsTest {
 
     @Test
     void shouldKeepRayFromAnotherTenant() throws Exception {
+        // Without the token, only the firewall decides.
         var ray = cluster.install("ray")
-                .with("{'env': {'IDLE_SECONDS': '3600'}}")
+                .with("{'env': {'IDLE_SECONDS': '3600', 'RAY_AUTH_MODE': 'disabled'}}")
                 .with("{'components': {'head': {%s}, 'worker': {%s}}}".formatted(FIRST, SECOND));
 
         // The job needs an added worker, which then stays for the probes.

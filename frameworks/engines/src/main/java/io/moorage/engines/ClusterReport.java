@@ -29,7 +29,7 @@ record ClusterReport(Clusters clusters, Controller controller, Cluster cluster, 
     Workload build() {
         var report = new Workload(cluster.id(), cluster.role())
                 .definition(cluster.definition().<ObjectNode>deepCopy())
-                .portsProtected(cluster.protect());
+                .portsProtected(!PortProtection.of(cluster).isOpen());
         var instances = clusters.instances(cluster.id());
         instances.forEach(task -> addTask(report, task));
         if (clusters.spec(cluster).revocable()) {

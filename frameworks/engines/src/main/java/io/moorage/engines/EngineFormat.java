@@ -1,5 +1,6 @@
 package io.moorage.engines;
 
+import io.moorage.engines.cluster.PortProtection;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
@@ -117,6 +118,11 @@ record EngineFormat(EngineKind kind, Clusters clusters) implements KindFormat {
         var warnings = new ArrayList<>(recovery.warning().stream().toList());
         stored.ifPresent(before -> warnings.addAll(
                 kind.restartWarnings(before, ClusterReader.read(complete, definition, new Problems(Dialect.NATIVE)))));
+        if (PortProtection.isOpenByAccident(cluster, spec)) {
+            warnings.add(
+                    "'%s' stays open to the network until a change restarts all its components. To protect it now, run 'moor rm %1$s' and repeat this command."
+                            .formatted(change.id()));
+        }
         if (outdated) {
             warnings.add("'%s' keeps an earlier release's template '%s', until a change restarts all its components."
                     .formatted(change.id(), values.text(TEMPLATE)));
@@ -150,7 +156,7 @@ record EngineFormat(EngineKind kind, Clusters clusters) implements KindFormat {
 
     /** Returns the cluster's copy of the template, unless the change restarts all components anyway or needs a newer one. */
     private Optional<JsonNode> templateToKeep(Cluster cluster, JsonNode definition) {
-        if (cluster.keepsOlderRecord() || !cluster.definition().path(TEMPLATE).equals(definition.get(TEMPLATE))) {
+        if (cluster.source().keepsOlderRecord() || !cluster.definition().path(TEMPLATE).equals(definition.get(TEMPLATE))) {
             return Optional.empty();
         }
         var template = cluster.template();
@@ -163,11 +169,11 @@ record EngineFormat(EngineKind kind, Clusters clusters) implements KindFormat {
     @Override
     public Optional<Described> describe(Turn turn, String id) {
         return clusters.find(id).map(cluster -> {
-            var described = cluster.keepsOlderRecord()
+            var described = cluster.source().keepsOlderRecord()
                     ? FormatConversion.convert(
                             FormatConversion.start(id, cluster.role()), cluster.template(), cluster.definition())
-                    : new Described(cluster.definition().deepCopy(), cluster.imported(), List.of());
-            if (cluster.imported() && cluster.protect()) {
+                    : new Described(cluster.definition().deepCopy(), cluster.source().imported(), List.of());
+            if (cluster.source().imported() && cluster.protect()) {
                 described.definition().put("protected", true);
             }
             return described;
@@ -178,7 +184,7 @@ record EngineFormat(EngineKind kind, Clusters clusters) implements KindFormat {
     @Override
     public Optional<Origin> origin(Turn turn, String id) {
         return clusters.find(id)
-                .filter(cluster -> !cluster.imported() && cluster.phase() == Cluster.Phase.ACTIVE)
+                .filter(cluster -> !cluster.source().imported() && cluster.phase() == Cluster.Phase.ACTIVE)
                 .map(cluster -> Origin.of(cluster.definition()));
     }
 

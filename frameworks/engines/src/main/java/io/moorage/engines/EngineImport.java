@@ -32,7 +32,7 @@ record EngineImport(String id, Role role, ObjectNode older) {
     Optional<Described> convertFor(Cluster cluster) {
         var name = older.path(TEMPLATE);
         return name.isTextual()
-                        && !cluster.keepsOlderRecord()
+                        && !cluster.source().keepsOlderRecord()
                         && name.equals(cluster.definition().path(TEMPLATE))
                 ? convert(OlderTemplates.fromFormat(cluster.template()), new Problems(Dialect.NATIVE))
                 : Optional.empty();

@@ -2,6 +2,7 @@ package io.moorage.engines;
 
 import io.moorage.workload.kind.WorkloadHistory;
 import io.moorage.workload.kind.Action;
+import io.moorage.engines.model.FormatTemplates;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.DataLoss;
@@ -189,8 +190,8 @@ record EngineKind(Clusters clusters, Controller controller, Notifier notifier, W
     Cluster admit(Change change, ClusterSpec spec, JsonNode template, JsonNode definition) {
         var role = role(change, spec);
         var users = users(change, role, spec);
-        boolean protect = PortProtection.decide(
-                spec, users, clusters.find(change.id()), change.turn().caller().confined());
+        var protection = PortProtection.decide(
+                spec, users, kept(change.id(), spec), change.turn().caller().confined());
         var submitter = change.turn()
                 .caller()
                 .users()
@@ -199,11 +200,20 @@ record EngineKind(Clusters clusters, Controller controller, Notifier notifier, W
                         .anyMatch(
                                 component -> component.task().options().token().isPresent()));
         var cluster =
-                new Cluster(change.id(), role, template, definition, users, Cluster.Phase.ACTIVE, protect, submitter);
+                new Cluster(change.id(), role, template, definition, users, Cluster.Phase.ACTIVE, protection.firewall(), protection.closed(), submitter);
         conflict(change.turn().caller(), cluster, spec).ifPresent(message -> {
             throw new RejectedException(409, message);
         });
         return cluster;
+    }
+
+    /** Returns the protection of the stored cluster. An open one stays open only as long as closing it would restart tasks. */
+    private Optional<PortProtection> kept(String id, ClusterSpec spec) {
+        return clusters.find(id)
+                .filter(stored -> stored.protect()
+                        || (stored.phase() == Cluster.Phase.ACTIVE
+                                && (stored.closed() || !FormatTemplates.restartsAll(clusters.spec(stored), spec))))
+                .map(PortProtection::of);
     }
 
     @Override
@@ -290,7 +300,7 @@ record EngineKind(Clusters clusters, Controller controller, Notifier notifier, W
             throw new RejectedException(
                     409, "Cluster '%s' was removed. Start it with 'moor run'.".formatted(change.id()));
         }
-        var scaled = cluster.withCount(clusters.spec(cluster).component(component), count);
+        var scaled = cluster.with(cluster.source().withCount(clusters.spec(cluster).component(component), count));
         var problems = new Problems(Dialect.NATIVE);
         var spec = ClusterReader.read(scaled.template(), scaled.definition(), problems);
         if (!problems.all().isEmpty()) {

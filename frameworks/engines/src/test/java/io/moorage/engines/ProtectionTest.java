@@ -1,13 +1,19 @@
 package io.moorage.engines;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.api.io.TempDir;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.nio.file.Path;
+import java.nio.file.Files;
+import io.moorage.engines.cluster.PortProtection;
+import io.moorage.api.SecretReference;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Blob;
 import io.moorage.api.Role;
 import io.moorage.api.tenancy.LaunchPolicy;
-import io.moorage.api.tenancy.LaunchRules;
 import io.moorage.api.tenancy.Requester;
-import io.moorage.engines.cluster.Cluster;
 import io.moorage.engines.cluster.Clusters;
 import java.util.List;
 import java.util.Map;
@@ -23,12 +29,7 @@ class ProtectionTest {
     private final EngineHost engine = new EngineHost();
 
     @Test
-    void shouldProtectOnlyTheNewClustersOfConfinedRolesByDefault() {
-        engine.start("");
-        assertProtected(false);
-        engine.host.request("DELETE", EngineHost.PATH + "/c", "");
-        engine.converge();
-
+    void shouldDemandTheFirewallForTheNewClustersOfConfinedRoles() {
         engine.host.actAs(RED);
         engine.start("");
         engine.host.restart();
@@ -38,14 +39,96 @@ class ProtectionTest {
         assertProtected(true);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            ""             | false
+            'user': 'root' | false
+            'user': 'ann'  | true
+            """)
+    void shouldCloseTheAdministratorsClusterAndAskForTheFirewallWhereItCanWork(String fields, boolean asks) {
+        engine.start(fields);
+        engine.host.restart();
+        engine.scale(3, "");
+        engine.converge();
+
+        assertThat(engine.field("/protected")).isEqualTo("true");
+        assertThat(engine.env("worker-2")).containsEntry("ENGINE_CLOSED", "true");
+        assertThat(engine.env("worker-2").containsKey("MOORAGE_PROTECT_PORTS")).isEqualTo(asks);
+    }
+
     @Test
-    void shouldLeaveTheClusterOfAnUnconfinedCallerOpenUnderALaunchPolicy() {
-        engine.host.actAs(
-                Requester.of(List.of(), new LaunchPolicy(Map.of(), Optional.of(LaunchRules.RESTRICTED), false)));
+    void shouldKeepAnOpenClusterRunningUntilAChangeRestartsAllOfIt() {
+        engine.start("'protected': false");
+        var head = engine.task("head-0");
 
-        engine.start("'role': 'red'");
-
+        var response = engine.submit("'components': {'worker': {'mem': 64}}");
+        engine.converge();
+        assertThat(response.body().toUtf8()).contains("stays open to the network", "moor rm c");
+        assertThat(engine.task("head-0")).isEqualTo(head);
         assertProtected(false);
+
+        engine.start("'mem': 48");
+        assertThat(engine.field("/protected")).isEqualTo("true");
+        assertThat(engine.host.live())
+                .isNotEmpty()
+                .allMatch(task -> task.info().command().environment().containsKey("ENGINE_CLOSED"));
+    }
+
+    @Test
+    void shouldNameTheWaysOutIfNothingClosesThePorts() {
+        engine.submit("");
+        engine.host.settle(2);
+
+        engine.exit(engine.task("head-0"), 76);
+
+        assertThat(engine.field("/state")).isEqualTo("FAILED");
+        assertThat(engine.field("/message")).contains("moor plugin install firewall", "'user'", "'protected' to false");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            IP=10.0.0.1                                                        |       | 0
+            IP=10.0.0.1 ENGINE_CLOSED=true                                     |       | 76
+            IP=10.0.0.1 ENGINE_CLOSED=true                                     | false | 76
+            IP=10.0.0.1 ENGINE_CLOSED=true                                     | true  | 0
+            IP=10.0.0.1 ENGINE_CLOSED=true ENGINE_AUTHENTICATES=true           |       | 0
+            IP=127.0.0.1 ENGINE_CLOSED=true MOORAGE_PROTECT_PORTS=true         |       | 0
+            IP=10.0.0.1 ENGINE_CLOSED=true MOORAGE_PROTECT_PORTS=true          |       | 76
+            IP=10.0.0.1 ENGINE_CLOSED=true MOORAGE_PORTS_PROTECTED=true        | false | 0
+            IP=127.0.0.1 MOORAGE_PROTECT_PORTS=true                            | true  | 75
+            """)
+    void shouldStartTheEngineOnlyIfSomethingClosesItsPorts(
+            String variables, @Nullable String authenticates, int refusal, @TempDir Path sandbox) throws Exception {
+        var hooks = Files.createDirectory(sandbox.resolve(".engine"));
+        try (var script = Objects.requireNonNull(getClass().getResourceAsStream("template/supervisor.sh"))) {
+            Files.copy(script, hooks.resolve("supervisor"));
+        }
+        Files.writeString(hooks.resolve("command"), "touch started");
+        if (authenticates != null) {
+            Files.writeString(hooks.resolve("authenticates"), authenticates);
+        }
+
+        int code = new ProcessBuilder("sh", "-c", "exec env -i PATH=$PATH %s sh .engine/supervisor".formatted(variables))
+                .directory(sandbox.toFile())
+                .start()
+                .waitFor();
+
+        assertThat(Files.exists(sandbox.resolve("started"))).isEqualTo(refusal == 0);
+        // The supervisor reports the exit of an engine with 1.
+        assertThat(code).isEqualTo(refusal == 0 ? 1 : refusal);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ray, head, ray.token", "dask, scheduler, dask.secret"})
+    void shouldGiveTheTasksAGeneratedSecret(String template, String head, String file) {
+        engine.put("'template': '%s', 'mem': '64MiB'".formatted(template));
+        engine.converge();
+
+        assertThat(List.of(engine.task(head + "-0"), engine.task("worker-0")))
+                .allSatisfy(task -> assertThat(task.info().secretFiles())
+                        .containsEntry(
+                                file,
+                                new SecretReference(SecretReference.GENERATED_PREFIX + "c/" + file, Optional.empty())));
     }
 
     @ParameterizedTest
@@ -72,8 +155,8 @@ class ProtectionTest {
 
         assertThat(new Clusters(Map.of("cluster/c", Blob.utf8(record)), false)
                         .find("c")
-                        .map(Cluster::protect))
-                .contains(false);
+                        .map(cluster -> PortProtection.of(cluster).isOpen()))
+                .contains(true);
     }
 
     @ParameterizedTest

@@ -156,13 +156,13 @@ public final class BenchCluster implements AutoCloseable {
                         "Use --data DIR to keep the log."));
     }
 
-    /** Runs a verb that asks this cluster. */
-    public void moor(String... arguments) {
-        moor(surroundings.environment(), arguments);
+    /** Runs a verb that asks this cluster, and returns its output. */
+    public String moor(String... arguments) {
+        return moor(surroundings.environment(), arguments);
     }
 
     /** Synchronized, so that a removal at exit neither overtakes a start nor is followed by one. */
-    private synchronized void moor(Map<String, String> environment, String... arguments) {
+    private synchronized String moor(Map<String, String> environment, String... arguments) {
         if (removed) {
             throw FailedException.refused(
                     "The benchmark was interrupted.", "Its cluster has been stopped.", "Run it again.");
@@ -178,6 +178,7 @@ public final class BenchCluster implements AutoCloseable {
                     printed.toString(StandardCharsets.UTF_8),
                     "Fix the error above and rerun the benchmark.");
         }
+        return printed.toString(StandardCharsets.UTF_8);
     }
 
     /** Reports the memory and CPU time of its processes. */

@@ -125,13 +125,7 @@ record SharingTrial(BenchCluster cluster, SharingEngine engine, SharingLayout la
     }
 
     private void submitToSlurm(Path log, int job, int tasks) {
-        var controller = report().path("tasks")
-                .valueStream()
-                .filter(task -> task.path("component").asText().equals("controller"))
-                .findFirst()
-                .orElseThrow()
-                .path("id")
-                .asText();
+        var controller = task("controller");
         var wrapped = command(log, job) + (job == MEETING_JOB ? " " + tasks + " local" : "");
         cluster.moor(
                 "exec",
@@ -150,6 +144,7 @@ record SharingTrial(BenchCluster cluster, SharingEngine engine, SharingLayout la
                 .findFirst()
                 .orElseThrow();
         var request = HttpRequest.newBuilder(URI.create(dashboard + "/api/jobs/"))
+                .header("Authorization", "Bearer " + rayToken())
                 .timeout(STALL_MAX)
                 .version(HttpClient.Version.HTTP_1_1)
                 .POST(HttpRequest.BodyPublishers.ofString(Json.object()
@@ -185,6 +180,20 @@ record SharingTrial(BenchCluster cluster, SharingEngine engine, SharingLayout la
                         Double.parseDouble(fields[1]) - start,
                         Double.parseDouble(fields[2]) - start))
                 .toList();
+    }
+
+    private String rayToken() {
+        return cluster.moor("exec", task("head"), "--", "cat", "ray.token").strip();
+    }
+
+    private String task(String component) {
+        return report().path("tasks")
+                .valueStream()
+                .filter(task -> task.path("component").asText().equals(component))
+                .findFirst()
+                .orElseThrow()
+                .path("id")
+                .asText();
     }
 
     private JsonNode report() {

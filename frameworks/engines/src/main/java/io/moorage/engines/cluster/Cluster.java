@@ -1,15 +1,12 @@
 package io.moorage.engines.cluster;
 
+import io.moorage.engines.model.StoredDefinition;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Role;
 import io.moorage.api.VolumeUse;
 import io.moorage.api.VolumeWriter;
-import io.moorage.engines.model.ClusterReader;
 import io.moorage.engines.model.ClusterSpec;
 import io.moorage.engines.model.Component;
-import io.moorage.engines.model.FormatConversion;
-import io.moorage.engines.model.FormatTemplates;
-import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.gang.Member;
 import io.moorage.workload.mount.VolumeUses;
 import io.moorage.workload.spec.TaskSpec;
@@ -25,7 +22,9 @@ import java.util.stream.Stream;
  *
  * @param template a copy of the template, so that upgrading the plugin restarts nothing
  * @param users the admitted user of each component that has one
- * @param protect whether its ports are kept from other users; false in records of release 0.2
+ * @param protect whether the firewall must keep its ports from other users; false in records of release 0.2
+ * @param closed whether, without {@code protect}, each task needs the firewall, its own authentication or a loopback address;
+ *     false in records before release 0.6
  * @param submitter with whom its tasks' tokens are revoked; empty if they have none
  */
 public record Cluster(
@@ -36,6 +35,7 @@ public record Cluster(
         Map<String, String> users,
         Phase phase,
         boolean protect,
+        boolean closed,
         Optional<String> submitter) {
 
     public Cluster {
@@ -50,42 +50,15 @@ public record Cluster(
     }
 
     public Cluster in(Phase next) {
-        return new Cluster(id, role, template, definition, users, next, protect, submitter);
+        return new Cluster(id, role, template, definition, users, next, protect, closed, submitter);
     }
 
-    /** Returns the cluster with a record of the older syntax converted, unless that would change a setting. */
-    Cluster migrated() {
-        return Optional.of(new FormatConversion.Stored(template, definition))
-                .filter(any -> keepsOlderRecord())
-                .flatMap(older -> FormatConversion.migrate(FormatConversion.start(id, role), older))
-                .map(stored ->
-                        new Cluster(id, role, stored.template(), stored.definition(), users, phase, protect, submitter))
-                .orElse(this);
+    public StoredDefinition source() {
+        return new StoredDefinition(template, definition);
     }
 
-    /** Returns whether the record is in the older syntax, because the format cannot express one of its settings. It behaves like any other. */
-    public boolean keepsOlderRecord() {
-        return !FieldTable.selects(definition);
-    }
-
-    /** Returns whether the definition was submitted in the older syntax. */
-    public boolean imported() {
-        return keepsOlderRecord() || FormatTemplates.isImported(template);
-    }
-
-    public Cluster withCount(Component component, int count) {
-        JsonNode changed = definition.deepCopy();
-        var own = changed.withObjectProperty("components").withObjectProperty(component.name());
-        var scaling = component.scaling();
-        if (keepsOlderRecord()) {
-            own.put("count", count);
-        } else if (count <= ClusterReader.DEMAND_MAX && (scaling.max() > scaling.count() || own.has("scale"))) {
-            own.remove("instances");
-            own.putObject("scale").put("min", count).put("max", Math.max(count, scaling.max()));
-        } else {
-            own.put("instances", count).remove("scale");
-        }
-        return new Cluster(id, role, template, changed, users, phase, protect, submitter);
+    public Cluster with(StoredDefinition source) {
+        return new Cluster(id, role, source.template(), source.definition(), users, phase, protect, closed, submitter);
     }
 
     public TaskSpec taskSpec(Component component) {

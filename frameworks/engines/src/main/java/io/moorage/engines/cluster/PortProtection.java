@@ -12,9 +12,17 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** Decides whether the agents' {@code firewall} plugin keeps a cluster's ports from other users. */
-public final class PortProtection {
-    static final String REQUEST = "MOORAGE_PROTECT_PORTS";
+/**
+ * What keeps strangers from a cluster's ports. The supervisor checks it on each agent, before it starts the engine.
+ *
+ * @param firewall whether the agents' {@code firewall} plugin must keep other users out
+ * @param closed whether the engine's own authentication or a loopback address may take the place of that plugin
+ */
+public record PortProtection(boolean firewall, boolean closed) {
+    private static final PortProtection FIREWALL = new PortProtection(true, false);
+    private static final PortProtection CLOSED = new PortProtection(false, true);
+    private static final PortProtection OPEN = new PortProtection(false, false);
+    private static final String REQUEST = "MOORAGE_PROTECT_PORTS";
     private static final String CONFIRMATION = "MOORAGE_PORTS_PROTECTED";
     private static final String ALLOW = "MOORAGE_PROTECT_ALLOW";
     private static final String EXTRA_PORTS = "MOORAGE_PROTECT_EXTRA_PORTS";
@@ -24,26 +32,29 @@ public final class PortProtection {
     private static final Pattern NETWORK = Pattern.compile("%1$s(\\.%1$s){3}(/(3[0-2]|[12]?[0-9]))?".formatted(OCTET));
     private static final Pattern PORTS = Pattern.compile("([1-9][0-9]{0,4})(?:-([1-9][0-9]{0,4}))?");
 
-    private PortProtection() {}
+    public static PortProtection of(Cluster cluster) {
+        return new PortProtection(cluster.protect(), cluster.closed());
+    }
 
     /**
-     * Returns the definition's choice, else that of the stored cluster, else the default.
+     * Returns the definition's choice, else the one to keep, else the default.
      *
      * @param users the admitted user of each component that has one
      * @param confined whether the caller's token is confined to roles
      */
-    public static boolean decide(
-            ClusterSpec spec, Map<String, String> users, Optional<Cluster> stored, boolean confined) {
-        boolean possible = users.keySet().equals(spec.components().keySet())
-                && Set.copyOf(users.values()).size() == 1
-                && users.values().stream().noneMatch(user -> user.matches("(root|0*)(:.*)?"));
-        boolean protect = spec.protect().or(() -> stored.map(Cluster::protect)).orElse(confined && possible);
-        if (protect && !possible) {
+    public static PortProtection decide(
+            ClusterSpec spec, Map<String, String> users, Optional<PortProtection> kept, boolean confined) {
+        boolean possible = suitsFirewall(spec, users);
+        var protection = spec.protect()
+                .map(protect -> protect ? FIREWALL : OPEN)
+                .or(() -> kept)
+                .orElse(confined && possible ? FIREWALL : CLOSED);
+        if (protection.firewall() && !possible) {
             throw new RejectedException(
                     422,
                     "Cannot protect the cluster's ports: all components must run as one user other than root. Set 'user', or set 'protected' to false.");
         }
-        if (protect) {
+        if (!protection.isOpen()) {
             for (var component : spec.components().values()) {
                 rejectOverrides(component.task());
                 checkList(component.task(), ALLOW, NETWORK.asMatchPredicate(), "IPv4 networks such as 10.1.0.0/16");
@@ -51,7 +62,50 @@ public final class PortProtection {
                 checkList(component.task(), OPEN_PORTS, PortProtection::isPortRange, "ports such as 8000");
             }
         }
-        return protect;
+        return protection;
+    }
+
+    public boolean isOpen() {
+        return equals(OPEN);
+    }
+
+    /** Returns the variables with which a task asks the agent and the supervisor for its protection. */
+    static Map<String, String> variables(Cluster cluster, ClusterSpec spec) {
+        var variables = new TreeMap<String, String>();
+        if (requestsFirewall(cluster, spec)) {
+            variables.put(REQUEST, "true");
+        }
+        if (cluster.closed() && hasPorts(spec)) {
+            variables.put("ENGINE_CLOSED", "true");
+        }
+        if (alwaysAuthenticates(spec)) {
+            variables.put("ENGINE_AUTHENTICATES", "true");
+        }
+        return variables;
+    }
+
+    /** Returns whether strangers can use a cluster whose definition does not ask for that. */
+    public static boolean isOpenByAccident(Cluster cluster, ClusterSpec spec) {
+        return of(cluster).isOpen() && spec.protect().isEmpty() && hasPorts(spec) && !alwaysAuthenticates(spec);
+    }
+
+    /** Slurm cannot run without MUNGE, so every stored copy of its template authenticates without a hook. */
+    private static boolean alwaysAuthenticates(ClusterSpec spec) {
+        return spec.name().equals("slurm");
+    }
+
+    private static boolean requestsFirewall(Cluster cluster, ClusterSpec spec) {
+        return cluster.protect() || (cluster.closed() && hasPorts(spec) && suitsFirewall(spec, cluster.users()));
+    }
+
+    private static boolean hasPorts(ClusterSpec spec) {
+        return spec.components().values().stream().anyMatch(component -> component.portCount() > 0);
+    }
+
+    private static boolean suitsFirewall(ClusterSpec spec, Map<String, String> users) {
+        return users.keySet().equals(spec.components().keySet())
+                && Set.copyOf(users.values()).size() == 1
+                && users.values().stream().noneMatch(user -> user.matches("(root|0*)(:.*)?"));
     }
 
     /** A task's own variables replace the scheduler's, which would leave a cluster open that is shown as protected. */
@@ -94,7 +148,7 @@ public final class PortProtection {
     /** Returns the hints, without those that would connect from outside to a protected cluster that allows no network. */
     public static Map<String, String> usableHints(Cluster cluster, ClusterSpec spec) {
         var hints = new TreeMap<>(spec.hints());
-        if (cluster.protect()
+        if (requestsFirewall(cluster, spec)
                 && spec.components().values().stream()
                         .allMatch(component ->
                                 component.task().env().getOrDefault(ALLOW, "").isBlank())) {

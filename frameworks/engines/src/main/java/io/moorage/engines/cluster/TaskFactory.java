@@ -46,9 +46,7 @@ record TaskFactory(Clusters clusters, Cluster cluster, Component component) {
                 history.readyDigest().isEmpty());
         variables.putAll(Variables.ownAddress(component, place.ip(), place.ports()));
         dependencies().forEach(other -> variables.putAll(other.address()));
-        if (cluster.protect()) {
-            variables.put(PortProtection.REQUEST, "true");
-        }
+        variables.putAll(PortProtection.variables(cluster, spec));
         var terms = terms();
         variables.putAll(variables(terms));
         var gracePeriod = gracePeriod(place);
@@ -176,6 +174,8 @@ record TaskFactory(Clusters clusters, Cluster cluster, Component component) {
         settings.put("user", cluster.users().getOrDefault(component.name(), ""));
         if (cluster.protect()) {
             settings.put("protected", "true");
+        } else if (cluster.closed()) {
+            settings.put("closed", "true");
         }
         return digest(settings);
     }

@@ -147,7 +147,7 @@ final class ComponentReader extends SpecReader {
             json.invalidAt("version", "Must consist of letters, digits, '.', '+', '-' and '_'.");
         }
         var hooks = new TreeMap<String, String>();
-        for (var hook : List.of("install", "command", "ready", "monitor", "stop")) {
+        for (var hook : List.of("install", "authenticates", "command", "ready", "monitor", "stop")) {
             json.text(hook, VALUE_LENGTH_MAX)
                     .filter(script -> !script.isBlank())
                     .ifPresent(script -> hooks.put(hook, script));

@@ -37,15 +37,12 @@ public final class FormatConversion {
         return role.equals(Role.DEFAULT) ? definition : definition.put("role", role.value());
     }
 
-    /** A cluster's template and definition, as they are stored. */
-    public record Stored(JsonNode template, JsonNode definition) {}
-
     /**
      * Converts a stored cluster, whose components keep their digests. Returns empty if that would change a setting.
      *
      * @param start the new definition's ID and role
      */
-    public static Optional<Stored> migrate(ObjectNode start, Stored older) {
+    static Optional<StoredDefinition> migrate(ObjectNode start, StoredDefinition older) {
         var problems = new Problems(Dialect.NATIVE);
         var running = ClusterReader.read(older.template(), older.definition(), problems);
         if (!problems.all().isEmpty()) {
@@ -63,7 +60,7 @@ public final class FormatConversion {
         FormatTemplates.keepDigests(template, running);
         FormatTemplates.setImported(template, true);
         var result = ClusterReader.read(template, definition, problems);
-        return Optional.of(new Stored(template, definition))
+        return Optional.of(new StoredDefinition(template, definition))
                 .filter(any -> problems.all().isEmpty() && new FormatConversion(running).equalsSpec(result));
     }
 

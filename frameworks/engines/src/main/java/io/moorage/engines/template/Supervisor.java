@@ -171,11 +171,12 @@ public final class Supervisor {
             case 75 ->
                 Optional.of(
                         "The agent cannot keep the ports from other tenants. Ask an operator to run 'moor plugin install firewall' on every agent, or set 'protected' to false.");
+            case 76 ->
+                Optional.of(
+                        "Anyone on the network could use the engine: it demands no credentials here, and no firewall protects it. Run 'moor plugin install firewall' on every agent and set one 'user' other than root, or set 'protected' to false.");
             case NOT_READY ->
-                Optional.of("It was not ready within %d s. Check the task's stderr, or raise '%s'."
-                        .formatted(
-                                program.readySeconds(),
-                                component.task().options().origin().isPresent() ? "readyTimeout" : "readySeconds"));
+                Optional.of("It was not ready within %d s. Check the task's stderr, or raise 'readyTimeout'."
+                        .formatted(program.readySeconds()));
             default -> Optional.empty();
         };
     }

@@ -128,9 +128,16 @@ stop_engine() {
   exit 0
 }
 
+# Succeeds if the hook 'authenticates' must decide. An agent without the firewall plugin confirms no protection.
+exposed() {
+  [ "$ENGINE_CLOSED" = true ] && [ "$ENGINE_AUTHENTICATES" != true ] && [ "$MOORAGE_PORTS_PROTECTED" != true ] &&
+    [ "$IP" != 127.0.0.1 ]
+}
+
 report 1
-# An agent without the firewall plugin ignores the request.
-[ "$MOORAGE_PROTECT_PORTS" != true ] || [ "$MOORAGE_PORTS_PROTECTED" = true ] || fail 75 "The ports are not protected."
+[ "$ENGINE_CLOSED" = true ] || [ "$MOORAGE_PROTECT_PORTS" != true ] || [ "$MOORAGE_PORTS_PROTECTED" = true ] ||
+  fail 75 "The ports are not protected."
+! exposed || [ -e .engine/authenticates ] || fail 76 "The ports would be open to the network."
 if [ -n "$ENGINE_JAVA" ] && [ -n "$ENGINE_JAVA_HOME" ]; then
   select_java "$ENGINE_JAVA_HOME"
 elif [ -n "$ENGINE_JAVA" ]; then
@@ -157,6 +164,7 @@ while [ -e ".engine/require-$number" ]; do
   sh -e ".engine/require-$number" >/dev/null || exit $((80 + number))
   number=$((number + 1))
 done
+! exposed || sh -e .engine/authenticates || fail 76 "The ports would be open to the network."
 
 # A cluster's minimum is launched together, so the components in 'after' may not be ready yet.
 [ "$ENGINE_WAITS" != true ] || until grep -qsx ENGINE_MAY_START=true "$ENGINE_UPDATES"; do sleep 0.2; done

@@ -214,7 +214,7 @@ public class WorkloadReport implements Workload {
     List<String> usage() {
         var ports = Stream.ofNullable(json.get("protected"))
                 .map(value -> value.asBoolean()
-                        ? "  ports: protected from other tenants; connect from your own tasks or with 'moor exec'"
+                        ? "  ports: protected; connect with 'moor exec' or 'moor port-forward'"
                         : "  ports: open to everyone on the network");
         return Stream.of(ports, pairs("endpoints", "name", "address"), pairs("hints", "title", "command"))
                 .flatMap(lines -> lines)

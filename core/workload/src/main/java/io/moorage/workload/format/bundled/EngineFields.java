@@ -109,6 +109,9 @@ final class EngineFields {
                             Field.text("message", 1024, "The error message if the command fails.")
                                     .required())
                     .list(ENTRIES_MAX),
+            Field.text(
+                    "authenticates",
+                    "The hook that succeeds if the engine demands credentials by itself, so that it needs no firewall."),
             Field.text("ready", "The hook that succeeds once the instance is ready."),
             Field.text("monitor", "The hook that runs beside the engine and prints its demand or activity."),
             Field.text("stop", "The hook that lets an instance finish its work. Empty text removes the template's."),
@@ -136,7 +139,7 @@ final class EngineFields {
                     .layered(),
             Field.flag(
                             "protected",
-                            "Whether only tasks of the same user can connect. If omitted, an existing engine keeps its setting, and a team's new one is protected if it has a user other than root.")
+                            "With true, the firewall must admit only tasks of the same user. With false, the engine may be open to the network. If omitted, a running engine keeps its setting, and a new one needs the firewall, its own authentication or a loopback address.")
                     .withoutDefault()
                     .layered());
 
