@@ -89,6 +89,17 @@ public record PortProtection(boolean firewall, boolean closed) {
         return of(cluster).isOpen() && spec.protect().isEmpty() && hasPorts(spec) && !alwaysAuthenticates(spec);
     }
 
+    /** Returns whether nothing but a loopback address protects a task. */
+    public static boolean reliesOnLoopback(Cluster cluster, ClusterSpec spec, Instance task) {
+        return cluster.closed()
+                && task.launch().ip().equals("127.0.0.1")
+                && hasPorts(spec)
+                && !requestsFirewall(cluster, spec)
+                && !alwaysAuthenticates(spec)
+                && spec.components().values().stream()
+                        .noneMatch(component -> component.program().hooks().containsKey("authenticates"));
+    }
+
     /** Slurm cannot run without MUNGE, so every stored copy of its template authenticates without a hook. */
     private static boolean alwaysAuthenticates(ClusterSpec spec) {
         return spec.name().equals("slurm");
