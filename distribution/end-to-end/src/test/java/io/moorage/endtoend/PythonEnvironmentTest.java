@@ -81,4 +81,25 @@ class PythonEnvironmentTest {
 
         assertThat(output).contains("[0, 3, 6]");
     }
+
+    @Test
+    void shouldInstallATeamsPackagesFromLoopbackOnlyWithAGrant() throws IOException {
+        python.wheels.publish("local", "1");
+        var shell = python.shell("team");
+        var run = """
+                printf -- '--index-url http://%s/simple\\nlocal\\n' $INDEX >requirements.txt
+                echo '{moorage: 1, kind: job, id: red-job, python: requirements.txt, command: "true"}' >job.yaml
+                MOOR_TOKEN=$(moor token create ann --role red) moor run job.yaml
+                """;
+
+        var refused = shell.run(run);
+        assertThat(refused.exitCode()).isNotZero();
+        assertThat(refused.output()).contains("'local_urls'");
+
+        shell.output("""
+                echo '{"roles": {"red": {"local_urls": ["http://localhost:*/"]}}}' >policy.json
+                moor rules apply --launch-policy policy.json
+                """);
+        assertThat(shell.output(run)).contains("succeeded");
+    }
 }

@@ -280,7 +280,7 @@ public final class AgentPart {
         runtimes.replaceAll(runtime -> models.attach(runtime, users));
         runtimes.replaceAll(runtime -> new FetchingContainerizer(runtime, fetcher, users));
         if (processes.isPresent()) {
-            runtimes.set(0, host.python().attach(runtimes.getFirst()));
+            runtimes.set(0, host.python().attach(runtimes.getFirst(), this::grantsOf));
         }
         runtimes.replaceAll(builds::assignUsers);
         return runtimes;

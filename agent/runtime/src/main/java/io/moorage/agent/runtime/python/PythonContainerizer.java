@@ -1,5 +1,10 @@
 package io.moorage.agent.runtime.python;
 
+import io.moorage.agent.runtime.fetch.LocalAddresses;
+import io.moorage.api.tenancy.UrlPattern;
+import io.moorage.api.tenancy.HostGrants;
+import java.net.InetAddress;
+import java.util.function.Function;
 import io.moorage.agent.runtime.ForwardingContainerizer;
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.Sandbox;
@@ -42,6 +47,7 @@ final class PythonContainerizer extends ForwardingContainerizer {
     private final EnvironmentCache cache;
     private final PythonTools tools;
     private final HostUsers users;
+    private final Function<ContainerId, Optional<HostGrants>> grants;
     private final Duration installMax;
 
     /** The running installations by environment. Each completes with the cause of its failure, if it failed. */
@@ -57,8 +63,14 @@ final class PythonContainerizer extends ForwardingContainerizer {
     private volatile ContainerListener listener = event -> {};
 
     PythonContainerizer(
-            Containerizer runtime, EnvironmentCache cache, PythonTools tools, HostUsers users, Duration installMax) {
+            Containerizer runtime,
+            EnvironmentCache cache,
+            PythonTools tools,
+            HostUsers users,
+            Function<ContainerId, Optional<HostGrants>> grants,
+            Duration installMax) {
         super(runtime);
+        this.grants = grants;
         this.cache = cache;
         this.tools = tools;
         this.users = users;
@@ -121,6 +133,15 @@ final class PythonContainerizer extends ForwardingContainerizer {
         }
         var variables = new TreeMap<>(config.environment());
         variables.put(PythonTools.VARIABLE, tools.script().toString());
+        return withLocalUrls(config.withEnvironment(variables));
+    }
+
+    private ContainerConfig withLocalUrls(ContainerConfig config) {
+        var variables = new TreeMap<>(config.environment());
+        LocalAddresses.of(grants.apply(config.containerId()), InetAddress::getAllByName)
+                .ifPresent(limits -> variables.put(
+                        PythonTools.LOCAL_URLS,
+                        limits.grants().stream().map(UrlPattern::text).collect(Collectors.joining(" "))));
         return config.withEnvironment(variables);
     }
 
@@ -172,7 +193,7 @@ final class PythonContainerizer extends ForwardingContainerizer {
         var user = users.of(config.task());
         var script = tools.script();
         var sandbox = cache.temporary();
-        var container = InstallContainer.of(config, sandbox, script);
+        var container = InstallContainer.of(withLocalUrls(config), sandbox, script);
         var installation = new Installation(container, user);
         try {
             synchronized (this) {

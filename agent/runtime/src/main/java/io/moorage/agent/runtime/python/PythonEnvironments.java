@@ -1,5 +1,8 @@
 package io.moorage.agent.runtime.python;
 
+import io.moorage.api.ContainerId;
+import io.moorage.api.tenancy.HostGrants;
+import java.util.function.Function;
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.api.PythonEnvironment;
 import io.moorage.api.containerizer.ContainerConfig;
@@ -52,12 +55,8 @@ public final class PythonEnvironments {
     }
 
     /** Returns a runtime whose tasks wait for their environments. The given one must fetch bundles and provide secrets. */
-    public Containerizer attach(Containerizer processes) {
-        return attach(processes, INSTALL_MAX);
-    }
-
-    Containerizer attach(Containerizer processes, Duration installMax) {
-        return new PythonContainerizer(processes, cache, tools, users, installMax);
+    public Containerizer attach(Containerizer processes, Function<ContainerId, Optional<HostGrants>> grants) {
+        return new PythonContainerizer(processes, cache, tools, users, grants, INSTALL_MAX);
     }
 
     static Path directoryOf(ContainerConfig container) {

@@ -15,6 +15,9 @@ final class PythonTools {
     /** The variable through which a client's job finds the script that resolves requirements. */
     static final String VARIABLE = "MOORAGE_PYTHON_TOOL";
 
+    /** The variable with a team's grants of local URLs. Without it, downloads are not limited. */
+    static final String LOCAL_URLS = "MOORAGE_PYTHON_LOCAL_URLS";
+
     private static final String SCRIPT = "moorage-python";
 
     private final Path directory;
@@ -35,7 +38,7 @@ final class PythonTools {
             }
             var program = uv.orElseThrow(() -> new IOException("this agent has no uv. Set MOORAGE_UV and restart it"));
             write("uv", Files.newInputStream(program));
-            for (var name : List.of("environment.py", SCRIPT)) {
+            for (var name : List.of("environment.py", "guard.py", SCRIPT)) {
                 write(name, Objects.requireNonNull(PythonTools.class.getResourceAsStream(name)));
             }
             written = true;
