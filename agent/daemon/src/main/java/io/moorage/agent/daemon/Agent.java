@@ -97,7 +97,7 @@ public final class Agent implements AutoCloseable {
     private final HealthWatch health;
     private final AgentLoop loop;
     private final MasterLink link;
-    private final PeerSocket peers;
+    private final WitnessSocket peers;
     private final VolumeFolders volumes;
     private final HostedVolumes namedVolumes;
     private final Containerizers containerizers;
@@ -204,7 +204,7 @@ public final class Agent implements AutoCloseable {
         var place = settings.httpPlace(identity);
         http = AgentHttp.listen(vertx, place);
         var info = info(settings, http.port(), host.runtimes());
-        peers = new PeerSocket(vertx, masters, info.ip(), info.port(), host.meshed());
+        peers = new WitnessSocket(vertx, masters, info.ip(), info.port(), host.meshed());
         var engine = new AgentEngine(config(settings, info), journal.recovery().image(), RecordCodec::cborSize);
         containerizers = new Containerizers(runtimes, this::heard);
         closers.push(containerizers);

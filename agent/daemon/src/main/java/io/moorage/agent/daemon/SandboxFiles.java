@@ -4,7 +4,6 @@ import io.moorage.agent.daemon.disk.GroupSandbox;
 import io.moorage.agent.daemon.disk.LogTimes;
 import io.moorage.agent.daemon.disk.SparseFile;
 import io.moorage.agent.daemon.disk.Subdirectories;
-import io.moorage.agent.daemon.disk.TaskFileAccess;
 import io.moorage.agent.daemon.disk.TaskLog;
 import io.moorage.agent.engine.SandboxLayout;
 import io.moorage.api.AgentId;
@@ -79,7 +78,7 @@ final class SandboxFiles {
         } else if (request.forArchive() && steps.size() == 1) {
             channel = SparseFile.openUnshared(sandbox.resolve(steps.getFirst()));
         } else {
-            channel = TaskFileAccess.OPENER.read(sandbox, steps);
+            channel = TaskFile.OPENER.read(sandbox, steps);
         }
         return new PublishedFiles.Open(
                 request.path(), channel.size(), channel, () -> TaskLog.firstOffset(sandbox, steps));

@@ -1,9 +1,9 @@
 package io.moorage.agent.daemon;
 
+import io.moorage.trust.files.TaskFile;
 import io.moorage.agent.engine.AgentOutput.KeepVolumes;
 import io.moorage.api.Role;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -130,14 +130,7 @@ final class VolumeFolders {
     }
 
     private static List<Path> list(Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) {
-            return List.of();
-        }
-        try (var entries = Files.list(folder)) {
-            return entries.toList();
-        } catch (UncheckedIOException e) {
-            throw e.getCause();
-        }
+        return Files.isDirectory(folder) ? TaskFile.list(folder) : List.of();
     }
 
     private static void wipe(Path wiped) {

@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime;
 
+import io.moorage.trust.files.TaskFile;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.containerizer.ContainerConfig;
@@ -80,9 +81,7 @@ public final class HostVolumes {
         if (config.namedMount(volume).isEmpty()) {
             return true;
         }
-        try (var entries = Files.list(Path.of(volume.hostPath()))) {
-            return !config.isReadOnly(volume) && entries.findAny().isEmpty();
-        }
+        return TaskFile.isEmptyDirectory(Path.of(volume.hostPath())) && !config.isReadOnly(volume);
     }
 
     /** Returns the task with more volumes, which the agent provides. */

@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime;
 
+import io.moorage.trust.files.TaskFile;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,7 +40,7 @@ public record ImageUserFiles(ContainerConfig container, HostUser team) {
                 container.parent().map(parent -> Path.of(parent.sandbox())).orElse(sandbox);
         Files.setAttribute(Objects.requireNonNull(outermost.getParent()), MODE, 0700);
         // Most sandboxes are empty, and starting the programs below would only delay the container.
-        if (belongsToTeam(sandbox) && !isEmpty(sandbox)) {
+        if (belongsToTeam(sandbox) && !TaskFile.isEmptyDirectory(sandbox)) {
             // With root's rights, a link that replaces a fetched file meanwhile could redirect the change.
             if (!team.perform(sandbox, List.of("/bin/sh", "-c", SHARE), TIMEOUT)) {
                 throw new IOException("cannot make the sandbox's files readable for the image's users");
@@ -69,18 +70,12 @@ public record ImageUserFiles(ContainerConfig container, HostUser team) {
         if (belongsToTeam(volume) && uid != 0) {
             changeOwner(volume, uid);
         } else if (belongsToTeam(volume) || Files.getAttribute(volume, UID).equals(0)) {
-            if (isEmpty(volume)) {
+            if (TaskFile.isEmptyDirectory(volume)) {
                 Files.setAttribute(volume, MODE, 0777);
             }
             if (uid != 0) {
                 Files.setAttribute(volume, UID, uid);
             }
-        }
-    }
-
-    private static boolean isEmpty(Path directory) throws IOException {
-        try (var entries = Files.list(directory)) {
-            return entries.findAny().isEmpty();
         }
     }
 

@@ -1,6 +1,6 @@
 package io.moorage.agent.runtime;
 
-import static io.moorage.agent.runtime.TaskFileAccess.OPENER;
+import static io.moorage.trust.files.TaskFile.OPENER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -46,6 +46,7 @@ class TaskFileTest {
                 .isInstanceOf(NotDirectoryException.class);
         assertThatThrownBy(() -> OPENER.read(sandbox, List.of("here", "file"))).hasMessageContaining("symbolic links");
         assertThatThrownBy(() -> OPENER.read(sandbox, List.of("none"))).isInstanceOf(NoSuchFileException.class);
+        assertThatThrownBy(() -> TaskFile.isEmptyDirectory(pipe)).isInstanceOf(NotDirectoryException.class);
         assertThatThrownBy(() -> TaskFile.list(pipe)).isInstanceOf(NotDirectoryException.class);
     }
 
@@ -59,8 +60,7 @@ class TaskFileTest {
                         assertThat(pipe.toFile().renameTo(file.toFile())).isTrue();
                     }
                     return OPENER.libc().invoke(function, arguments);
-                },
-                OPENER.errno());
+                });
 
         try (var channel = swapping.read(sandbox, List.of("file"))) {
             assertThat(channel.size()).isEqualTo(4);

@@ -1,5 +1,7 @@
 package io.moorage.trust.files;
 
+import com.sun.jna.NativeLibrary;
+import com.sun.jna.Native;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
@@ -12,7 +14,6 @@ import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.IntSupplier;
 
 /**
  * An open regular file whose name a task controls. The agent opens all such files here.
@@ -22,6 +23,9 @@ import java.util.function.IntSupplier;
  * very file is then checked and opened. No symbolic link is followed.
  */
 public final class TaskFile implements AutoCloseable {
+    public static final Opener OPENER = new Opener((function, arguments) ->
+            NativeLibrary.getProcess().getFunction(function).invokeInt(arguments));
+
     private static final int O_RDWR = 2;
     private static final int O_NONBLOCK = 0x800;
     private static final int O_CLOEXEC = 0x80000;
@@ -64,12 +68,8 @@ public final class TaskFile implements AutoCloseable {
         int invoke(String function, Object... arguments);
     }
 
-    /**
-     * Opens files through native calls, which the caller supplies because this module has no JNA.
-     *
-     * @param errno returns the error of this thread's last call
-     */
-    public record Opener(NativeCall libc, IntSupplier errno) {
+    /** Opens files through native calls. */
+    public record Opener(NativeCall libc) {
         /**
          * Opens the file at the end of the steps, or the root itself if there are none.
          *
@@ -127,7 +127,7 @@ public final class TaskFile implements AutoCloseable {
             } catch (LinkageError e) {
                 throw new IOException("cannot load the native file calls: " + e.getMessage(), e);
             }
-            int error = errno.getAsInt();
+            int error = Native.getLastError();
             throw switch (error) {
                 case ENOENT -> new NoSuchFileException(name);
                 case EACCES -> new AccessDeniedException(name);
@@ -145,6 +145,13 @@ public final class TaskFile implements AutoCloseable {
             throw e.getCause();
         }
         return found;
+    }
+
+    /** Returns whether a directory has no entries. Like {@link #list}, it does not wait for a pipe. */
+    public static boolean isEmptyDirectory(Path directory) throws IOException {
+        try (var entries = Files.list(directory.resolve("."))) {
+            return entries.findAny().isEmpty();
+        }
     }
 
     public int descriptor() {

@@ -26,7 +26,7 @@ public final class SparseFile implements AutoCloseable {
 
     /** Opens a file in a directory that a task may write to. */
     static SparseFile open(Path file, boolean write) throws IOException {
-        var open = TaskFileAccess.OPENER.open(file, List.of(), write);
+        var open = TaskFile.OPENER.open(file, List.of(), write);
         try {
             // A second hard link may be another user's file or part of a volume.
             if (write && !Files.getAttribute(open.path(), "unix:nlink").equals(1)) {

@@ -1,7 +1,7 @@
 package io.moorage.agent.daemon.http;
 
+import io.moorage.trust.files.TaskFile;
 import io.moorage.agent.daemon.disk.GroupSandbox;
-import io.moorage.agent.daemon.disk.TaskFileAccess;
 import io.moorage.agent.daemon.disk.TaskLog;
 import io.moorage.agent.engine.AgentImage;
 import io.moorage.agent.engine.SandboxLayout;
@@ -153,6 +153,6 @@ final class Sandboxes implements FilePlaces {
 
     @Override
     public SeekableByteChannel open(Place place) throws IOException {
-        return TaskFileAccess.OPENER.read(place.root(), place.steps());
+        return TaskFile.OPENER.read(place.root(), place.steps());
     }
 }

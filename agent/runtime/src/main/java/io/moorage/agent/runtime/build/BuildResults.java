@@ -1,8 +1,8 @@
 package io.moorage.agent.runtime.build;
 
+import io.moorage.trust.files.TaskFile;
 import io.moorage.agent.runtime.HostUser;
 import io.moorage.agent.runtime.HostUsers;
-import io.moorage.agent.runtime.TaskFileAccess;
 import io.moorage.api.bundle.ImageBuild;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.io.IOException;
@@ -41,7 +41,7 @@ record BuildResults(ImageBuilds.Host host, HostUsers users) {
     }
 
     private static String imageId(Path sandbox) throws IOException {
-        try (var file = TaskFileAccess.OPENER.open(sandbox, List.of(BuildCommands.IMAGE_ID), false)) {
+        try (var file = TaskFile.OPENER.open(sandbox, List.of(BuildCommands.IMAGE_ID), false)) {
             return Files.readString(file.path());
         }
     }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.dockerjava.api.model.AuthConfig;
-import io.moorage.agent.runtime.TaskFileAccess;
 import io.moorage.api.Blob;
 import io.moorage.trust.files.TaskFile;
 import java.io.IOException;
@@ -45,7 +44,7 @@ final class DockerConfigFile {
     /** Reads a file that a task controls. */
     DockerConfigFile(Path sandbox, String name) throws IOException {
         source = "'" + sandbox.resolve(name) + "'";
-        try (var file = TaskFileAccess.OPENER.open(sandbox, List.of(name.split("/", -1)), false);
+        try (var file = TaskFile.OPENER.open(sandbox, List.of(name.split("/", -1)), false);
                 var in = Files.newInputStream(file.path())) {
             if (!Files.getAttribute(file.path(), "unix:nlink").equals(1)) {
                 throw new FileSystemException(name);

@@ -1,6 +1,6 @@
 package io.moorage.agent.runtime.docker;
 
-import io.moorage.agent.runtime.TaskFileAccess;
+import io.moorage.trust.files.TaskFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -77,7 +77,7 @@ final class LogFiles implements AutoCloseable {
         try {
             return FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.APPEND);
         } catch (FileAlreadyExistsException e) {
-            return TaskFileAccess.OPENER.write(path, StandardOpenOption.APPEND);
+            return TaskFile.OPENER.write(path, StandardOpenOption.APPEND);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.docker;
 
+import io.moorage.trust.files.TaskFile;
 import io.moorage.api.DockerOptions;
 import io.moorage.api.DockerVariables;
 import io.moorage.api.containerizer.ContainerConfig;
@@ -45,7 +46,7 @@ final class RequestedDirectories {
             if (!wanted.isEmpty()
                     && container.parent().isEmpty()
                     && (container.namedMount(volume).isEmpty() || VolumeSeeding.isFirstUser(container, source))
-                    && isEmpty(source)) {
+                    && TaskFile.isEmptyDirectory(source)) {
                 for (var path : wanted) {
                     create(source.resolve(mountPoint.relativize(path)));
                 }
@@ -66,12 +67,6 @@ final class RequestedDirectories {
                 .toList();
     }
 
-    private static boolean isEmpty(Path directory) throws IOException {
-        try (var entries = Files.list(directory)) {
-            return entries.findAny().isEmpty();
-        }
-    }
-
     /** A new directory gets the owner of its parent, who could have created it too. */
     private static void create(Path directory) throws IOException {
         if (Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
@@ -80,7 +75,7 @@ final class RequestedDirectories {
         var parent = Objects.requireNonNull(directory.getParent());
         create(parent);
         // The open directory stays the same if its owner replaces it with a link meanwhile.
-        try (var opened = Files.newDirectoryStream(parent)) {
+        try (var opened = Files.newDirectoryStream(parent.resolve("."))) {
             Files.createDirectory(directory);
             if (opened instanceof SecureDirectoryStream<Path> secure
                     && Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0)) {

@@ -72,8 +72,10 @@ public final class EngineInstallations {
     }
 
     private void find(Path base, String cache) {
-        try (var entries = Files.list(base.toRealPath().resolve(cache))) {
-            for (var directory : entries.filter(entry -> Files.exists(marker(entry)))
+        // The name DIRECTORY/. cannot be a pipe, which would block.
+        try (var entries = Files.list(base.toRealPath().resolve(cache).resolve("."))) {
+            for (var directory : entries.map(Path::normalize)
+                    .filter(entry -> Files.exists(marker(entry)))
                     .limit(PER_USER_MAX)
                     .toList()) {
                 if (!known.containsKey(directory) && directory.equals(directory.toRealPath())) {

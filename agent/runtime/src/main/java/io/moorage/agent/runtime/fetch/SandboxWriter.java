@@ -55,7 +55,9 @@ record SandboxWriter(Path sandbox, Optional<HostUser> user) {
             throw new IOException("no such file on this host");
         } else {
             makeFolderOf(to);
-            Files.copy(from, to, StandardCopyOption.REPLACE_EXISTING);
+            try (var source = TaskFile.OPENER.open(from.toRealPath(), List.of(), false)) {
+                Files.copy(source.path(), to, StandardCopyOption.REPLACE_EXISTING);
+            }
         }
     }
 

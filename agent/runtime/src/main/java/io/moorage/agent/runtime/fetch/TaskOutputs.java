@@ -1,9 +1,9 @@
 package io.moorage.agent.runtime.fetch;
 
+import io.moorage.trust.files.TaskFile;
 import io.moorage.agent.runtime.HostUser;
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.ImageUserFiles;
-import io.moorage.agent.runtime.TaskFileAccess;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.StatusReason;
 import io.moorage.api.TaskFiles;
@@ -79,7 +79,7 @@ record TaskOutputs(HostUsers users, long bytesMax) {
         Files.deleteIfExists(partial);
         Files.createFile(partial, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         try (var tar = new TarProcess(sandbox, user, command);
-                var file = TaskFileAccess.OPENER.write(partial, StandardOpenOption.WRITE)) {
+                var file = TaskFile.OPENER.write(partial, StandardOpenOption.WRITE)) {
             var process = tar.process();
             var unused = process.onExit()
                     .orTimeout(TIMEOUT_MINUTES, TimeUnit.MINUTES)

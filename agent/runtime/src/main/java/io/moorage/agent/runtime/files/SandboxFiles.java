@@ -1,6 +1,6 @@
 package io.moorage.agent.runtime.files;
 
-import io.moorage.agent.runtime.TaskFileAccess;
+import io.moorage.trust.files.TaskFile;
 import io.moorage.api.Blob;
 import io.moorage.api.bundle.BundleEntry;
 import java.io.IOException;
@@ -41,7 +41,7 @@ public record SandboxFiles(Path sandbox) {
             throw new IOException("'%.200s' is not inside the sandbox".formatted(path));
         }
         try {
-            return Channels.newInputStream(TaskFileAccess.OPENER.read(sandbox, List.of(path.split("/", -1))));
+            return Channels.newInputStream(TaskFile.OPENER.read(sandbox, List.of(path.split("/", -1))));
         } catch (NoSuchFileException e) {
             throw new IOException("'%.200s' does not exist".formatted(path), e);
         }

@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.names;
 
+import io.moorage.trust.files.TaskFile;
 import io.moorage.api.discovery.ServiceHostName;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -7,7 +8,6 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -77,7 +77,7 @@ final class HostsFile {
     }
 
     private static FileChannel open(Path file) throws IOException {
-        return FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
+        return TaskFile.OPENER.write(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
     }
 
     private static String read(FileChannel channel) throws IOException {

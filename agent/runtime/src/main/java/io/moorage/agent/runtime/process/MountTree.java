@@ -235,7 +235,7 @@ final class MountTree {
     }
 
     static List<Path> names(Path directory) throws IOException {
-        try (var entries = Files.list(directory)) {
+        try (var entries = Files.list(directory.resolve("."))) {
             var names =
                     entries.limit(MIRROR_ENTRIES_MAX + 1).map(Path::getFileName).toList();
             if (names.size() > MIRROR_ENTRIES_MAX) {

@@ -1,7 +1,7 @@
 package io.moorage.agent.runtime.secret;
 
+import io.moorage.trust.files.TaskFile;
 import io.moorage.agent.runtime.HostUser;
-import io.moorage.agent.runtime.TaskFileAccess;
 import io.moorage.api.Blob;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerInfo;
@@ -115,7 +115,9 @@ public final class SecretFiles {
     }
 
     Blob read(ContainerId id, String key) throws IOException {
-        return Blob.of(Files.readAllBytes(file(id, key)));
+        try (var open = TaskFile.OPENER.open(file(id, key), List.of(), false)) {
+            return Blob.of(Files.readAllBytes(open.path()));
+        }
     }
 
     /** Changes a file or an entry in place, because a container's mount would keep showing a file that was replaced. */
@@ -131,7 +133,7 @@ public final class SecretFiles {
             writable.add(PosixFilePermission.OWNER_WRITE);
             Files.setPosixFilePermissions(file, writable);
         }
-        try (var channel = TaskFileAccess.OPENER.write(file, StandardOpenOption.WRITE)) {
+        try (var channel = TaskFile.OPENER.write(file, StandardOpenOption.WRITE)) {
             var bytes = ByteBuffer.wrap(content.toBytes());
             while (bytes.hasRemaining()) {
                 channel.write(bytes);

@@ -1,7 +1,7 @@
 package io.moorage.agent.runtime.secret;
 
+import io.moorage.trust.files.TaskFile;
 import io.moorage.agent.runtime.HostUser;
-import io.moorage.agent.runtime.TaskFileAccess;
 import io.moorage.api.Blob;
 import io.moorage.api.TaskToken;
 import java.io.IOException;
@@ -46,7 +46,7 @@ record TokenDirectory(Path path) {
         var draft = path.resolve(".new");
         Files.deleteIfExists(draft);
         Files.createFile(draft, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        try (var out = Channels.newOutputStream(TaskFileAccess.OPENER.write(draft, StandardOpenOption.WRITE))) {
+        try (var out = Channels.newOutputStream(TaskFile.OPENER.write(draft, StandardOpenOption.WRITE))) {
             out.write(text.getBytes(StandardCharsets.UTF_8));
         }
         return draft;

@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.names;
 
+import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -71,5 +72,15 @@ class HostsFileTest {
         var file = Files.write(directory.resolve("hosts"), new byte[HostsFile.BYTES_MAX + 1]);
 
         assertThatThrownBy(() -> HostsFile.update(file, Map.of(), Set.of())).hasMessageContaining("larger than");
+    }
+
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void shouldNotWaitForAPipe(@TempDir Path sandbox) throws Exception {
+        var pipe = sandbox.resolve("hosts");
+        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
+                .isZero();
+
+        assertThatThrownBy(() -> HostsFile.update(pipe, Map.of(), Set.of())).hasMessageContaining("not a regular file");
     }
 }

@@ -21,11 +21,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The UDP port on which agents ask each other whether they have a leader. It has the number of the agent's HTTP port. */
-final class PeerSocket {
+final class WitnessSocket {
     private static final int DATAGRAM_BYTES_MAX = 512;
     private static final Duration PLACE_CHECK_INTERVAL = Duration.ofSeconds(30);
     private static final RecordCodec<PeerMessage> CODEC = RecordCodec.cbor(PeerMessage.class);
-    private static final Logger LOG = LoggerFactory.getLogger(PeerSocket.class);
+    private static final Logger LOG = LoggerFactory.getLogger(WitnessSocket.class);
 
     private final Vertx vertx;
     private final KnownMasters masters;
@@ -37,7 +37,7 @@ final class PeerSocket {
     private volatile boolean listening;
     private volatile boolean besideMaster = true;
 
-    PeerSocket(Vertx vertx, KnownMasters masters, String ip, int port, boolean meshed) {
+    WitnessSocket(Vertx vertx, KnownMasters masters, String ip, int port, boolean meshed) {
         this.vertx = vertx;
         this.masters = masters;
         this.ip = ip;

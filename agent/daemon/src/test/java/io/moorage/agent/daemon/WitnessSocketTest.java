@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class PeerSocketTest {
+class WitnessSocketTest {
     /** An address that this host does not have. Nothing is sent to it. */
     private static final String ELSEWHERE = "203.0.113.77";
 
@@ -66,9 +66,9 @@ class PeerSocketTest {
         }
     }
 
-    private PeerSocket socket(Path data, String ip, int port, boolean meshed) {
+    private WitnessSocket socket(Path data, String ip, int port, boolean meshed) {
         var masters = new KnownMasters(List.of(new Address("203.0.113.1", 5050)), data);
-        return new PeerSocket(vertx, masters, ip, port, meshed);
+        return new WitnessSocket(vertx, masters, ip, port, meshed);
     }
 
     private static int freePort() throws IOException {
