@@ -125,7 +125,8 @@ final class VolumeRecovery {
         if (damagedSource(view, volume).isEmpty()) {
             return List.of();
         }
-        if (defaultSource(volume, group).isPresent()) {
+        boolean hasSource = defaultSource(volume, group).isPresent();
+        if (hasSource && haveCommonSnapshot(group)) {
             // The agent is not at fault, and a person may have chosen it.
             var holder =
                     volume.holder().filter(id -> view.state().whyNotOffered(id).isEmpty());
@@ -133,7 +134,10 @@ final class VolumeRecovery {
                     .map(member -> member.edit().holder(holder).build())
                     .toList();
         }
-        return volume.lost() ? List.of() : List.of(lose(volume, "all its snapshots are damaged", now));
+        var cause = hasSource
+                ? "none of its intact snapshots was taken together with the workload's other volumes"
+                : "all its snapshots are damaged";
+        return volume.lost() ? List.of() : List.of(lose(volume, cause, now));
     }
 
     private static Optional<VolumeSource.Snapshot> damagedSource(View view, NamedVolume volume) {
@@ -222,6 +226,7 @@ final class VolumeRecovery {
                         .allMatch(member -> member.settings().lease().isPositive()
                                 && isStopped(member, now)
                                 && defaultSource(member, group).isPresent())
+                && haveCommonSnapshot(group)
                 && new VolumePlacement(view.state(), view.config(), group)
                         .choose(agent -> VolumeFacts.elapsed(
                                 volume.settings().lease(), connectedSince.getOrDefault(agent.id(), countedFrom), now))
@@ -259,19 +264,32 @@ final class VolumeRecovery {
                 .filter(any -> view.capabilities().allMastersHave(VolumeCopy.CAPABILITY));
     }
 
-    /** Prefers the newest snapshot that was taken in one freeze with the other volumes. */
-    static Optional<VolumeSource> defaultSource(NamedVolume volume, List<NamedVolume> group) {
-        var others = group.stream()
-                .filter(other -> other.settings().snapshotEvery().isPositive()
-                        && other.newestSnapshot().isPresent())
-                .toList();
+    /** Only a person may decide to combine data of different times. */
+    private static boolean haveCommonSnapshot(List<NamedVolume> group) {
+        return group.stream()
+                .filter(VolumeRecovery::hasRegularSnapshots)
+                .allMatch(member -> commonSnapshot(member, group).isPresent());
+    }
+
+    private static boolean hasRegularSnapshots(NamedVolume volume) {
+        return volume.settings().snapshotEvery().isPositive()
+                && volume.newestSnapshot().isPresent();
+    }
+
+    /** Returns the newest snapshot that was taken in one freeze with the other volumes. */
+    private static Optional<VolumeSnapshot> commonSnapshot(NamedVolume volume, List<NamedVolume> group) {
+        var others = group.stream().filter(VolumeRecovery::hasRegularSnapshots).toList();
         return volume.snapshots().reversed().stream()
                 .filter(own -> !own.damaged()
                         && others.stream()
                                 .allMatch(other -> other.snapshots().stream()
                                         .anyMatch(theirs -> !theirs.damaged()
                                                 && theirs.request().equals(own.request()))))
-                .findFirst()
+                .findFirst();
+    }
+
+    static Optional<VolumeSource> defaultSource(NamedVolume volume, List<NamedVolume> group) {
+        return commonSnapshot(volume, group)
                 .or(volume::newestSnapshot)
                 .<VolumeSource>map(snapshot -> new VolumeSource.Snapshot(volume.id(), snapshot.id()))
                 .or(() -> volume.settings().emptyIfLost() && volume.snapshots().isEmpty()

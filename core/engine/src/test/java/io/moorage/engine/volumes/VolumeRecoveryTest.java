@@ -73,6 +73,24 @@ class VolumeRecoveryTest extends VolumeScene {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    void shouldRecoverByItselfOnlyFromOneFreeze(boolean common) {
+        var data = data(LEASE, false);
+        run(one, data, mount("log", 100).with(data.settings().orElseThrow()));
+        snapshot(one, "data");
+        finishSnapshot(one, "log", common ? "" : "the store is full");
+        if (!common) {
+            snapshot(one, "log");
+            finishSnapshot(one, "data", "the store is full");
+        }
+
+        one.closeLink();
+        scene.advance(Duration.ofMinutes(10));
+
+        assertThat(volume("data").holder()).contains((common ? two : one).id());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
     void shouldStartEmptyOnlyIfAskedAndAllowCleaningUp(boolean asked) {
         run(one, data(Duration.ZERO, asked));
         markGone();
