@@ -4,6 +4,8 @@
 #   moor up --detach --dns 127.0.0.1:8053
 #   head -c 18 /dev/urandom | base64 | moor secret set redis-password --role shop
 #   moor run examples/shop.yaml
+#
+# With a team's token, add visibleTo: "*" to both services, or DNS omits them.
 moorage: 1
 kind: service
 id: shop/redis

@@ -25,7 +25,7 @@ class RevokedSubmitterEndToEndTest {
     private static final String JOB = "kind: job, " + TASK;
 
     @AutoClose
-    private final LocalCluster up = new LocalCluster("marathon-like", "batch");
+    private final LocalCluster up = new LocalCluster("marathon-like", "batch", "chronos-like", "engines");
 
     RevokedSubmitterEndToEndTest() throws IOException {}
 
@@ -40,6 +40,11 @@ class RevokedSubmitterEndToEndTest {
         var job = run(ann, "second", JOB);
         var child = run(service, "third", JOB);
         var pod = run(ann, "sixth", "kind: service, containers: {main: {%s}}".formatted(TASK));
+        var scheduled = run(ann, "seventh", JOB + ", schedule: R1//P1D");
+        var engine = run(
+                ann,
+                "eighth",
+                "kind: engine, template: {components: {head: {command: sleep 600}}}, components: {head: {token: write}}");
         var ofBob = run(bob, "fourth", SERVICE);
 
         // when one token ends, as at a logout, then tasks are not affected
@@ -53,17 +58,19 @@ class RevokedSubmitterEndToEndTest {
                 .asText();
         assertThat(bob.moor("token", "revoke", "--", id).exitCode()).isZero();
         assertThat(ann.send(READ)).startsWith("401");
-        assertThat(service.send(READ)).startsWith("200");
+        for (var task : List.of(service, scheduled, engine)) {
+            assertThat(task.send(READ)).startsWith("200");
+        }
 
         // when
         var revoked = bob.moor("token", "revoke", "ann");
 
         // then
         assertThat(revoked.output())
-                .contains("first", "second", "third", "sixth")
+                .contains("first", "second", "third", "sixth", "seventh", "eighth")
                 .doesNotContain("fourth");
         var later = run(TokenHolder.create(up, "ann --admin"), "fifth", JOB);
-        for (var task : List.of(service, job, child, pod)) {
+        for (var task : List.of(service, job, child, pod, scheduled, engine)) {
             assertThat(task.send(READ)).startsWith("401");
         }
         assertThat(ofBob.send(READ)).startsWith("200");

@@ -83,7 +83,7 @@ class MultiHostExamplesTest {
                 assertThat(team.output(run + "; moor logs ring"))
                         .contains("rank 0 of 4: the sum is 10", "rank 3 of 4: the sum is 10");
             case "nightly.json" -> checkCronJob(run);
-            case "pod.json" -> checkPod(run);
+            case "pod.json" -> checkPod(runVisibleInDns(example));
             case "pool.yaml" -> checkPool(run);
             case "revocable.json" ->
                 assertThat(team.output(run + "; moor logs spare"))
@@ -93,10 +93,15 @@ class MultiHostExamplesTest {
                 assertThat(team.output(run + "; moor batch logs sweep 99")).contains("square of 99: 9801");
             case "too-big.json" -> checkFailure(example, "too-big", "100000");
             case "web-autoscale.json" -> checkProxy(run);
-            case "web-docker.json" -> checkContainers(run);
+            case "web-docker.json" -> checkContainers(runVisibleInDns(example));
             case "web.json" -> checkLoopbackServer(run);
             default -> throw new AssertionError("Add a check for examples/" + example);
         }
+    }
+
+    private static String runVisibleInDns(String example) {
+        return "sed 's/^  \"id\"/  \"visibleTo\": \"*\", \"id\"/' $EXAMPLES/%1$s > %1$s; moor run --timeout 200 %1$s"
+                .formatted(example);
     }
 
     private static void checkFailure(String example, String app, String cause) {
@@ -148,7 +153,7 @@ class MultiHostExamplesTest {
 
     private static void checkShop() {
         team.output("echo sesame | moor secret set redis-password");
-        team.output("sed 's/DNS_HOST: .*/DNS_HOST: %s/' $EXAMPLES/shop.yaml > shop.yaml".formatted(GATEWAY));
+        team.output("sed -e 's/DNS_HOST: .*/DNS_HOST: %s/' -e '/^role:/a visibleTo: \"*\"' $EXAMPLES/shop.yaml > shop.yaml".formatted(GATEWAY));
         team.output("moor run --timeout 200 shop.yaml");
         team.await(DIG + "SRV _web-shop._tcp.marathon.mesos", "marathon");
 

@@ -49,11 +49,12 @@ class MultiHostTest {
                   {"protocol": "TCP", "intervalSeconds": 2, "timeoutSeconds": 1, "delaySeconds": 0},
                   {"protocol": "MESOS_HTTP", "intervalSeconds": 2, "timeoutSeconds": 1, "delaySeconds": 0}]""";
         api.create("/v2/apps", """
-                {"id": "bridged", "networks": [{"mode": "container/bridge"}], %s,
+                {"id": "bridged", "visibleTo": ["*"], "networks": [{"mode": "container/bridge"}], %s,
                  "container": {"type": "DOCKER", "docker": {"image": "%s"}, "portMappings": [{"containerPort": 8080}]}}
                 """.formatted(checks, MultiHostCluster.IMAGE));
         api.create("/v2/apps", """
-                {"id": "bound", "cmd": "touch index.html; exec busybox httpd -f -p $MOORAGE_HOST_IP:$PORT0", %s}
+                {"id": "bound", "visibleTo": ["*"],
+                 "cmd": "touch index.html; exec busybox httpd -f -p $MOORAGE_HOST_IP:$PORT0", %s}
                 """.formatted(checks));
 
         for (var app : List.of("bridged", "bound")) {

@@ -289,6 +289,24 @@ class WebhooksTest extends CronScenario {
         assertThat(host.get("/v1/scheduler/metrics").get("counters")).isEmpty();
     }
 
+    @Test
+    void shouldSendATeamsMessageWhileAnotherTeamsWebhooksStall() {
+        // given
+        for (int i = 0; i < IoCall.SendHttp.IN_FLIGHT_MAX; i++) {
+            create("red" + i, MANUAL + ",'role':'red/r" + i % 2 + "'");
+            run("red" + i, TaskState.TASK_FAILED);
+        }
+        create("blue", MANUAL.replace("/red", "/blue") + ",'role':'blue'");
+        host.restart();
+
+        // when
+        run("blue", TaskState.TASK_FAILED);
+
+        // then
+        assertThat(host.io().requests().getLast().url()).endsWith("/blue");
+        assertThat(respond(200)).hasSize(IoCall.SendHttp.IN_FLIGHT_MAX + 1);
+    }
+
     private List<String> respond(int status) {
         var events = new ArrayList<String>();
         while (!host.io().requests().isEmpty()) {

@@ -1,5 +1,7 @@
 package io.moorage.engines;
 
+import java.util.Optional;
+import io.moorage.api.tenancy.UserAcl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -79,6 +81,21 @@ class FlinkRecoveryTest {
         assertThat(host.requestExactly("POST", RecordRoutes.PATH, body.toString())
                         .status())
                 .isEqualTo(200);
+    }
+
+    @Test
+    void shouldNameTheSubmitterInTheTokenOfEveryTaskAfterAFailover() {
+        host.actAs(new Requester(
+                Optional.of("ann"), List.of(), LaunchPolicy.NONE, UserAcl.ANY.withSubmitter(Optional.of("ann#0"))));
+        assertThat(engines.put(FLINK).status()).isEqualTo(201);
+        host.actAs(Requester.UNRESTRICTED);
+
+        host.restart();
+        engines.converge();
+
+        assertThat(host.live())
+                .hasSizeGreaterThan(1)
+                .allSatisfy(task -> assertThat(TaskToken.submitterOf(task.info())).contains("ann#0"));
     }
 
     @Test

@@ -243,6 +243,32 @@ class DiscoveryTest {
         host.update(task, TaskState.TASK_RUNNING, Optional.of(healthy), Optional.empty());
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            true  | red | 'portDefinitions':[{'port':0}]                                         | true
+            true  | red | 'portDefinitions':[{'port':0}],'labels':{'HAPROXY_0_ENABLED':'true'}   | false
+            true  | red | 'portDefinitions':[{'port':0,'protocol':'udp'}]                        | true
+            true  | red | 'portDefinitions':[{'port':10500}]                                     | true
+            true  | red | 'portDefinitions':[{'port':8080}]                                      | false
+            true  | red | 'visibleTo':['blue']                                                   | true
+            true  | red | 'visibleTo':['*']                                                      | false
+            true  | *   | 'portDefinitions':[{'port':0}]                                         | false
+            false | red | 'portDefinitions':[{'port':0}]                                         | false
+            """)
+    void shouldHideATenantsUnpublishedServiceFromDns(boolean tenant, String role, String fields, boolean hidden) {
+        host.actAs(Requester.of(tenant ? List.of(new Role(role)) : List.of(), LaunchPolicy.NONE));
+        var created =
+                host.request("POST", "/v2/apps", "{'id':'/red/db','cmd':'run','role':'%s',%s}".formatted(role, fields));
+        assertThat(created.status()).as(created.body().toUtf8()).isEqualTo(201);
+
+        host.actAs(Requester.UNRESTRICTED);
+
+        assertThat(poll("").path("services"))
+                .filteredOn(service -> service.path("id").asText().equals("/red/db"))
+                .map(service -> service.path("hiddenFromDns").asBoolean())
+                .containsExactly(hidden);
+    }
+
     private JsonNode poll(String busy) {
         var page = host.get("/v2/discovery?proxy=p&cursor=" + cursor + "&busy=" + busy);
         cursor = page.path("cursor").asText();

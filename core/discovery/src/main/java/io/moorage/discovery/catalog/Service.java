@@ -18,10 +18,11 @@ public record Service(
         List<DiscoveredTask> tasks,
         long createdAt,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<Port> udpPorts,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) Scale scale) {
+        @JsonSetter(nulls = Nulls.AS_EMPTY) Scale scale,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) boolean hiddenFromDns) {
 
     public Service(String id, List<Port> ports, List<DiscoveredTask> tasks, long createdAt, List<Port> udpPorts) {
-        this(id, ports, tasks, createdAt, udpPorts, Scale.NONE);
+        this(id, ports, tasks, createdAt, udpPorts, Scale.NONE, false);
     }
 
     public Service(String id, List<Port> ports, List<DiscoveredTask> tasks, long createdAt) {

@@ -59,7 +59,9 @@ final class Zone {
         }
         var owners = new ServiceNames(services.stream().collect(Collectors.toMap(Service::id, Service::createdAt)));
         for (var service : services) {
-            service.tasks().forEach(task -> addTask(task, name -> owners.owns(service.id(), name)));
+            if (!service.hiddenFromDns()) {
+                service.tasks().forEach(task -> addTask(task, name -> owners.owns(service.id(), name)));
+            }
         }
         // Any framework can choose its name, but must not add addresses to a service.
         cluster.tasks().stream()

@@ -1,5 +1,6 @@
 package io.moorage.discovery.dns;
 
+import io.moorage.discovery.catalog.Scale;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -41,6 +42,15 @@ class DnsTest {
                 task("web-shop", "marathon", "192.0.2.66"),
                 task("web", "shop.marathon", "192.0.2.66"));
         source.poll();
+    }
+
+    @Test
+    void shouldOmitAHiddenService() throws IOException {
+        var tasks = List.of(task("web.shop", "marathon", "192.0.2.7"));
+        masters.serve(new Service("/shop/web", List.of(), tasks, 0, List.of(), Scale.NONE, true));
+        source.poll();
+
+        assertThat(resolve("web-shop.marathon.mesos.", Type.A, false).getRcode()).isEqualTo(Rcode.NXDOMAIN);
     }
 
     @ParameterizedTest

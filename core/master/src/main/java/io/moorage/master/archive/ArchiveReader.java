@@ -1,5 +1,8 @@
 package io.moorage.master.archive;
 
+import io.moorage.api.Role;
+import io.moorage.api.tenancy.SharedLimit;
+import io.moorage.master.server.SharedSlots;
 import io.moorage.api.store.ObjectStore;
 import io.moorage.link.ToMaster;
 import io.moorage.protocol.api.HistoryApi.TaskRun;
@@ -30,6 +33,9 @@ public final class ArchiveReader implements AutoCloseable {
     private final Vertx vertx;
     private final ObjectStore store;
     private final ExecutorService threads = pool("archive-read-", THREADS, WAITING_MAX);
+
+    /** With the reserve, these fit into the queue. */
+    private final SharedSlots slots = new SharedSlots(new SharedLimit(WAITING_MAX * 4 / 5, "reads of the archive"));
 
     /** The tasks that were read last, because a large file takes many reads. */
     private final LinkedHashMap<TaskRun, ArchivedSandbox> cached = new LinkedHashMap<>(CACHED_MAX, 1, true);
@@ -79,6 +85,10 @@ public final class ArchiveReader implements AutoCloseable {
 
     private <T> Future<Optional<T>> query(TaskRun run, Query<T> query) {
         var context = vertx.getOrCreateContext();
+        var slot = slots.acquire(SharedLimit.team(new Role(run.role())));
+        if (slot.isEmpty()) {
+            return Future.failedFuture(new UnavailableException(new RejectedExecutionException()));
+        }
         Promise<Optional<T>> result = Promise.promise();
         try {
             threads.execute(() -> {
@@ -89,9 +99,12 @@ public final class ArchiveReader implements AutoCloseable {
                 } catch (IOException | RuntimeException e) {
                     LOG.warn("Cannot read task '{}' from the archive: {}", run.id(), e.toString());
                     context.runOnContext(nothing -> result.tryFail(new UnavailableException(e)));
+                } finally {
+                    slot.get().run();
                 }
             });
         } catch (RejectedExecutionException e) {
+            slot.get().run();
             result.tryFail(new UnavailableException(e));
         }
         long timer = vertx.setTimer(

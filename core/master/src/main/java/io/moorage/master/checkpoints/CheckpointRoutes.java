@@ -1,5 +1,7 @@
 package io.moorage.master.checkpoints;
 
+import io.moorage.api.tenancy.SharedLimit;
+import io.moorage.master.server.SharedSlots;
 import io.moorage.master.identity.PluginDeclarations;
 import io.moorage.api.Role;
 import io.moorage.api.TokenScope;
@@ -24,14 +26,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** The routes through which the tasks of engines reach their checkpoints. */
 public final class CheckpointRoutes implements Feature {
     /** Each holds one of the store's threads, which all tenants share. */
-    private static final int TRANSFERS_PER_TENANT_MAX = 64;
+    private static final int TRANSFERS_MAX = 100;
 
-    private final Map<String, Integer> transfers = new ConcurrentHashMap<>();
+    private final SharedSlots transfers = new SharedSlots(new SharedLimit(TRANSFERS_MAX, "requests for checkpoints"));
     private final MasterContext master;
     private final CheckpointArea area;
     private final StoreThreads threads;
@@ -83,14 +84,7 @@ public final class CheckpointRoutes implements Feature {
     }
 
     private <T> Future<T> submit(CheckpointDirectory directory, Callable<T> work) {
-        var tenant = directory.tenant();
-        Future<T> result = transfers.merge(tenant, 1, Integer::sum) > TRANSFERS_PER_TENANT_MAX
-                ? Future.failedFuture(new HttpException(
-                        503,
-                        "Too many requests for checkpoints at once (limit %d).".formatted(TRANSFERS_PER_TENANT_MAX)))
-                : threads.submit(area, work);
-        return result.andThen(
-                done -> transfers.computeIfPresent(tenant, (same, count) -> count == 1 ? null : count - 1));
+        return transfers.run(directory.tenant(), () -> threads.submit(area, work));
     }
 
     private void list(Call<Empty, StoreApi.CheckpointFiles> call) {

@@ -1,5 +1,9 @@
 package io.moorage.master.discovery;
 
+import io.moorage.api.TaskInfo;
+import io.moorage.api.Role;
+import io.moorage.api.tenancy.LaunchPolicy;
+import io.moorage.api.tenancy.TenantWorkloads;
 import io.moorage.api.ContainerStatus;
 import io.moorage.api.DiscoveryInfo;
 import io.moorage.api.TaskState;
@@ -28,10 +32,13 @@ public record DiscoveryRoute(Peers peers, String hostname) implements Feature {
     @Override
     public void mount(Routes routes) {
         routes.read(
-                DiscoveryApi.GET_DISCOVERY, call -> addresses(call.published().seenBy(call.sight())));
+                DiscoveryApi.GET_DISCOVERY,
+                call -> addresses(
+                        call.published().seenBy(call.sight()),
+                        call.master().authority().rules().current().launchPolicy()));
     }
 
-    private DiscoveryApi.Discovery addresses(Published published) {
+    private DiscoveryApi.Discovery addresses(Published published, LaunchPolicy policy) {
         var agents = new ArrayList<DiscoveryApi.DiscoveredAgent>();
         var tasks = new ArrayList<DiscoveryApi.DiscoveredTask>();
         var state = published.state();
@@ -44,6 +51,7 @@ public record DiscoveryRoute(Peers peers, String hostname) implements Feature {
                 if (framework != null
                         && framework.traits().catalog().isEmpty()
                         && discoverable(task)
+                        && !isPrivate(task.role(), task.info(), policy)
                         && !state.decided().killIntents().containsKey(task.key())) {
                     tasks.add(task(task, agent, framework.info().name()));
                 }
@@ -63,6 +71,14 @@ public record DiscoveryRoute(Peers peers, String hostname) implements Feature {
                         .flatMap(TaskStatus::healthy)
                         .orElse(task.info().healthCheck().isEmpty())
                 && (task.info().discovery().isPresent() || !hostPorts(task).isEmpty());
+    }
+
+    /** DNS has no authentication, so a tenant's task must ask to be shown. */
+    static boolean isPrivate(Role role, TaskInfo task, LaunchPolicy policy) {
+        return TenantWorkloads.includes(policy, role, task)
+                && task.discovery()
+                        .filter(info -> info.visibility() == DiscoveryInfo.Visibility.EXTERNAL)
+                        .isEmpty();
     }
 
     private static List<Long> hostPorts(LiveTask task) {

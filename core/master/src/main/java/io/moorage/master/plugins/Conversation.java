@@ -90,7 +90,7 @@ final class Conversation {
 
     /** False if it has too much to answer already. */
     boolean request(Incarnation incarnation, RequestId requestId, Request request) {
-        if (!requests.add(requestId)) {
+        if (!requests.add(requestId, request.caller())) {
             return false;
         }
         plugin.enqueue(incarnation, new SchedulerEvent.Requested(requestId, request));

@@ -1,5 +1,10 @@
 package io.moorage.master.server;
 
+import io.vertx.core.Future;
+import java.util.function.Supplier;
+import java.util.List;
+import io.moorage.api.Role;
+import io.moorage.api.tenancy.Requester;
 import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.master.identity.Caller;
 import java.util.HashMap;
@@ -17,8 +22,25 @@ public final class SharedSlots {
     }
 
     /** Returns the action that releases the slot, to be run once; empty at the limit. */
-    public synchronized Optional<Runnable> acquire(Caller caller) {
-        var owner = owner(caller);
+    public Optional<Runnable> acquire(Caller caller) {
+        return acquire(owner(caller));
+    }
+
+    public Optional<Runnable> acquire(Requester caller) {
+        return acquire(owner(caller.roles(), caller.principal()));
+    }
+
+    /** Runs work in a slot of the tenant, or fails with status 503 at the limit. */
+    public <T> Future<T> run(String tenant, Supplier<Future<T>> work) {
+        return acquire(tenant)
+                .map(release -> Future.succeededFuture()
+                        .compose(start -> work.get())
+                        .andThen(done -> release.run()))
+                .orElseGet(() -> Future.failedFuture(new HttpException(
+                        503, "Too many %s at once (limit %d).".formatted(limit.things(), limit.max()))));
+    }
+
+    public synchronized Optional<Runnable> acquire(String owner) {
         if (!limit.admits(used, 1, () -> byOwner.getOrDefault(owner, 0))) {
             return Optional.empty();
         }
@@ -34,9 +56,13 @@ public final class SharedSlots {
 
     /** Returns the caller's team, or the principal of a caller that is confined to none. */
     static String owner(Caller caller) {
-        return caller.roles().stream()
+        return owner(caller.roles(), caller.principal());
+    }
+
+    private static String owner(List<Role> roles, Optional<String> principal) {
+        return roles.stream()
                 .map(role -> "role " + SharedLimit.team(role))
                 .findFirst()
-                .orElse("user " + caller.principal().orElse(""));
+                .orElse("user " + principal.orElse(""));
     }
 }

@@ -1,5 +1,7 @@
 package io.moorage.master.stores;
 
+import io.moorage.api.tenancy.SharedLimit;
+import io.moorage.master.server.SharedSlots;
 import io.moorage.api.Role;
 import io.moorage.master.server.Answers;
 import io.moorage.master.server.AuditLog;
@@ -16,19 +18,17 @@ import io.vertx.core.Future;
 import io.vertx.ext.web.RoutingContext;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** The routes through which agents and clients reach the store, whose credentials only masters have. */
 public final class StoreGate implements Feature {
     /** Each holds a thread. */
-    private static final int UPLOADS_PER_TENANT_MAX = 32;
+    private static final int UPLOADS_MAX = 100;
 
     private static final String BEARER = "Bearer ";
 
-    private final Map<Role, Integer> uploads = new ConcurrentHashMap<>();
+    private final SharedSlots uploads = new SharedSlots(new SharedLimit(UPLOADS_MAX, "uploads"));
     private final MasterContext master;
     private final Grants grants;
     private final StoreThreads threads;
@@ -94,15 +94,11 @@ public final class StoreGate implements Feature {
         var area = area(grant.area());
         var tenant = grant.tenant().orElse(grant.role());
         var body = new RequestBytes(context.request());
-        Future<Empty> written = uploads.merge(tenant, 1, Integer::sum) > UPLOADS_PER_TENANT_MAX
-                ? Future.failedFuture(new HttpException(
-                        503, "Too many uploads at once (limit %d).".formatted(UPLOADS_PER_TENANT_MAX)))
-                : threads.submit(area, () -> {
+        Future<Empty> written = uploads.run(tenant.value(), () -> threads.submit(area, () -> {
                     area.write(grant, name, body.length(), body);
                     return new Empty();
-                });
+                }));
         written.onComplete(result -> {
-            uploads.computeIfPresent(tenant, (same, count) -> count == 1 ? null : count - 1);
             if (body.isBroken()) {
                 body.close();
             } else if (result.succeeded()) {

@@ -1,5 +1,8 @@
 package io.moorage.master.archive;
 
+import io.vertx.core.Vertx;
+import java.util.concurrent.CompletableFuture;
+import java.lang.reflect.Proxy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -66,6 +69,34 @@ class TaskUploadTest {
         assertThat(read("dist")).isEqualTo("Cannot read 'dist': is a directory.");
         assertThat(List.of(read("../escape"), read("other")))
                 .allMatch(error -> error.contains("no such file in the archive"));
+    }
+
+    @Test
+    void shouldReadATeamsTaskWhileAnotherTeamFillsTheQueue() throws IOException {
+        // given a store that stalls
+        upload().finish();
+        var resumed = new CompletableFuture<Void>();
+        var stalling = (ObjectStore) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {ObjectStore.class}, (proxy, method, arguments) -> {
+                    resumed.join();
+                    return method.invoke(store, arguments);
+                });
+        var vertx = Vertx.vertx();
+        try (var reader = new ArchiveReader(vertx, stalling)) {
+            var ofBig = IntStream.range(0, 300)
+                    .mapToObj(i -> reader.list(run("big/" + i, Optional.empty()), ""))
+                    .toList();
+
+            // when
+            var ofShop = reader.list(run, "").toCompletionStage();
+            resumed.complete(null);
+
+            // then
+            assertThat(ofBig.getLast().failed()).isTrue();
+            assertThat(ofShop.toCompletableFuture().join()).isPresent();
+        } finally {
+            vertx.close().await();
+        }
     }
 
     @ParameterizedTest

@@ -1,5 +1,7 @@
 package io.moorage.master.server;
 
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Role;
@@ -26,6 +28,18 @@ class SharedSlotsTest {
         assertThat(acquire("big")).isEmpty();
         taken.getFirst().run();
         assertThat(acquire("big")).isPresent();
+    }
+
+    @Test
+    void shouldHoldASlotUntilItsWorkEnds() {
+        Promise<String> work = Promise.promise();
+        IntStream.range(0, 100).forEach(i -> slots.run("big", work::future));
+
+        assertThat(slots.run("big", work::future).cause()).hasMessage("Too many streams at once (limit 100).");
+        assertThat(slots.run("small", () -> Future.succeededFuture("done")).result())
+                .isEqualTo("done");
+        work.fail("broken");
+        assertThat(slots.run("big", work::future).cause()).hasMessage("broken");
     }
 
     private Optional<Runnable> acquire(String role) {

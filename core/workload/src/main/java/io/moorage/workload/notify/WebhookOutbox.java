@@ -1,5 +1,7 @@
 package io.moorage.workload.notify;
 
+import java.util.Comparator;
+import io.moorage.api.tenancy.SharedLimit;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Internal;
 import io.moorage.api.Role;
@@ -37,6 +39,11 @@ public final class WebhookOutbox {
     /** About a week, after which a message for a webhook that its source no longer has is dropped. */
     static final int ORPHAN_ATTEMPTS_MAX = 480;
 
+    private static final SharedLimit STORED = new SharedLimit(MESSAGES_MAX, "notifications");
+
+    /** With the reserve, this is what a plugin may have in flight. */
+    private static final SharedLimit SENDING = new SharedLimit(SendHttp.IN_FLIGHT_MAX * 4 / 5, "webhook requests");
+
     private static final int VERSION = 1;
 
     /** The address of a notification. The URL is empty if the grant names a secret. */
@@ -45,6 +52,7 @@ public final class WebhookOutbox {
     private record Message(
             long number,
             String source,
+            String team,
             Optional<Destination> destination,
             String body,
             int failures,
@@ -52,11 +60,11 @@ public final class WebhookOutbox {
             long omitted) {
 
         Message failed(int count, Instant retryAt) {
-            return new Message(number, source, destination, body, count, retryAt, omitted);
+            return new Message(number, source, team, destination, body, count, retryAt, omitted);
         }
 
         Message replacing(Message dropped) {
-            return new Message(number, source, destination, body, failures, notBefore, omitted + dropped.omitted + 1);
+            return new Message(number, source, team, destination, body, failures, notBefore, omitted + dropped.omitted + 1);
         }
 
         /** Whether it is kept only as long as it is the newest. */
@@ -65,13 +73,19 @@ public final class WebhookOutbox {
         }
     }
 
+    /** The sources whose next message is a team's, and the number of its stored messages. */
+    private static final class Team {
+        final Alarms<String> sendAt = new Alarms<>();
+        int size;
+    }
+
     private final String prefix;
 
     private final StateWriter writer;
     private final Map<String, NavigableMap<Long, Message>> queues = new HashMap<>();
     private final Map<String, Message> inFlight = new HashMap<>();
     private final BiConsumer<String, Optional<String>> results;
-    private final Alarms<String> sendAt = new Alarms<>();
+    private final Map<String, Team> teams = new TreeMap<>();
     private long nextNumber;
     private int size;
 
@@ -88,10 +102,12 @@ public final class WebhookOutbox {
     }
 
     /** Stores a message. One that has its own destination is sent even if its source no longer exists. */
-    public void add(String source, Optional<Destination> destination, String body, Instant now) {
-        store(new Message(nextNumber, source, destination, body, 0, now, 0));
+    public void add(String source, Role role, Optional<Destination> destination, String body, Instant now) {
+        var team = SharedLimit.team(role);
+        boolean admitted = STORED.admits(size, 1, () -> team(team).size);
+        store(new Message(nextNumber, source, team, destination, body, 0, now, 0));
         var queue = queue(source);
-        boolean full = size > MESSAGES_MAX || queue.size() > OF_SOURCE_MAX;
+        boolean full = !admitted || queue.size() > OF_SOURCE_MAX;
         queue.headMap(queue.lastKey()).values().stream()
                 .filter(older -> !inFlight.containsKey(key(older)))
                 .findFirst()
@@ -105,13 +121,14 @@ public final class WebhookOutbox {
         if (!pending.isEmpty()) {
             long omitted = pending.stream().mapToLong(Message::omitted).sum() + pending.size() - 1;
             pending.forEach(this::remove);
-            store(new Message(nextNumber, source, Optional.of(destination), body, 0, now, omitted));
+            var team = SharedLimit.team(destination.grant().role());
+            store(new Message(nextNumber, source, team, Optional.of(destination), body, 0, now, omitted));
         }
     }
 
     /** Sends the messages that are due to their own destination, or else to the current one of their source. */
     public void send(Turn turn, Function<String, Optional<Destination>> current) {
-        for (var source = sendAt.due(turn.now()); source.isPresent() && hasRoom(); source = sendAt.due(turn.now())) {
+        for (var source = nextDue(turn.now()); source.isPresent(); source = nextDue(turn.now())) {
             var message = queue(source.get()).firstEntry().getValue();
             var wanted = current.apply(message.source());
             var destination = message.destination().or(() -> wanted);
@@ -130,7 +147,19 @@ public final class WebhookOutbox {
     }
 
     public Optional<Instant> wakeAt() {
-        return hasRoom() ? sendAt.first() : Optional.empty();
+        return nextAlarms().flatMap(Alarms::first);
+    }
+
+    private Optional<String> nextDue(Instant now) {
+        return nextAlarms().flatMap(alarms -> alarms.due(now));
+    }
+
+    /** Returns the alarms with the earliest message among the teams that may send another. */
+    private Optional<Alarms<String>> nextAlarms() {
+        return teams.entrySet().stream()
+                .filter(team -> team.getValue().sendAt.first().isPresent() && hasRoom(team.getKey()))
+                .map(team -> team.getValue().sendAt)
+                .min(Comparator.comparing(alarms -> alarms.first().orElseThrow()));
     }
 
     /** Handles the result of a request, and returns whether the event was one. */
@@ -201,6 +230,9 @@ public final class WebhookOutbox {
         keep(new Message(
                 json.required("number").asLong(),
                 StoredJson.text(json, "job"),
+                destination
+                        .map(to -> SharedLimit.team(to.grant().role()))
+                        .orElse(json.path("team").asText("")),
                 destination,
                 StoredJson.text(json, "body"),
                 StoredJson.number(json, "failures"),
@@ -218,6 +250,9 @@ public final class WebhookOutbox {
         if (message.omitted() > 0) {
             json.put("omitted", message.omitted());
         }
+        if (message.destination().isEmpty()) {
+            json.put("team", message.team());
+        }
         message.destination().ifPresent(destination -> {
             var grant = destination.grant();
             var to = json.putObject("to")
@@ -231,9 +266,13 @@ public final class WebhookOutbox {
     }
 
     private void keep(Message message) {
+        // Stored messages are loaded in any order, so this one may displace another team's as the first.
+        Optional.ofNullable(queue(message.source()).firstEntry())
+                .ifPresent(first -> team(first.getValue().team()).sendAt.set(message.source(), Optional.empty()));
         if (queues.computeIfAbsent(message.source(), source -> new TreeMap<>()).put(message.number(), message)
                 == null) {
             size++;
+            team(message.team()).size++;
         }
         nextNumber = Math.max(nextNumber, message.number() + 1);
         schedule(message.source());
@@ -246,17 +285,25 @@ public final class WebhookOutbox {
             queues.remove(message.source());
         }
         size--;
+        var team = team(message.team());
+        team.sendAt.set(message.source(), Optional.empty());
+        if (--team.size == 0) {
+            teams.remove(message.team());
+        }
         writer.delete(key(message));
         schedule(message.source());
     }
 
     private void schedule(String source) {
-        sendAt.set(
-                source,
-                Optional.ofNullable(queue(source).firstEntry())
-                        .map(Map.Entry::getValue)
-                        .filter(first -> !inFlight.containsKey(key(first)))
-                        .map(Message::notBefore));
+        Optional.ofNullable(queue(source).firstEntry())
+                .map(Map.Entry::getValue)
+                .ifPresent(first -> team(first.team())
+                        .sendAt
+                        .set(source, Optional.of(first.notBefore()).filter(at -> !inFlight.containsKey(key(first)))));
+    }
+
+    private Team team(String name) {
+        return teams.computeIfAbsent(name, absent -> new Team());
     }
 
     private NavigableMap<Long, Message> queue(String source) {
@@ -267,7 +314,12 @@ public final class WebhookOutbox {
         return prefix + message.number();
     }
 
-    private boolean hasRoom() {
-        return inFlight.size() < SendHttp.IN_FLIGHT_MAX;
+    private boolean hasRoom(String team) {
+        return SENDING.admits(
+                inFlight.size(),
+                1,
+                () -> inFlight.values().stream()
+                        .filter(message -> message.team().equals(team))
+                        .count());
     }
 }

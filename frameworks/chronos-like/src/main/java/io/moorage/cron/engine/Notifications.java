@@ -143,7 +143,8 @@ final class Notifications {
                     .put("time", Timestamps.print(turn.now()))
                     .put("text", "Job '%s' %s".formatted(name, text).strip());
             body.setAll(details);
-            state.outbox().add(name.value(), Optional.empty(), JsonText.print(body), turn.now());
+            var role = state.job(name).orElseThrow().definition().role();
+            state.outbox().add(name.value(), role, Optional.empty(), JsonText.print(body), turn.now());
         }
     }
 }

@@ -120,7 +120,7 @@ final class AppAddresses {
     }
 
     /** Returns whether the user has asked for ingresses to serve a port. */
-    private static boolean isPublished(AppDefinition app, int index) {
+    static boolean isPublished(AppDefinition app, int index) {
         var port = app.networking().ports().get(index);
         var exposure = port.exposure();
         return port.isServed()

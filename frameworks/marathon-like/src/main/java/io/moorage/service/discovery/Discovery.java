@@ -96,13 +96,13 @@ public final class Discovery {
                 .flatMap(id -> switch (call.resource()) {
                     case "apps" ->
                         view.app(id)
-                                .map(app -> CatalogJson.writeAlone(
+                                .map(app -> DnsVisibility.mark(CatalogJson.writeAlone(
                                         engine.state(),
                                         app,
                                         turn.caller(),
                                         proxies.frontends(
                                                 app.definition().roles().role()),
-                                        enforcesAddressLists(call)));
+                                        enforcesAddressLists(call)), app, turn.caller().policy()));
                     case "similar" -> Optional.of(CatalogJson.writeSimilar(id, view.apps()));
                     default -> Optional.<ObjectNode>empty();
                 })
@@ -232,8 +232,8 @@ public final class Discovery {
             epoch = turn.entropy().uuid();
         }
         boolean ingress = call.parameter("view").equals(Optional.of("ingress"));
-        // That view depends on the launch policy, so it starts again when the policy changes.
-        var series = ingress ? epoch + "-" + turn.caller().policy().hashCode() : epoch;
+        // The catalog depends on the launch policy, so it starts again when the policy changes.
+        var series = epoch + "-" + turn.caller().policy().hashCode();
         var cursor = CURSOR.matcher(call.parameter("cursor").orElse(""));
         long known =
                 cursor.matches() && cursor.group(1).equals(series) ? Long.parseLong(cursor.group(2)) : Revisions.NONE;
@@ -244,7 +244,7 @@ public final class Discovery {
         }
         Function<App, ObjectNode> writer = ingress
                 ? app -> new IngressJson(engine.state(), app, turn.caller()).write()
-                : app -> CatalogJson.write(engine.state(), app, enforcesAddressLists(call));
+                : app -> DnsVisibility.mark(CatalogJson.write(engine.state(), app, enforcesAddressLists(call)), app, turn.caller().policy());
         return Answer.json(
                 200,
                 page(engine.view(turn), series, known, app -> scaler.addTo(writer.apply(app), app, turn.now()))

@@ -98,8 +98,12 @@ record AppDescription(Verb verb, Services services, App app) {
 
     private void addresses(JsonNode service) {
         var names = services.dnsNames(app.id());
-        field("DNS name", names.name().orElse("none"));
-        names.shortenedSrvName().ifPresent(name -> field("SRV name", name));
+        if (service.path("hiddenFromDns").asBoolean()) {
+            field("DNS name", "none; a team's service needs 'publish', 'routes' or visibleTo: \"*\"");
+        } else {
+            field("DNS name", names.name().orElse("none"));
+            names.shortenedSrvName().ifPresent(name -> field("SRV name", name));
+        }
         names.warnings().forEach(verb::warn);
         PublishedAddresses.print(service, app.asleep(), this::field);
         ProxyRoutes.print(services.master(), service, this::field);
