@@ -1,5 +1,6 @@
 package io.moorage.master;
 
+import io.moorage.master.plugins.http.ChildRequests;
 import io.moorage.api.Epoch;
 import io.moorage.api.machine.NodeProvider;
 import io.moorage.endpoints.ProcessLog;
@@ -167,6 +168,7 @@ final class MasterFeatures {
     final OperatorStreams operators;
     final StateReplication replication;
     final AgentFeature agents;
+    private final ExecRoutes exec;
     final PluginFeature plugins;
     final UsageHistory usage;
     final TaskHistory history;
@@ -281,6 +283,7 @@ final class MasterFeatures {
                 resources.trust(),
                 secrets.resolver(),
                 () -> settings.get().renewsExpired());
+        exec = new ExecRoutes(context, agents.links());
         plugins = new PluginFeature(
                 context,
                 config.pluginHost(data, settings),
@@ -604,7 +607,7 @@ final class MasterFeatures {
                         storeThreads,
                         snapshots),
                 new CheckpointRoutes(context, checkpoints, storeThreads),
-                new ExecRoutes(context, links),
+                exec,
                 new FileRoutes(vertx, taskFiles),
                 new LogSearchRoutes(taskFiles, history),
                 history.start(vertx, context.peers(), loop.firstReads()::goFirst, membership::handOver),
@@ -633,7 +636,9 @@ final class MasterFeatures {
         host.readUsageFrom(agents.links().usage());
         host.awaitWithdrawalsWith(agents.links().withdrawals()::await);
         host.callProviders(providers, providerZips);
-        host.callKindsWith(new KindRequests(host, context.authority(), plugins.responses())::send);
+        var kinds = new KindRequests(host, context.authority(), plugins.responses());
+        host.callKindsWith(kinds::send);
+        host.reachChildrenWith(new ChildRequests(kinds, exec.commands()));
         host.outbound()
                 .sendWebhooksWith(new WebhookSender(
                         () -> context.authority().rules().current().launchPolicy(),

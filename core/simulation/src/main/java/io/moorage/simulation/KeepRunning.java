@@ -117,7 +117,8 @@ public record KeepRunning(String name, Role role, String command, Resources reso
                 case SchedulerEvent.CapacitySurveyed surveyed -> {}
                 case SchedulerEvent.AgentsChanged changed -> {}
                 case SchedulerEvent.VolumesChanged changed -> {}
-                case SchedulerEvent.ConnectionsCounted counted -> {}
+                case SchedulerEvent.StopRequested stop -> {}
+            case SchedulerEvent.ConnectionsCounted counted -> {}
                 case SchedulerEvent.ReleaseRequested release -> {}
                 case SchedulerEvent.Failure failure -> {}
                 case SchedulerEvent.AgentRecovered recovered -> reconcile(calls, Optional.of(recovered.agentId()));

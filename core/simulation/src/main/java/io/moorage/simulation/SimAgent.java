@@ -80,6 +80,7 @@ public final class SimAgent implements SimLink.End {
     private boolean killsOvertake;
     private Optional<Instant> upSince = Optional.empty();
     private boolean terminated;
+    private boolean passesHealthChecks;
     private boolean besideMaster;
     private int life;
     private Optional<Attachment> attachment = Optional.empty();
@@ -434,7 +435,10 @@ public final class SimAgent implements SimLink.End {
             case AgentOutput.Remove remove -> host.remove(remove.containerId());
             case AgentOutput.Recover recover ->
                 host.recover(recover.known(), event -> handle(new AgentInput.Container(event)));
-            case AgentOutput.WatchHealth watch -> check(watch.config(), life);
+            case AgentOutput.WatchHealth watch -> {
+                check(watch.config(), life);
+                passHealthCheck(watch.config(), life);
+            }
             case AgentOutput.SendToPeer send ->
                 network.sendDatagram(
                         name,
@@ -473,6 +477,21 @@ public final class SimAgent implements SimLink.End {
         agentId = Optional.empty();
         host.keepVolumes(List.of());
         world.after(world.skewed(Duration.ofSeconds(1), Duration.ofSeconds(60)), this::boot);
+    }
+
+    /** Makes the health check of each task that starts from now on pass after a second. Otherwise none has a result. */
+    public void passHealthChecks() {
+        passesHealthChecks = true;
+    }
+
+    private void passHealthCheck(ContainerConfig config, int mine) {
+        if (passesHealthChecks && config.task().healthCheck().isPresent()) {
+            world.after(Duration.ofSeconds(1), () -> {
+                if (mine == life && host.running().contains(config)) {
+                    handle(new AgentInput.HealthChanged(config.containerId(), true, false, ""));
+                }
+            });
+        }
     }
 
     /** What its check finds is now this, now that. */

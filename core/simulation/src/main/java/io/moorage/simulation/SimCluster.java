@@ -1,8 +1,10 @@
 package io.moorage.simulation;
 
+import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.Blob;
 import io.moorage.api.ClusterId;
+import io.moorage.api.DrainConfig;
 import io.moorage.api.Epoch;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.PluginId;
@@ -17,6 +19,7 @@ import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.engine.AllocationConfig;
 import io.moorage.engine.EngineConfig;
+import io.moorage.engine.command.Command;
 import io.moorage.engine.turn.Turn;
 import io.moorage.grid.Copy;
 import io.moorage.link.Capabilities;
@@ -292,6 +295,12 @@ public final class SimCluster {
     public boolean request(PluginId id, Request request, Consumer<Response> onResponse) {
         master().plugin(id).ifPresent(plugin -> plugin.request(request, onResponse));
         return master().plugin(id).isPresent();
+    }
+
+    /** Starts a drain, in which plugins have this much time to move their tasks. */
+    public void drain(AgentId agent, Duration timeToMove) {
+        var config = new DrainConfig(Optional.empty(), false);
+        master().operate(ticket -> new Command.DrainAgent(ticket, agent, config, timeToMove), () -> {});
     }
 
     /** A grid beside the master, and a second master that follows it from the start. */

@@ -108,6 +108,11 @@ public final class Turn {
         return new Turn(new Delivery(now, HexFormat.fromHexDigitsToLong(entropy.hex()), requested)).with(volumes());
     }
 
+    /** Returns a turn for reading the workloads of all roles. Its calls are discarded. */
+    Turn unrestricted() {
+        return new Turn(now, 0).with(volumes());
+    }
+
     Turn with(KnownVolumes known) {
         volumes = Optional.of(known);
         return this;

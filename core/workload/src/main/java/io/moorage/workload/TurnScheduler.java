@@ -12,6 +12,7 @@ import io.moorage.api.VolumeUse;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.ClusterVolume;
 import io.moorage.api.scheduler.Delivery;
+import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoDelivery;
 import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.IoListener;
@@ -72,6 +73,10 @@ public abstract class TurnScheduler implements Scheduler, IoListener {
     private final ClockCorrection clock = new ClockCorrection();
     private final List<TurnParticipant> participants = new ArrayList<>();
 
+    @SuppressWarnings("this-escape") // The routes are first called in a turn.
+    private final ChildRequests children = new ChildRequests(
+            this::answer, this instanceof OwnerAware owned ? Optional.of(owned) : Optional.empty());
+
     /**
      * Describes a framework in role {@code *} with a failover timeout of one week.
      *
@@ -100,6 +105,7 @@ public abstract class TurnScheduler implements Scheduler, IoListener {
         if (delivery.event() instanceof Requested requested) {
             respond(turn, requested);
         } else if (!delivery.event().equals(CORRECTION_CONTINUES)
+                && !children.take(delivery.event())
                 && !volumes.take(delivery.event())
                 && participants.stream().noneMatch(participant -> participant.take(turn, delivery.event()))) {
             if (delivery.event() instanceof SchedulerEvent.Subscribed && this instanceof AdmittedWorkloads stored) {
@@ -136,6 +142,7 @@ public abstract class TurnScheduler implements Scheduler, IoListener {
         settle(turn);
         participants.forEach(participant -> participant.settle(turn));
         volumes.claims().changes(id -> volumeUses(turn, id)).ifPresent(turn::call);
+        children.settle(turn);
         volumes.endTurn();
     }
 
@@ -269,6 +276,9 @@ public abstract class TurnScheduler implements Scheduler, IoListener {
                         requested.requestId(), explain(turn, request.path().substring(EXPLAIN_PATH.length()))));
             } else if (request.path().startsWith(VOLUMES_PATH)) {
                 turn.call(new Respond(requested.requestId(), answerVolumes(turn, request)));
+            } else if (request.path().startsWith(IoCall.CallChild.PATH)) {
+                children.handle(turn, requested)
+                        .ifPresent(inner -> respond(turn, new Requested(requested.requestId(), inner)));
             } else if (request.path().equals(POLICY_PATH)) {
                 if (this instanceof AdmittedWorkloads stored) {
                     turn.call(stored.declaration());

@@ -4,6 +4,7 @@ import io.moorage.workload.kind.WorkloadHistory;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
 import io.moorage.api.FrameworkInfo;
+import io.moorage.api.TaskId;
 import io.moorage.api.VolumeUse;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.IoCall;
@@ -17,6 +18,7 @@ import io.moorage.service.autoscale.Autoscaler;
 import io.moorage.service.autoscale.RequestScaler;
 import io.moorage.service.discovery.AddressPublisher;
 import io.moorage.service.discovery.Discovery;
+import io.moorage.service.discovery.OwnedServices;
 import io.moorage.service.engine.AddressPolicy;
 import io.moorage.service.engine.BlockingAgents;
 import io.moorage.service.engine.HistoryTrimmer;
@@ -34,7 +36,9 @@ import io.moorage.service.http.RebalanceRoutes;
 import io.moorage.service.http.ReducingRequests;
 import io.moorage.service.http.ServiceKind;
 import io.moorage.service.model.AppId;
+import io.moorage.workload.OwnerAware;
 import io.moorage.workload.Turn;
+import io.moorage.workload.child.ChildInstance;
 import io.moorage.workload.http.Call;
 import io.moorage.workload.json.Parsed;
 import io.moorage.workload.kind.KindRoutes;
@@ -51,7 +55,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** One life of the framework: each event becomes one turn of the engine and one batch. */
-final class ServiceScheduler extends BundledScheduler {
+final class ServiceScheduler extends BundledScheduler implements OwnerAware {
 
     private final ServiceEngine engine;
     private final Api routes;
@@ -266,5 +270,28 @@ final class ServiceScheduler extends BundledScheduler {
                 .flatMap(engine.state()::app)
                 .map(app -> WriterRules.uses(app.definition()))
                 .orElse(List.of());
+    }
+
+    @Override
+    public List<ChildInstance> instancesOf(Turn turn, String id) {
+        return AppId.parse("/" + id).map(new OwnedServices(engine)::instances).orElse(List.of());
+    }
+
+    @Override
+    public void allowStop(Turn turn, String id, TaskId task) {
+        AppId.parse("/" + id).ifPresent(app -> engine.ownerStops().allow(app, task));
+    }
+
+    @Override
+    public Collection<String> takeChanged() {
+        return engine.ownerStops().takeChanged();
+    }
+
+    @Override
+    public String reportingKind(String kind, String id) {
+        return AppId.parse("/" + id)
+                .flatMap(engine.state()::app)
+                .map(app -> app.definition().isPod() ? PodKind.NAME : "service")
+                .orElse(kind);
     }
 }

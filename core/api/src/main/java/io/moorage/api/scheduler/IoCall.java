@@ -4,10 +4,13 @@ import io.moorage.api.Blob;
 import io.moorage.api.Experimental;
 import io.moorage.api.Stable;
 import io.moorage.api.TaskId;
+import io.moorage.api.containerizer.ExecRequest;
 import io.moorage.api.discovery.ServiceAddresses;
+import io.moorage.api.format.Compatible;
 import io.moorage.api.format.TypeName;
 import io.moorage.api.machine.ProviderAccount;
 import io.moorage.api.machine.ProviderCall;
+import io.moorage.api.tenancy.Requester;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * A call that streams a response, sends an HTTP request or publishes metrics. The master performs these calls in order,
@@ -41,6 +45,8 @@ public sealed interface IoCall {
             case CallProvider call -> call.toString().length();
             case CallKind call ->
                 (long) call.request().body().length() + call.request().path().length();
+            case CallChild call -> call.message().length();
+            case RunInChild run -> run.command().toString().length();
             case SendHttp send ->
                 (long) send.body().length()
                         + send.url().length()
@@ -201,6 +207,99 @@ public sealed interface IoCall {
         @Override
         public String toString() {
             return "CallKind[%s %s]".formatted(request.method(), id);
+        }
+    }
+
+    /**
+     * Sends an operator's message about its children to the scheduler of their kind, which serves it only for workloads that the
+     * operator owns. Any plugin may send it. The result is as for {@link CallKind}, with status 501 if no plugin serves the kind.
+     *
+     * @param ownerKind one of the sender's own kinds
+     * @param caller the user who submitted the owner
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    @TypeName("CallChild")
+    @Compatible("Only sent by plugins that are built for this call.")
+    record CallChild(String id, String ownerKind, String kind, Requester caller, Blob message) implements IoCall {
+        /** The prefix of the path at which the children's scheduler receives it. Their kind and the owner's follow. */
+        public static final String PATH = "/moorage/internal/children/";
+
+        public CallChild {
+            Objects.requireNonNull(id);
+            requireKinds(ownerKind, kind);
+            requireSize(message);
+        }
+
+        /**
+         * Returns the request that the children's scheduler receives.
+         *
+         * @param trusted whether the sender may take over existing workloads
+         */
+        public Request toRequest(boolean trusted) {
+            var query = Map.of("trusted", List.of(Boolean.toString(trusted)));
+            return new Request("POST", PATH + kind + "/" + ownerKind, query, Map.of(), message, caller);
+        }
+
+        /** Omits the message, which may hold credentials. */
+        @Override
+        public String toString() {
+            return "CallChild[%s %s]".formatted(kind, id);
+        }
+    }
+
+    /**
+     * Runs a command in a task of an operator's child, if the caller may use {@code moor exec} there. The result is as for {@link
+     * CallChild}. With status 200, its body has the fields {@code exitCode}, {@code output} and {@code error}.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    @TypeName("RunInChild")
+    @Compatible("Only sent by plugins that are built for this call.")
+    record RunInChild(
+            String id,
+            String ownerKind,
+            String kind,
+            Requester caller,
+            String child,
+            TaskId task,
+            List<String> command,
+            Duration timeout)
+            implements IoCall {
+        /** The size limit of the command. Of its output and its error output, this much is kept. */
+        public static final int TEXT_BYTES_MAX = 64 * 1024;
+
+        public RunInChild {
+            Objects.requireNonNull(id);
+            requireKinds(ownerKind, kind);
+            command = new ExecRequest(command, new TreeMap<>(), Optional.empty()).argv();
+            if (command.toString().length() > TEXT_BYTES_MAX
+                    || timeout.toMillis() <= 0
+                    || timeout.compareTo(SendHttp.TIMEOUT_MAX) > 0) {
+                throw new IllegalArgumentException("A command can have %d characters, and a timeout of up to %s."
+                        .formatted(TEXT_BYTES_MAX, SendHttp.TIMEOUT_MAX));
+            }
+        }
+
+        /** Returns the request to which the child's scheduler responds with status 204 if the operator owns the task. */
+        public Request toRequest() {
+            var query = Map.of("child", List.of(child), "task", List.of(task.value()));
+            return new Request("GET", CallChild.PATH + kind + "/" + ownerKind, query, Map.of(), Blob.EMPTY, caller);
+        }
+
+        /** Omits the command, which may hold credentials. */
+        @Override
+        public String toString() {
+            return "RunInChild[%s %s]".formatted(task.value(), id);
+        }
+    }
+
+    private static void requireKinds(String... kinds) {
+        for (var kind : kinds) {
+            if (!kind.matches("[a-z][a-z0-9-]{0,62}")) {
+                throw new IllegalArgumentException("'%.80s' is not the name of a kind.".formatted(kind));
+            }
         }
     }
 

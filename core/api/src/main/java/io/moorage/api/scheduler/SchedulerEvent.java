@@ -11,11 +11,15 @@ import io.moorage.api.Offer;
 import io.moorage.api.OfferId;
 import io.moorage.api.OperationStatus;
 import io.moorage.api.Stable;
+import io.moorage.api.TaskId;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.demand.ReleaseRequest;
 import io.moorage.api.discovery.ServiceConnections;
+import io.moorage.api.format.Compatible;
 import io.moorage.api.format.TypeName;
 import io.moorage.api.machine.CapacitySurvey;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 
 /**
@@ -163,6 +167,23 @@ public sealed interface SchedulerEvent {
         public ConnectionsCounted {
             services = List.copyOf(services);
         }
+    }
+
+    /**
+     * The master is about to stop a task, because one of its named volumes moves. It waits until the scheduler kills the task, or
+     * until the deadline, and repeats the event meanwhile. It is sent only for tasks with the {@link #LABEL}.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    @TypeName("StopRequested")
+    @Compatible("Only sent for tasks of plugins that are built for this event.")
+    record StopRequested(TaskId taskId, Instant deadline) implements SchedulerEvent {
+        /** The task label with which a plugin opts in; its value is {@code true}. */
+        public static final String LABEL = "moorage.stop.ask";
+
+        /** The longest wait, unless the deadline of a drain applies. */
+        public static final Duration WAIT_MAX = Duration.ofMinutes(5);
     }
 
     /** The response to {@link SchedulerCall.SurveyCapacity}. */

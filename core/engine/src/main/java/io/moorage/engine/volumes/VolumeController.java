@@ -42,6 +42,7 @@ public final class VolumeController {
     private final VolumeRecovery recovery = new VolumeRecovery();
     private final VolumeClaims claims = new VolumeClaims();
     private final AgentOrders orders = new AgentOrders();
+    private final MoveStops stops = new MoveStops();
     private final Set<String> touched = new LinkedHashSet<>();
     private Optional<Instant> nextRound = Optional.empty();
     private boolean restart = true;
@@ -70,6 +71,7 @@ public final class VolumeController {
                 touch(before, c.agentId());
                 c.volumes().copies().forEach(copy -> touched.add(copy.volume().id()));
             }
+            case DurableChange.KillIntended c when stops.anyAsked() -> c.agentId().ifPresent(agent -> touch(before, agent));
             case DurableChange.AgentDrainStarted c -> touch(before, c.agentId());
             case DurableChange.AgentMarkedGone c -> {
                 recovery.forgetUnknownAgents(before.decided());
@@ -183,6 +185,7 @@ public final class VolumeController {
             touched.remove(id);
         }
         orders.send(views, apply);
+        stops.send(views, apply, now);
         if (round || nextRound.isEmpty()) {
             boolean needed = !views.get().decided().volumes().byId().isEmpty() || orders.anyUnpublished();
             nextRound = needed ? Optional.of(now.plus(ROUND)) : Optional.empty();
@@ -202,7 +205,7 @@ public final class VolumeController {
             }
             changed = changed.isEmpty() ? HolderReports.follow(view, volume, now) : changed;
             changed = changed.isEmpty() ? VolumeSnapshots.finish(view, volume, now) : changed;
-            changed = changed.isEmpty() ? VolumeMoves.advance(view, volume, now) : changed;
+            changed = changed.isEmpty() ? VolumeMoves.advance(view, volume, stops, now) : changed;
             changed = changed.isEmpty() ? recovery.advance(view, volume, now) : changed;
             changed = changed.isEmpty() && hasStore ? VolumeSnapshots.schedule(view, volume, now) : changed;
             changed = changed.isEmpty() && round && step == 0 ? HolderReports.runningUsers(view, volume) : changed;

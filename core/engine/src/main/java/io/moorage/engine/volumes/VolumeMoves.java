@@ -119,7 +119,7 @@ final class VolumeMoves {
                 .orElse(List.of());
     }
 
-    static List<NamedVolume> advance(View view, NamedVolume volume, Instant now) {
+    static List<NamedVolume> advance(View view, NamedVolume volume, MoveStops stops, Instant now) {
         if (volume.move().isEmpty()) {
             return evacuate(view, volume, now);
         }
@@ -163,9 +163,12 @@ final class VolumeMoves {
         var obstacle = members.stream().allMatch(member -> members.containsAll(group(view.state(), member)))
                 ? new VolumePlacement(view.state(), view.config(), members).problem(move.target())
                 : Optional.of("a task now mounts it together with another volume");
-        return obstacle.isPresent()
-                ? fail(view, volume, obstacle.get(), now)
-                : with(members, new NamedVolume.Move(move.id(), move.target(), move.startedAt(), true));
+        if (obstacle.isPresent()) {
+            return fail(view, volume, obstacle.get(), now);
+        }
+        return stops.mayStop(view, members, now)
+                ? with(members, new NamedVolume.Move(move.id(), move.target(), move.startedAt(), true))
+                : List.of();
     }
 
     /** Moves stop the instances of a workload one at a time, so that a drain does not cost it its quorum. */

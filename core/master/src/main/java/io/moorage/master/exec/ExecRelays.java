@@ -53,7 +53,8 @@ public final class ExecRelays {
         return tickets.redeem(request);
     }
 
-    private String issue(Consumer<WebSocketBase> connected, Runnable expired) {
+    /** Returns a ticket for one WebSocket connection. */
+    String issue(Consumer<WebSocketBase> connected, Runnable expired) {
         return tickets.issue(
                 request -> request.toWebSocket().onSuccess(connected::accept).onFailure(error -> expired.run()),
                 expired);

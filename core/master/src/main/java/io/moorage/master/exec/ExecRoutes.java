@@ -41,11 +41,17 @@ public final class ExecRoutes implements Feature {
     private final MasterContext master;
     private final AgentLinks agents;
     private final ExecRelays relays;
+    private final TaskCommands commands;
 
     public ExecRoutes(MasterContext master, AgentLinks agents) {
         this.master = master;
         this.agents = agents;
         relays = new ExecRelays(master.vertx());
+        commands = new TaskCommands(master, agents, relays);
+    }
+
+    public TaskCommands commands() {
+        return commands;
     }
 
     @Override

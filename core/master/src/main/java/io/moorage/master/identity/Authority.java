@@ -266,9 +266,7 @@ public final class Authority {
 
     /** Whether a plugin may change another plugin's workloads for a user. Stored work, which has no principal, is not authorized again. */
     public boolean mayActFor(Requester user, PluginId plugin) {
-        boolean owner = user.principal().equals(Caller.OWNER.principal()) && !user.confined();
-        return user.principal().isEmpty()
-                || mayUse(new Caller(user.principal(), user.roles(), false, owner, Optional.empty()), plugin, false);
+        return user.principal().isEmpty() || mayUse(Caller.of(user), plugin, false);
     }
 
     /** Whether the caller meets the additional conditions of a plugin with {@link Tenancy#PRIVILEGED_LABEL}. */

@@ -3,6 +3,7 @@ package io.moorage.master.identity;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Role;
 import io.moorage.api.TokenScope;
+import io.moorage.api.tenancy.Requester;
 import io.moorage.api.tenancy.Tenancy;
 import io.moorage.engine.change.IssuedToken;
 import io.vertx.ext.web.RoutingContext;
@@ -125,5 +126,11 @@ public record Caller(
                 || (framework.roles().isEmpty()
                         ? principal.isPresent() && principal.equals(framework.principal())
                         : framework.roles().stream().allMatch(this::within));
+    }
+
+    /** Returns the caller for whom a plugin acts. */
+    public static Caller of(Requester user) {
+        boolean owner = user.principal().equals(OWNER.principal()) && !user.confined();
+        return new Caller(user.principal(), user.roles(), false, owner, Optional.empty());
     }
 }

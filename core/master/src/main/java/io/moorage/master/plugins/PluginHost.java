@@ -94,6 +94,7 @@ public final class PluginHost implements AutoCloseable {
     private volatile boolean closed;
     private volatile UsageTable usage = new UsageTable(InstantSource.system());
     private volatile Optional<BiConsumer<IoCall.AwaitWithdrawal, Consumer<IoEvent>>> withdrawals = Optional.empty();
+    private volatile Optional<ChildAccess> childAccess = Optional.empty();
     private volatile Function<Request, CompletableFuture<Response>> kinds =
             request -> CompletableFuture.failedFuture(new IllegalStateException("No kinds are served."));
     private volatile @Nullable HostLinks hosts;
@@ -462,15 +463,35 @@ public final class PluginHost implements AutoCloseable {
         kinds = requests;
     }
 
-    /** Uses another thread both ways, so that no thread holds the monitors of two plugins. */
+    /** Performs operators' calls about their children. */
+    public interface ChildAccess {
+        CompletableFuture<Response> call(PluginId sender, boolean trusted, IoCall.CallChild call);
+
+        CompletableFuture<Response> run(PluginId sender, boolean trusted, IoCall.RunInChild call);
+    }
+
+    /** Lets operators reach their children. Call it before {@link #load}. */
+    public void reachChildrenWith(ChildAccess access) {
+        childAccess = Optional.of(access);
+    }
+
+    ChildAccess childAccess() {
+        return childAccess.orElseThrow();
+    }
+
     CompletableFuture<IoEvent> callKind(IoCall.CallKind call) {
-        return CompletableFuture.completedFuture(call.request())
-                .thenComposeAsync(kinds, timers)
+        return callPlugin(call.id(), () -> kinds.apply(call.request()));
+    }
+
+    /** Uses another thread both ways, so that no thread holds the monitors of two plugins. */
+    CompletableFuture<IoEvent> callPlugin(String id, Supplier<CompletableFuture<Response>> request) {
+        return CompletableFuture.completedFuture(request)
+                .thenComposeAsync(Supplier::get, timers)
                 .handleAsync(
                         (response, error) -> error == null
-                                ? new IoEvent.HttpResponded(call.id(), response)
+                                ? new IoEvent.HttpResponded(id, response)
                                 : new IoEvent.HttpFailed(
-                                        call.id(),
+                                        id,
                                         IoEvent.FailureCause.CONNECTION,
                                         "Its plugin is not running, or did not respond."),
                         timers);

@@ -8,6 +8,7 @@ import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.Metric;
 import io.moorage.api.scheduler.RequestId;
+import io.moorage.api.scheduler.Response;
 import io.moorage.master.plugins.runtime.PluginWork;
 import io.moorage.master.plugins.runtime.ResponseStream;
 import io.moorage.master.usage.UsageTable;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** The streams, outbound requests and metrics of a plugin's current incarnation. Guarded by the plugin's monitor. */
 final class PluginIo {
@@ -54,6 +56,10 @@ final class PluginIo {
                 case IoCall.SendHttp send -> send(incarnation, send);
                 case IoCall.CallProvider provider -> callProvider(incarnation, provider);
                 case IoCall.CallKind kind -> callKind(incarnation, kind);
+                case IoCall.CallChild child ->
+                    callChild(incarnation, child.id(), trusted -> host.childAccess().call(plugin.id(), trusted, child));
+                case IoCall.RunInChild run ->
+                    callChild(incarnation, run.id(), trusted -> host.childAccess().run(plugin.id(), trusted, run));
                 case IoCall.ReadUsage read -> deliver(incarnation, new IoEvent.UsageRead(usage(read)));
                 case IoCall.AwaitWithdrawal await ->
                     host.awaitWithdrawal(await, event -> {
@@ -141,6 +147,16 @@ final class PluginIo {
             deliver(incarnation, new IoEvent.HttpFailed(call.id(), IoEvent.FailureCause.TOO_MANY, message));
         } else {
             await(incarnation, host.callKind(call), kindCalls);
+        }
+    }
+
+    private void callChild(Incarnation incarnation, String id, Function<Boolean, CompletableFuture<Response>> request) {
+        if (kindCalls.size() >= IoCall.SendHttp.IN_FLIGHT_MAX) {
+            var message = "The plugin already has %d requests in flight.".formatted(kindCalls.size());
+            deliver(incarnation, new IoEvent.HttpFailed(id, IoEvent.FailureCause.TOO_MANY, message));
+        } else {
+            boolean trusted = host.isTrusted(plugin.source());
+            await(incarnation, host.callPlugin(id, () -> request.apply(trusted)), kindCalls);
         }
     }
 

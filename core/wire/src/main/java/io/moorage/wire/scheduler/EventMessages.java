@@ -87,6 +87,7 @@ final class EventMessages {
             case SchedulerEvent.CapacitySurveyed surveyed -> List.of();
             case SchedulerEvent.AgentsChanged changed -> List.of();
             case SchedulerEvent.VolumesChanged changed -> List.of();
+            case SchedulerEvent.StopRequested stop -> List.of();
             case SchedulerEvent.ConnectionsCounted counted -> List.of();
             case SchedulerEvent.Recovered recovered -> List.of();
             case SchedulerEvent.TimerFired fired -> List.of();

@@ -55,7 +55,7 @@ public final class FieldTable {
                         Field.text(
                                 "source",
                                 Cursor.NAME_LENGTH_MAX,
-                                "The folder that owns the workload. 'moor run DIR' sets it; if omitted, the workload keeps its owner.")),
+                                "The folder or the operator's workload that owns the workload. 'moor run DIR' or the operator sets it; if omitted, the workload keeps its owner.")),
                 fields);
     }
 

@@ -1,5 +1,6 @@
 package io.moorage.workload.kind;
 
+import io.moorage.api.Experimental;
 import io.moorage.api.Stable;
 import io.moorage.workload.Turn;
 import io.moorage.workload.format.Field;
@@ -122,6 +123,12 @@ public final class Action {
      */
     public Action unavailableWhen(BiFunction<Turn, String, Optional<String>> reason) {
         return new Action(name, description, handler, parameters, confirmation, reason);
+    }
+
+    /** Returns the same declaration with another handler. */
+    @Experimental(since = "0.6")
+    public Action handledBy(Handler other) {
+        return new Action(name, description, other, parameters, confirmation, obstacle);
     }
 
     public String name() {

@@ -7,6 +7,7 @@ import io.moorage.api.VolumeClaim.Submission;
 import io.moorage.api.VolumeUse;
 import io.moorage.api.scheduler.Response;
 import io.moorage.workload.Turn;
+import io.moorage.workload.child.Owner;
 import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.format.JsonSchema;
 import io.moorage.workload.format.Values;
@@ -247,8 +248,8 @@ record FormatRoutes(WorkloadKind kind, KindFormat format, Optional<Notifier> not
         } else if (owner.isPresent() && !owner.equals(given) && !call.flag("takeOver", false)) {
             throw new RejectedException(
                     409,
-                    "Cannot change '%s': it belongs to the folder '%s'. Choose another ID, or pass --take-over."
-                            .formatted(id, owner.get()));
+                    "Cannot change '%s': it belongs to %s. Choose another ID, or pass --take-over."
+                            .formatted(id, Owner.describeSource(owner.get())));
         }
     }
 

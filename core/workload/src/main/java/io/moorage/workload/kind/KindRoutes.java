@@ -11,6 +11,7 @@ import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.workload.Turn;
+import io.moorage.workload.child.Owner;
 import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
@@ -231,7 +232,20 @@ public final class KindRoutes {
     private ObjectNode report(String id, Workload workload) {
         var report = workload.toJson(call.resource());
         workload.definition().ifPresent(stored -> report.set("definition", withNotify(kind, id, stored)));
+        return withOwner(id, report);
+    }
+
+    private ObjectNode withOwner(String id, ObjectNode report) {
+        ownerOf(id).ifPresent(owner -> report.put("owner", owner));
         return report;
+    }
+
+    private Optional<String> ownerOf(String id) {
+        return kind.format()
+                .flatMap(format -> format.origin(turn, id))
+                .flatMap(Origin::source)
+                .flatMap(Owner::ofSource)
+                .map(Owner::name);
     }
 
     /** Takes {@code notify} out of the definition, and returns the action that stores it. */
@@ -290,6 +304,7 @@ public final class KindRoutes {
                         kind.workloadNotifier()
                                 .filter(notifier -> notifier.spec(stored).isPresent())
                                 .ifPresent(notifier -> entry.notifies(notifier.error(stored)));
+                        ownerOf(stored).ifPresent(owner -> entry.column("owner", owner));
                         list.add(entry.toJson());
                     });
         }
@@ -302,7 +317,7 @@ public final class KindRoutes {
         for (var id : kind.ids()) {
             kind.summary(turn, id)
                     .filter(this::visible)
-                    .ifPresent(workload -> list.add(workload.toJson(call.resource())
+                    .ifPresent(workload -> list.add(withOwner(id, workload.toJson(call.resource()))
                             .remove(List.of("tasks", "hints", "waiting", "definition"))));
         }
         return Answer.json(200, json);

@@ -172,6 +172,36 @@ public final class Workload {
         return this;
     }
 
+    /**
+     * Adds a workload that this one owns, and the reasons why that waits.
+     *
+     * @param report the report of the child's own kind; empty if the child does not exist yet
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    public Workload child(String kind, String id, JsonNode report) {
+        add("children")
+                .put("kind", kind)
+                .put("id", report.path("id").asText(id))
+                .put("state", report.path("state").asText(State.WAITING.name()))
+                .put("message", report.path("message").asText())
+                .put("ready", report.path("ready").asLong())
+                .put("desired", report.path("desired").asLong());
+        report.path("waiting").forEach(json.withArrayProperty("waiting")::add);
+        return this;
+    }
+
+    /**
+     * Sets the status that an operator keeps. It must not contain secret values.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    public Workload status(JsonNode status) {
+        json.set("status", status);
+        return this;
+    }
+
     /** Sets the current definition. It must not contain secret values. */
     public Workload definition(JsonNode definition) {
         json.set("definition", definition);

@@ -3,6 +3,7 @@ package io.moorage.workload.spec;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Experimental;
 import io.moorage.api.TokenScope;
+import io.moorage.workload.child.Owner;
 import io.moorage.workload.format.Units;
 import io.moorage.workload.format.Values;
 import io.moorage.workload.mount.NamedMount;
@@ -132,5 +133,14 @@ public record TaskOptions(
         models.forEach(model -> model.write(task));
         token.ifPresent(scope -> task.put("token", scope.word()));
         task.put("stopTimeout", Units.text(stopTimeout.orElse(AGENT_STOP_TIMEOUT)));
+    }
+
+    /**
+     * Returns the operator's workload that owns the task's workload.
+     *
+     * @since 0.6
+     */
+    public Optional<Owner> owner() {
+        return origin.flatMap(Origin::source).flatMap(Owner::ofSource);
     }
 }

@@ -1,5 +1,6 @@
 package io.moorage.workload.state;
 
+import io.moorage.workload.json.RecordMapper;
 import io.moorage.api.Blob;
 import io.moorage.api.Stable;
 import io.moorage.api.scheduler.Start;

@@ -1,5 +1,6 @@
 package io.moorage.workload.state;
 
+import io.moorage.workload.json.RecordMapper;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Blob;

@@ -74,6 +74,7 @@ public final class EventDispatcher<I extends LaunchedTask> {
             case SchedulerEvent.CapacitySurveyed surveyed -> {}
             case SchedulerEvent.AgentsChanged changed -> {}
             case SchedulerEvent.VolumesChanged changed -> {}
+            case SchedulerEvent.StopRequested stop -> {}
             case SchedulerEvent.ConnectionsCounted counted -> {}
             case SchedulerEvent.ReleaseRequested release -> {}
             case SchedulerEvent.Failure failure -> {}

@@ -124,6 +124,11 @@ final class Evacuations {
                 .isPresent();
     }
 
+    /** Returns when an instance stops at the latest, if its agent is draining. */
+    Optional<Instant> latestStop(Instance instance) {
+        return drains.containsKey(instance.agentId()) ? Optional.of(stopAt(instance, Optional.empty())) : Optional.empty();
+    }
+
     /** Returns when an instance on a draining agent stops even without a replacement. */
     Instant stopAt(Instance instance, Optional<Instant> unplacedSince) {
         var latest = drains.getOrDefault(instance.agentId(), Instant.MAX)

@@ -83,6 +83,9 @@ public final class ServiceEngine {
         if (event instanceof SchedulerEvent.Update || event instanceof SchedulerEvent.AgentsChanged) {
             planner.statusReceived();
         }
+        if (event instanceof SchedulerEvent.StopRequested request) {
+            planner.owners().volumeMoves(request, turn.now());
+        }
         dispatcher.on(turn, event);
     }
 
@@ -101,6 +104,10 @@ public final class ServiceEngine {
 
     public VolumeRoutes volumeRoutes() {
         return new VolumeRoutes(state.volumes(), new KeptVolumes(state));
+    }
+
+    public OwnerStops ownerStops() {
+        return planner.owners();
     }
 
     public Rebalancer rebalancer() {
@@ -256,6 +263,7 @@ public final class ServiceEngine {
                 .plus(new BlockingAgents(state).namedVolumes(app))
                 .plus(VolumeMigration.note(state, app))
                 .plus(planner.spared(app))
+                .plus(planner.owners().explain(app))
                 .plus(resizeWait(app.id()).map(Resizes.Wait::sentence));
     }
 }

@@ -14,6 +14,7 @@ import io.moorage.service.model.AppDefinition.UnreachableStrategy;
 import io.moorage.service.model.AppId;
 import io.moorage.workload.Turn;
 import io.moorage.workload.WakeTimer;
+import io.moorage.workload.child.ChildInstance;
 import io.moorage.workload.launch.Alarms;
 import io.moorage.workload.launch.LaunchQueue;
 import io.moorage.workload.launch.OfferDemand;
@@ -57,6 +58,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
     private final LostAgents lost = new LostAgents();
     private final SingleInstances singles = new SingleInstances();
     private final Shutdowns shutdowns;
+    private final OwnerStops owners;
     private final DeploymentRunner deployments;
     private final VersionHistory history;
     private final Resizes resizes;
@@ -82,6 +84,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
         this.shutdowns = shutdowns;
         this.deployments = deployments;
         agents = new Evacuations(state);
+        owners = new OwnerStops(state, agents);
         history = new VersionHistory(state);
         resizes = new Resizes(state);
         rebalancer = new Rebalancer(state, demands);
@@ -118,6 +121,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
                 turn,
                 app -> resizes.waiting(app.id())
                         .map(Resizes.Wait::sentence)
+                        .or(() -> owners.explain(app))
                         .orElseGet(() -> Diagnosis.cause(app, state, ledger(app.id()))));
     }
 
@@ -194,6 +198,10 @@ final class ServicePlanner implements EventDispatcher.Planner {
         return rebalancer;
     }
 
+    OwnerStops owners() {
+        return owners;
+    }
+
     Resizes resizes() {
         return resizes;
     }
@@ -266,6 +274,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
         migrations += app.map(known -> new VolumeMigration(state, turn).review(known.definition()))
                 .orElse(0);
         reviewAt = Instant.MAX;
+        owners.begin(id);
         app.map(App::definition).filter(AppDefinition::resident).ifPresent(resident -> {
             var kept = new KeptVolumes(state);
             kept.adopt(resident);
@@ -300,6 +309,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
                         && app.filter(known -> known.definition().replacesUnreachableAtOnce()
                                         && known.definition().instances() > 0)
                                 .isPresent()))
+                .filter(instance -> stopFrom.isAfter(now) || owners.mayStop(instance, reason(app, instance, now), now))
                 .forEach(instance -> stopAt(
                         turn,
                         instance,
@@ -329,9 +339,23 @@ final class ServicePlanner implements EventDispatcher.Planner {
         wait(turn, id, launches, notBefore.orElse(now));
         demands.planned(turn, id, launches, notBefore);
         evacuate(turn, id);
+        app.filter(known -> known.definition().owner().isPresent())
+                .ifPresent(owned -> owners.reviewMasterStops(owned, now).forEach(moving -> stopAt(turn, moving, now)));
+        wakeAt(owners.reviewAt());
         wakeAt(plan.reviewAt());
         app.ifPresent(known -> recordHealth(known, now));
         reviews.set(id, Optional.of(reviewAt).filter(Instant.MAX::isAfter));
+    }
+
+    private ChildInstance.Reason reason(Optional<App> app, Instance instance, Instant now) {
+        if (agents.leaving(instance.agentId(), now)) {
+            return ChildInstance.Reason.DRAIN;
+        } else if (moves.leaving(instance)) {
+            return ChildInstance.Reason.MOVE;
+        }
+        return app.filter(known -> known.matches(instance) && !instance.details().stale()).isPresent()
+                ? ChildInstance.Reason.SCALE
+                : ChildInstance.Reason.UPDATE;
     }
 
     private void recordHealth(App app, Instant now) {
@@ -424,7 +448,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
         var allowed = Set.copyOf(
                 state.app(id).map(app -> budget(app).drainable(due, instances)).orElse(due));
         due.forEach(instance -> stopAt(
-                turn, instance, allowed.contains(instance) ? turn.now() : agents.stopAt(instance, Optional.empty())));
+                turn, instance, allowed.contains(instance) && owners.mayStop(instance, ChildInstance.Reason.DRAIN, turn.now()) ? turn.now() : agents.stopAt(instance, Optional.empty())));
     }
 
     /** Stops an instance if that is due and the batch has room, or else plans its app again then. Returns whether it did. */

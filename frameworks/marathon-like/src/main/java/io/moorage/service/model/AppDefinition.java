@@ -3,6 +3,7 @@ package io.moorage.service.model;
 import io.moorage.api.CutOffStop;
 import io.moorage.api.OwnVolumes;
 import io.moorage.api.VolumeSettings;
+import io.moorage.workload.child.Owner;
 import io.moorage.workload.launch.BackoffPolicy;
 import io.moorage.workload.mount.NamedMount;
 import io.moorage.workload.spec.TaskSpec;
@@ -261,5 +262,10 @@ public record AppDefinition(
 
     public Routing routing() {
         return options.routing();
+    }
+
+    /** Returns the operator's workload that owns the app. */
+    public Optional<Owner> owner() {
+        return spec.options().owner();
     }
 }

@@ -50,8 +50,15 @@ final class ClusterExtension
                                 .formatted(context.getRequiredTestClass().getSimpleName())));
         SchedulerFactory factory = ReflectionSupport.newInstance(scheduler.value());
         Settings.apply(List.of(factory), settings(context));
+        var others = AnnotationSupport.findAnnotation(
+                        context.getRequiredTestClass(), WithPlugins.class, context.getEnclosingTestClasses())
+                .stream()
+                .flatMap(found -> Stream.of(found.value()))
+                .<SchedulerFactory>map(ReflectionSupport::newInstance)
+                .toList();
+        Settings.apply(others, Map.of());
         Long seed = context.getStore(OURS).get(SEED, Long.class);
-        return SimulatedCluster.hosting(factory, seed == null ? Long.getLong(SEED, 1) : seed);
+        return SimulatedCluster.hosting(factory, others, seed == null ? Long.getLong(SEED, 1) : seed);
     }
 
     private static Map<String, String> settings(ExtensionContext context) {

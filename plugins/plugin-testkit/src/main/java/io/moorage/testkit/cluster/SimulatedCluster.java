@@ -15,6 +15,7 @@ import io.moorage.engine.state.AdmittedAgent.Standing;
 import io.moorage.link.Capabilities;
 import io.moorage.simulation.SimCluster;
 import io.moorage.simulation.SimHost;
+import io.moorage.simulation.SimNamedVolumes;
 import io.moorage.simulation.SimNetwork;
 import io.moorage.simulation.Weather;
 import io.moorage.testkit.io.FakeIo;
@@ -23,17 +24,21 @@ import io.moorage.workload.TurnScheduler;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 
 /**
- * A deterministic cluster that hosts one scheduler in simulated time. It runs the production master and agent engines
- * with a simulated clock, network, disks and tasks. The same seed always produces the same run.
+ * A deterministic cluster that hosts a scheduler in simulated time. It runs the production master and agent engines
+ * with a simulated clock, network, disks and tasks, whose health checks pass. The same seed always produces the same run.
  *
  * <p>Nothing happens until the test advances time. Cluster invariants and the rules that every scheduler must follow
  * ({@link SchedulerWatch}) are checked on each event. Not thread-safe.
@@ -58,29 +63,54 @@ public final class SimulatedCluster {
     private final SimCluster cluster;
     private final TestRequests requests;
     private final WatchedFactory scheduler;
+    private final Map<PluginId, WatchedFactory> plugins = new LinkedHashMap<>();
+    private final ChildRouter router;
+    private final Set<String> sentMoves = new HashSet<>();
     private final List<SimulatedAgent> agents = new ArrayList<>();
     private Optional<SimHost.Ending> ending = Optional.empty();
 
-    private SimulatedCluster(SchedulerFactory factory, long seed) {
+    private SimulatedCluster(SchedulerFactory factory, List<SchedulerFactory> others, long seed) {
         requests = new TestRequests(factory);
         cluster = new SimCluster(seed, 0);
-        scheduler = new WatchedFactory(factory, new WatchedFactory.Broken() {
+        router = new ChildRouter(cluster, plugins, this::tasks);
+        scheduler = host(PLUGIN, factory, "");
+        for (var other : others) {
+            var name = other.describe().framework().name();
+            host(new PluginId(name), other, name + " ");
+        }
+        cluster.boot();
+    }
+
+    private WatchedFactory host(PluginId id, SchedulerFactory factory, String prefix) {
+        var trace = new WatchedFactory.Broken() {
             @Override
             public void tell(String line) {
-                cluster.world().trace("%s", line);
+                cluster.world().trace("%s%s", prefix, line);
             }
 
             @Override
             public AssertionError rule(String sentence) {
                 return broken(sentence);
             }
-        });
-        cluster.host(PLUGIN, scheduler).boot();
+        };
+        var watched = new WatchedFactory(factory, trace, router::perform);
+        plugins.put(id, watched);
+        cluster.host(id, watched);
+        return watched;
     }
 
     /** Creates a cluster with no agents and a master that hosts the given scheduler. */
     public static SimulatedCluster hosting(SchedulerFactory factory, long seed) {
-        return new SimulatedCluster(factory, seed);
+        return hosting(factory, List.of(), seed);
+    }
+
+    /**
+     * Creates a cluster whose master also hosts the plugins that run an operator's children. Requests reach their kinds too.
+     *
+     * @since 0.6
+     */
+    public static SimulatedCluster hosting(SchedulerFactory factory, List<SchedulerFactory> others, long seed) {
+        return new SimulatedCluster(factory, others, seed);
     }
 
     public long seed() {
@@ -108,6 +138,8 @@ public final class SimulatedCluster {
         var ip = "10.0.0." + (agents.size() + 1);
         var info = new AgentInfo(name, ip, 5051, resources, texts, "simulated", Optional.empty(), Capabilities.AGENT);
         var agent = new SimulatedAgent(this, cluster.addAgent(info, task -> ending));
+        agent.agent().passHealthChecks();
+        SimNamedVolumes.attach(cluster.world(), agent.agent(), sentMoves);
         agents.add(agent);
         agent.start();
         return agent;
@@ -131,6 +163,24 @@ public final class SimulatedCluster {
     /** Restores the default, in which newly started tasks run until they are killed. */
     public void tasksRunForEver() {
         ending = Optional.empty();
+    }
+
+    /**
+     * Plays the commands that an operator runs in tasks from now on. By default, each succeeds without output.
+     *
+     * @since 0.6
+     */
+    public void onCommand(BiFunction<RunningTask, List<String>, CommandResult> function) {
+        router.runCommandsWith(function);
+    }
+
+    /**
+     * Starts to drain an agent, as {@code moor drain} does. Tasks that are still there at the deadline are killed.
+     *
+     * @since 0.6
+     */
+    public void drain(SimulatedAgent agent, Duration deadline) {
+        cluster.drain(agent.id(), deadline);
     }
 
     /** Makes the task exit now with the given code. */
@@ -180,10 +230,12 @@ public final class SimulatedCluster {
         }
     }
 
-    private record Picture(List<String> tasks, Map<String, Blob> state) {}
+    private record Picture(List<String> tasks, List<Map<String, Blob>> states) {}
 
     private Picture picture() {
-        return new Picture(tasks().stream().map(RunningTask::id).toList(), state());
+        return new Picture(tasks().stream().map(RunningTask::id).toList(), plugins.keySet().stream()
+                .<Map<String, Blob>>map(id -> new TreeMap<>(cluster.master().image().decided().plugin(id).entries()))
+                .toList());
     }
 
     /** Somebody leads if the master is up, and every agent that is up and reached is connected. */
@@ -288,14 +340,12 @@ public final class SimulatedCluster {
      */
     public SimulatedResponse request(String method, String pathAndQuery, String body) {
         var request = requests.build(method, pathAndQuery, Map.of("content-type", "application/json"), body);
-        if (!request.path().startsWith(TurnScheduler.VOLUMES_PATH)
-                && scheduler.describe().servedPaths().stream()
-                        .noneMatch(prefix ->
-                                request.path().equals(prefix) || request.path().startsWith(prefix + "/"))) {
+        var server = request.path().startsWith(TurnScheduler.VOLUMES_PATH) ? Optional.of(PLUGIN) : router.server(request.path());
+        if (server.isEmpty()) {
             return new SimulatedResponse(404, "No plugin serves '%s'.".formatted(request.path()));
         }
         var answer = new AtomicReference<SimulatedResponse>();
-        if (!cluster.request(PLUGIN, request, response -> answer.set(SimulatedResponse.of(response)))) {
+        if (!cluster.request(server.get(), request, response -> answer.set(SimulatedResponse.of(response)))) {
             return new SimulatedResponse(503, "The scheduler is not running.");
         }
         for (var end = now().plus(ANSWER_MAX); answer.get() == null && now().isBefore(end); ) {

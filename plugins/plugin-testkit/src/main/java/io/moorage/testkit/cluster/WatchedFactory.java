@@ -1,5 +1,6 @@
 package io.moorage.testkit.cluster;
 
+import java.util.function.BiPredicate;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.Scheduler;
@@ -22,6 +23,7 @@ final class WatchedFactory implements SchedulerFactory, SimIo {
 
     private final SchedulerFactory factory;
     private final Broken broken;
+    private final BiPredicate<IoCall, Consumer<IoEvent>> childCalls;
     private final FakeIo io = new FakeIo();
     private final SortedMap<String, String> launched = new TreeMap<>();
     private Optional<SchedulerWatch> current = Optional.empty();
@@ -33,7 +35,8 @@ final class WatchedFactory implements SchedulerFactory, SimIo {
         AssertionError rule(String sentence);
     }
 
-    WatchedFactory(SchedulerFactory factory, Broken broken) {
+    WatchedFactory(SchedulerFactory factory, Broken broken, BiPredicate<IoCall, Consumer<IoEvent>> childCalls) {
+        this.childCalls = childCalls;
         this.factory = factory;
         this.broken = broken;
     }
@@ -74,7 +77,9 @@ final class WatchedFactory implements SchedulerFactory, SimIo {
 
     @Override
     public void perform(IoCall call, Instant now, Consumer<IoEvent> results) {
-        io.perform(call, now, results);
+        if (!childCalls.test(call, results)) {
+            io.perform(call, now, results);
+        }
     }
 
     @Override

@@ -126,6 +126,8 @@ public final class FakeIo {
                 results.accept(kinds.apply(kind.request())
                         .<IoEvent>map(response -> new IoEvent.HttpResponded(kind.id(), response))
                         .orElseGet(() -> failure(kind.id(), IoEvent.FailureCause.CONNECTION)));
+            case IoCall.CallChild child -> results.accept(failure(child.id(), IoEvent.FailureCause.CONNECTION));
+            case IoCall.RunInChild run -> results.accept(failure(run.id(), IoEvent.FailureCause.CONNECTION));
             case IoCall.ReadUsage read ->
                 results.accept(new IoEvent.UsageRead(read.tasks().stream()
                         .map(usage::get)

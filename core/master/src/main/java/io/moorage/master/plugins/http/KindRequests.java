@@ -17,8 +17,12 @@ public record KindRequests(PluginHost plugins, Authority authority, PendingRespo
         if (target.isEmpty()) {
             return CompletableFuture.failedFuture(new IOException("No plugin serves the kind."));
         }
+        return send(target.get(), request);
+    }
+
+    CompletableFuture<Response> send(PluginHost.Answerer target, Request request) {
         var given = request.caller();
-        var name = target.get().name();
+        var name = target.name();
         if (!authority.mayActFor(given, new PluginId(name))) {
             return CompletableFuture.completedFuture(Answer.message(
                     403,
@@ -28,7 +32,7 @@ public record KindRequests(PluginHost plugins, Authority authority, PendingRespo
         var caller = new Requester(
                 given.principal(), given.roles(), authority.rules().current().launchPolicy(), given.users());
         return responses.ask(
-                target.get(),
+                target,
                 new Request(
                         request.method(), request.path(), request.query(), request.headers(), request.body(), caller));
     }

@@ -9,6 +9,7 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskInfoBuilder;
 import io.moorage.api.TerminalSize;
+import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.service.engine.rules.IpProtocolRules;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.ContainerState;
@@ -61,16 +62,17 @@ public final class InstanceTask {
                 app,
                 configure(task.build(taskId, app.id().taskName(), offer.agentId()), definition, ports, task)
                         .discovery(discovery(app, ports, index -> true))
-                        .labels(withCutOffStop(definition.labels(), instance))
+                        .labels(withStopLabels(definition.labels(), definition, instance))
                         .build());
     }
 
-    static SortedMap<String, String> withCutOffStop(SortedMap<String, String> labels, Instance instance) {
-        if (instance.cutOffStop().delay().isEmpty()) {
+    static SortedMap<String, String> withStopLabels(SortedMap<String, String> labels, AppDefinition definition, Instance instance) {
+        if (instance.cutOffStop().delay().isEmpty() && definition.owner().isEmpty()) {
             return labels;
         }
         var all = new TreeMap<>(labels);
-        all.put(CutOffStop.LABEL, instance.cutOffStop().text());
+        instance.cutOffStop().delay().ifPresent(delay -> all.put(CutOffStop.LABEL, instance.cutOffStop().text()));
+        definition.owner().ifPresent(owner -> all.put(SchedulerEvent.StopRequested.LABEL, "true"));
         return all;
     }
 

@@ -72,7 +72,7 @@ public record PodTasks(App app, Instance instance, List<Integer> hostPorts) {
                 .sharedDirectories(container.directories())
                 .maxCompletionTime(container.timeLimit())
                 .restartsAlone(container.restartsAlone())
-                .labels(InstanceTask.withCutOffStop(labels(container, definition), instance))
+                .labels(InstanceTask.withStopLabels(labels(container, definition), definition, instance))
                 .build();
     }
 

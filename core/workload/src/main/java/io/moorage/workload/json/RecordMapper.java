@@ -1,5 +1,6 @@
-package io.moorage.workload.state;
+package io.moorage.workload.json;
 
+import io.moorage.api.Internal;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
@@ -29,16 +30,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Converts records to JSON and back. Unknown fields are ignored, and missing optionals and collections are empty. Each
- * store has its own mapper and type cache, because shared ones would keep a stopped plugin's classes loaded.
+ * user has its own mapper and type cache, because shared ones would keep a stopped plugin's classes loaded.
  */
-final class RecordMapper {
+@Internal
+public final class RecordMapper {
     private @Nullable JsonMapper mapper;
 
-    JsonNode write(Record value) {
+    public JsonNode write(Object value) {
         return mapper().valueToTree(value);
     }
 
-    <T> T read(JsonNode fields, Class<T> type) {
+    public <T> T read(JsonNode fields, Class<T> type) {
         return mapper().convertValue(fields, type);
     }
 

@@ -1,0 +1,140 @@
+package io.moorage.workload.operator;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.Blob;
+import io.moorage.api.TaskId;
+import io.moorage.api.scheduler.IoCall;
+import io.moorage.api.scheduler.IoEvent;
+import io.moorage.api.tenancy.Requester;
+import io.moorage.workload.Turn;
+import io.moorage.workload.child.ChildMessage;
+import io.moorage.workload.child.Owner;
+import io.moorage.workload.json.JsonText;
+import io.moorage.workload.json.Parsed;
+import io.moorage.workload.json.RecordMapper;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Sends an operator's calls about its children, within the master's limit, and passes each reply to its callback. */
+final class ChildCalls {
+    /** The three lanes together stay below the master's limit. */
+    private static final int IN_FLIGHT_MAX = IoCall.SendHttp.IN_FLIGHT_MAX / 3;
+
+    private static final int TURN_BYTES = 1024 * 1024;
+    private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(1);
+
+    private final String ownerKind;
+    private final RecordMapper mapper = new RecordMapper();
+    private final Map<String, Consumer<Reply>> callbacks = new HashMap<>();
+    private final Lane polls = new Lane();
+    private final Lane requests = new Lane();
+    private final Lane commands = new Lane();
+    private long number;
+
+    /** A response. Without one, the status is 503. */
+    record Reply(int status, JsonNode body) {
+        boolean ok() {
+            return status < 300;
+        }
+
+        /** Returns whether the same request may succeed soon. Status 501 means that no plugin serves the kind. */
+        boolean temporary() {
+            return status > 501;
+        }
+
+        /** Returns the error message, with the problem of each field. */
+        String message() {
+            var details = body.path("details")
+                    .valueStream()
+                    .limit(5)
+                    .map(detail -> "'%s': %s"
+                            .formatted(
+                                    ChildMessage.relative(detail.path("path").asText()),
+                                    detail.at("/errors/0").asText()))
+                    .collect(Collectors.joining(" "));
+            return details.isEmpty() ? body.path("message").asText("HTTP status " + status) : details;
+        }
+    }
+
+    /** Slow commands must not delay changes, so each sort of call has its own limit. */
+    private static final class Lane {
+        final Map<String, IoCall> waiting = new LinkedHashMap<>();
+        final Set<String> sent = new HashSet<>();
+    }
+
+    ChildCalls(String ownerKind) {
+        this.ownerKind = ownerKind;
+    }
+
+    Owner owner(String id) {
+        return new Owner(ownerKind, id);
+    }
+
+    <T> T read(JsonNode json, Class<T> type) {
+        return mapper.read(json, type);
+    }
+
+    void send(String kind, Requester caller, ChildMessage message, Consumer<Reply> callback) {
+        var id = Long.toString(++number);
+        var call = new IoCall.CallChild(id, ownerKind, kind, caller, Blob.utf8(JsonText.print(mapper.write(message))));
+        callbacks.put(id, callback);
+        (message.type() == ChildMessage.Type.POLL ? polls : requests).waiting.put(id, call);
+    }
+
+    void send(
+            ChildRecord child,
+            Requester caller,
+            ChildMessage.Type type,
+            Map<String, List<String>> parameters,
+            JsonNode body,
+            Consumer<Reply> callback) {
+        send(child.kind(), caller, new ChildMessage(type, child.owner(), List.of(child.id()), parameters, body), callback);
+    }
+
+    /** Runs a command. The reply has the fields {@code exitCode}, {@code output} and {@code error}. */
+    void run(ChildRecord child, Requester caller, TaskId task, List<String> command, Consumer<Reply> callback) {
+        var id = Long.toString(++number);
+        var call = new IoCall.RunInChild(id, ownerKind, child.kind(), caller, child.id(), task, command, COMMAND_TIMEOUT);
+        callbacks.put(id, callback);
+        commands.waiting.put(id, call);
+    }
+
+    void on(IoEvent event) {
+        if (event instanceof IoEvent.HttpResponded(var id, var response)) {
+            var body = JsonText.parseBytes(response.body().toBytes()) instanceof Parsed.Document(var json)
+                    ? json
+                    : JsonText.object();
+            finish(id, new Reply(response.status(), body));
+        } else if (event instanceof IoEvent.HttpFailed failed) {
+            finish(failed.id(), new Reply(503, JsonText.object().put("message", failed.message())));
+        }
+    }
+
+    private void finish(String id, Reply reply) {
+        Stream.of(polls, requests, commands).forEach(lane -> lane.sent.remove(id));
+        Optional.ofNullable(callbacks.remove(id)).ifPresent(callback -> callback.accept(reply));
+    }
+
+    /** Adds waiting calls to the turn. Each reply starts another turn, which sends more. */
+    void flush(Turn turn) {
+        for (var lane : List.of(polls, requests, commands)) {
+            var waiting = lane.waiting.entrySet().iterator();
+            for (long bytes = 0; waiting.hasNext() && lane.sent.size() < IN_FLIGHT_MAX && bytes < TURN_BYTES; ) {
+                var next = waiting.next();
+                lane.sent.add(next.getKey());
+                bytes += next.getValue().bytes();
+                turn.io(next.getValue());
+                waiting.remove();
+            }
+        }
+    }
+}

@@ -1,0 +1,201 @@
+package io.moorage.workload.operator;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.Experimental;
+import io.moorage.api.Role;
+import io.moorage.api.Stable;
+import io.moorage.api.discovery.ServiceAddresses;
+import io.moorage.workload.child.ChildInstance;
+import io.moorage.workload.child.ChildMessage;
+import io.moorage.workload.json.RecordMapper;
+import io.moorage.workload.kind.Action;
+import io.moorage.workload.kind.Workload;
+import io.moorage.workload.operator.OperatorOutput.DeclaredChild;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The view and the declarations of one call of an {@link Operator}. No method has an effect by itself: Moorage stores all
+ * declarations after the call, and then acts on them.
+ */
+@Stable(since = "0.6")
+public final class Context {
+    private final OperatorInput input;
+    private final RecordMapper mapper;
+    private final Map<String, Child> known = new HashMap<>();
+    private final List<DeclaredChild> children = new ArrayList<>();
+    private final Set<String> reverted = new HashSet<>();
+    private final Set<String> takenOver = new HashSet<>();
+    private final List<OperatorOutput.Address> addresses = new ArrayList<>();
+    private final Set<OperatorOutput.Request> requests = new LinkedHashSet<>();
+    private final Map<String, Action.Result> actions = new TreeMap<>();
+    private final List<String> notes = new ArrayList<>();
+    private Optional<Workload.State> state = Optional.empty();
+    private String message = "";
+    private Optional<Instant> askAgainAt = Optional.empty();
+
+    Context(OperatorInput input, RecordMapper mapper) {
+        this.input = input;
+        this.mapper = mapper;
+        input.children().forEach(child -> known.put(child.name(), child));
+    }
+
+    /** Returns the workload's ID, such as {@code shop/cache}. */
+    public String id() {
+        return input.id();
+    }
+
+    /** Returns the role of the workload and its children. */
+    public Role role() {
+        return input.role();
+    }
+
+    public Instant now() {
+        return input.now();
+    }
+
+    /** Returns the children that earlier calls declared, including those that are being removed. */
+    public List<Child> children() {
+        return input.children();
+    }
+
+    /** Returns why the children of an earlier call are refused. Until they are accepted, the ones before them stay. */
+    public Optional<String> refusal() {
+        return input.refusal();
+    }
+
+    /**
+     * Declares a child, and returns its state. Children are submitted in the order of these calls, and removed in the reverse order.
+     * To start one after another, declare it once the first is {@link Child#ready}, and keep that fact in the status.
+     *
+     * @param definition the fields in the format {@code moorage: 1}, as a map, a record or a JSON tree. The keys of maps are sorted.
+     */
+    public Child child(String kind, String id, Object definition) {
+        var declared = new DeclaredChild(kind, ChildMessage.relative(id), mapper.write(definition), false, false);
+        children.add(declared);
+        var child = known.get(declared.name());
+        if (child == null) {
+            return Child.absent(kind, declared.id(), declared.definition());
+        }
+        return ChildRecord.same(child.definition(), declared.definition()) ? child : child.outdated();
+    }
+
+    /** Undoes the changes that made a declared child {@link Child#modified}. Otherwise they stay until its declaration changes. */
+    public void revert(Child child) {
+        reverted.add(child.name());
+    }
+
+    /** Lets a declared child be an existing workload of another owner, or of none. The plugin must be bundled or have {@code --trust}. */
+    @Experimental(since = "0.6")
+    public void takeOver(Child child) {
+        takenOver.add(child.name());
+    }
+
+    /**
+     * Leads a service name to the first ports of instances. For the workload {@code shop/cache}, the empty name is
+     * {@code cache.shop.moorage}, and {@code replicas} is {@code replicas.cache.shop.moorage}.
+     *
+     * @param port the port to which clients connect
+     */
+    public void publish(String name, int port, List<ChildInstance> to) {
+        addresses.add(new OperatorOutput.Address(
+                name,
+                port,
+                to.stream()
+                        .map(instance -> new ServiceAddresses.Address(instance.host(), instance.port()))
+                        .toList()));
+    }
+
+    /**
+     * Runs a command in an instance, with its environment, for at most a minute. Repeat the call until it returns the outcome; the call
+     * after that runs the command again. So does a failover, which the command must tolerate. A task runs one command at a time.
+     */
+    public Optional<Outcome> run(ChildInstance instance, String... command) {
+        return once(new OperatorOutput.Request(instance.task().value(), "", mapper.write(command), 0));
+    }
+
+    /** Like {@link #run}, but repeats the command while each call declares it, at most once a second. Returns the latest outcome. */
+    public Optional<Outcome> probe(ChildInstance instance, Duration every, String... command) {
+        var request = new OperatorOutput.Request(
+                instance.task().value(), "", mapper.write(command), Math.max(1, every.toSeconds()));
+        requests.add(request);
+        return outcome(request);
+    }
+
+    /** Like {@link #run}, for an action on a child, such as {@code restart}. */
+    public Optional<Outcome> act(Child child, String action, Map<String, ?> arguments) {
+        return once(new OperatorOutput.Request(child.name(), action, mapper.write(arguments), 0));
+    }
+
+    /** Returns the arguments of an action that a user has requested, until {@link #report} ends it. */
+    public Optional<JsonNode> requested(String action) {
+        return Optional.ofNullable(input.actions().get(action));
+    }
+
+    /** Sets the progress or the end of an action. It is ignored unless the action is {@link #requested}. */
+    public void report(String action, Action.Result result) {
+        actions.put(action, result);
+    }
+
+    /** Sets the workload's state and its cause. Without this call, it is ready when all children are, and failed when one is. */
+    public void state(Workload.State value, String cause) {
+        state = Optional.of(value);
+        message = cause;
+    }
+
+    /** Adds a sentence to {@code moor describe}, such as which member is the primary. */
+    public void note(String text) {
+        notes.add(text);
+    }
+
+    /** Requests another call after this time at the latest. */
+    public void askAgainAfter(Duration delay) {
+        var at = now().plus(delay);
+        askAgainAt = askAgainAt.filter(at::isAfter).or(() -> Optional.of(at));
+    }
+
+    private Optional<Outcome> once(OperatorOutput.Request request) {
+        var outcome = outcome(request);
+        if (outcome.isEmpty()) {
+            requests.add(request);
+        }
+        return outcome;
+    }
+
+    private Optional<Outcome> outcome(OperatorOutput.Request request) {
+        return input.results().stream()
+                .filter(result -> result.request().equals(request))
+                .map(OperatorInput.Result::outcome)
+                .findFirst();
+    }
+
+    OperatorOutput toOutput(JsonNode status, List<ChildInstance> allowedStops) {
+        return new OperatorOutput(
+                status,
+                children.stream()
+                        .map(child -> new DeclaredChild(
+                                child.kind(),
+                                child.id(),
+                                child.definition(),
+                                reverted.contains(child.name()),
+                                takenOver.contains(child.name())))
+                        .toList(),
+                addresses,
+                List.copyOf(requests),
+                allowedStops.stream().map(ChildInstance::task).toList(),
+                actions,
+                state,
+                message,
+                notes,
+                askAgainAt);
+    }
+}

@@ -1,0 +1,155 @@
+package io.moorage.workload.operator;
+
+import io.moorage.api.Filters;
+import io.moorage.api.Offer;
+import io.moorage.api.TaskId;
+import io.moorage.api.VolumeUse;
+import io.moorage.api.discovery.ServiceAddresses;
+import io.moorage.api.scheduler.IoEvent;
+import io.moorage.api.scheduler.SchedulerCall;
+import io.moorage.api.scheduler.SchedulerDescription;
+import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.api.scheduler.Start;
+import io.moorage.workload.Turn;
+import io.moorage.workload.WakeTimer;
+import io.moorage.workload.json.Cursor;
+import io.moorage.workload.kind.Action;
+import io.moorage.workload.kind.Change;
+import io.moorage.workload.kind.KindFormat;
+import io.moorage.workload.kind.KindScheduler;
+import io.moorage.workload.kind.RejectedException;
+import io.moorage.workload.kind.Workload;
+import io.moorage.workload.launch.Alarms;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** The scheduler behind every operator. It serves the kind, and launches no tasks itself. */
+final class OperatorScheduler extends KindScheduler {
+    private static final int ID_LENGTH_MAX = 120;
+    private static final Pattern ID = Pattern.compile("[a-z0-9]([a-z0-9-]*[a-z0-9])?(/[a-z0-9]([a-z0-9-]*[a-z0-9])?)*");
+
+    private final OperatorState state;
+    private final OperatorFormat format;
+    private final Alarms<String> alarms = new Alarms<>();
+    private final WakeTimer timer = new WakeTimer();
+    private boolean subscribed;
+
+    OperatorScheduler(Start start, OperatorKind kind) {
+        super(start);
+        state = new OperatorState(start, kind, describeOperator(kind.name()).framework());
+        format = new OperatorFormat(state);
+    }
+
+    static SchedulerDescription describeOperator(String kind) {
+        return describeKind(kind).withTenancy().withLabel(ServiceAddresses.LABEL, "true");
+    }
+
+    @Override
+    protected void on(Turn turn, SchedulerEvent event) {
+        if (event instanceof SchedulerEvent.Subscribed) {
+            subscribed = true;
+            state.names().subscribed();
+        } else if (event instanceof SchedulerEvent.TimerFired) {
+            timer.fired();
+        } else if (event instanceof SchedulerEvent.Offers(var offers)) {
+            turn.call(new SchedulerCall.Decline(offers.stream().map(Offer::id).toList(), Filters.DEFAULT));
+        }
+    }
+
+    @Override
+    protected void onIoEvent(Turn turn, IoEvent event) {
+        state.calls().on(event);
+    }
+
+    /** One output can fill a batch, so each turn advances one workload. The next turn follows at once. */
+    @Override
+    protected void settle(Turn turn) {
+        var now = turn.now();
+        if (subscribed) {
+            for (var due = alarms.due(now); due.isPresent(); due = alarms.due(now)) {
+                alarms.set(due.get(), Optional.empty());
+                state.touch(due.get());
+            }
+            state.takeTouched().filter(id -> state.find(id).isPresent()).ifPresent(id -> advance(turn, id));
+            timer.wakeAt(turn, state.children().settle(now));
+            timer.wakeAt(turn, state.anyTouched() ? now : alarms.first().orElse(Instant.MAX));
+        }
+        state.flush(turn);
+    }
+
+    private void advance(Turn turn, String id) {
+        var at = state.reconciler(id).advance(turn.now(), (action, result) -> reportAction(turn, id, action, result));
+        alarms.set(id, Optional.of(at).filter(time -> time.isAfter(turn.now()) && time.isBefore(Instant.MAX)));
+        if (state.find(id).orElseThrow().removing() && state.children().of(id).isEmpty()) {
+            state.remove(id);
+        }
+    }
+
+    @Override
+    public Collection<String> ids() {
+        return state.ids();
+    }
+
+    @Override
+    public Optional<Workload> summary(Turn turn, String id) {
+        return state.find(id).map(owner -> new OwnerReport(state, id, owner).summary());
+    }
+
+    @Override
+    public Optional<Workload> find(Turn turn, String id) {
+        return state.find(id).map(owner -> new OwnerReport(state, id, owner).details(format.table()));
+    }
+
+    @Override
+    public String readId(Cursor definition) {
+        var id = definition.requiredText("id", ID_LENGTH_MAX);
+        if (!id.isBlank() && !ID.matcher(id).matches()) {
+            definition.invalidAt("id", "Must be a path such as shop/db, of lower-case letters, digits and inner hyphens.");
+        }
+        return id;
+    }
+
+    @Override
+    public Optional<KindFormat> format() {
+        return Optional.of(format);
+    }
+
+    @Override
+    public List<Action> actions() {
+        return new OperatorActions(state).all();
+    }
+
+    @Override
+    public void scale(Change change, String component, int count) {
+        format.scale(change, count);
+    }
+
+    @Override
+    public void replace(Change change, TaskId task) {
+        var child = state.children().withTask(change.id(), task.value());
+        throw new RejectedException(
+                child.isPresent() ? 422 : 404,
+                "Cannot replace task '%s' through '%s': %s"
+                        .formatted(
+                                task.value(),
+                                change.id(),
+                                child.map(found -> "it belongs to the child '%s'. Name only the task.".formatted(found.name()))
+                                        .orElse("it is no task of its children.")));
+    }
+
+    @Override
+    public void remove(Change change) {
+        var submitter = OwnerRecord.Submitter.of(change.turn().caller());
+        state.put(change.id(), state.find(change.id()).orElseThrow().removedBy(submitter));
+        state.reconciler(change.id()).definitionChanged();
+    }
+
+    /** The children claim their volumes themselves. */
+    @Override
+    protected List<VolumeUse> volumeUses(Turn turn, String id) {
+        return List.of();
+    }
+}

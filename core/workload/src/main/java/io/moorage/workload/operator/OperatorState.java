@@ -1,0 +1,119 @@
+package io.moorage.workload.operator;
+
+import io.moorage.api.FrameworkInfo;
+import io.moorage.api.scheduler.Start;
+import io.moorage.workload.Turn;
+import io.moorage.workload.state.StateStore;
+import io.moorage.workload.state.StateTable;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The workloads of one operator: what is stored about them, and which of them this turn has touched. */
+final class OperatorState {
+    private final OperatorKind kind;
+    private final StateStore store;
+    private final StateTable<OwnerRecord> owners;
+    private final StateTable<StatusRecord> statuses;
+    private final ChildCalls calls;
+    private final Children children;
+    private final PublishedNames names;
+    private final Map<String, Reconciler> reconcilers = new HashMap<>();
+    private final Set<String> touched = new LinkedHashSet<>();
+
+    OperatorState(Start start, OperatorKind kind, FrameworkInfo framework) {
+        this.kind = kind;
+        store = new StateStore(start.state());
+        owners = store.table("owners", OwnerRecord.class);
+        statuses = store.table("statuses", StatusRecord.class);
+        calls = new ChildCalls(kind.name());
+        children = new Children(store.table("children", ChildRecord.class), calls, id -> {
+            if (find(id).isPresent()) {
+                reconciler(id).inputChanged();
+            }
+        });
+        names = new PublishedNames(framework);
+        owners.all().forEach((id, owner) -> {
+            touched.add(id);
+            statuses.get(id).ifPresent(status -> names.set(id, owner.role(), status.addresses()));
+        });
+    }
+
+    OperatorKind kind() {
+        return kind;
+    }
+
+    ChildCalls calls() {
+        return calls;
+    }
+
+    Children children() {
+        return children;
+    }
+
+    PublishedNames names() {
+        return names;
+    }
+
+    Set<String> ids() {
+        return owners.all().keySet();
+    }
+
+    Optional<OwnerRecord> find(String id) {
+        return owners.get(id);
+    }
+
+    Reconciler reconciler(String id) {
+        return reconcilers.computeIfAbsent(id, key -> new Reconciler(key, this));
+    }
+
+    void put(String id, OwnerRecord owner) {
+        owners.put(id, owner);
+    }
+
+    Optional<StatusRecord> status(String id) {
+        return statuses.get(id);
+    }
+
+    /** Returns whether the status has changed. If an address is invalid, it throws {@link IllegalArgumentException}, and nothing has. */
+    boolean putStatus(String id, StatusRecord next) {
+        var before = status(id);
+        if (!before.map(StatusRecord::addresses).equals(Optional.of(next.addresses()))) {
+            names.set(id, find(id).orElseThrow().role(), next.addresses());
+        }
+        statuses.put(id, next);
+        return before.filter(old -> ChildRecord.same(old.status(), next.status())).isEmpty();
+    }
+
+    void remove(String id) {
+        names.set(id, find(id).orElseThrow().role(), List.of());
+        owners.remove(id);
+        statuses.remove(id);
+        reconcilers.remove(id);
+    }
+
+    void touch(String id) {
+        touched.add(id);
+    }
+
+    boolean anyTouched() {
+        return !touched.isEmpty();
+    }
+
+    /** Returns the workload that was touched first, and forgets that it was. */
+    Optional<String> takeTouched() {
+        var first = touched.stream().findFirst();
+        first.ifPresent(touched::remove);
+        return first;
+    }
+
+    /** Ends a turn. The master performs the calls after it has committed the records. */
+    void flush(Turn turn) {
+        store.flush(turn);
+        names.flush(turn);
+        calls.flush(turn);
+    }
+}

@@ -1,0 +1,210 @@
+package io.moorage.workload.operator;
+
+import io.moorage.api.TaskId;
+import io.moorage.api.tenancy.Requester;
+import io.moorage.workload.child.ChildInstance;
+import io.moorage.workload.child.ChildMessage;
+import io.moorage.workload.json.JsonText;
+import io.moorage.workload.kind.Action;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+
+/** Calls the operator for one workload when its input changes, and carries out the output. */
+final class Reconciler {
+    private static final System.Logger LOG = System.getLogger(Reconciler.class.getName());
+    private static final Duration RETRY_FAILED = Duration.ofSeconds(10);
+    private static final Duration CALL_AGAIN_MIN = Duration.ofMillis(10);
+
+    /** A status that changes in every call, such as one with the time, is then stored only once a second. */
+    private static final int STATUS_CHANGES_AT_ONCE = 10;
+
+    private final String id;
+    private final OperatorState state;
+    private final ChildUpdates updates;
+    private final RequestRunner requests;
+    private final RequestRunner sweepRequests;
+    private final Sweeps sweeps;
+
+    /** The tasks whose permission to stop is not in their reports yet. */
+    private final Set<TaskId> allowed = new HashSet<>();
+
+    private Optional<OperatorOutput> output = Optional.empty();
+    private Optional<String> error = Optional.empty();
+    private Optional<String> seenRefusal = Optional.empty();
+    private Instant callAt = Instant.MIN;
+    private int statusChanges;
+
+    Reconciler(String id, OperatorState state) {
+        this.id = id;
+        this.state = state;
+        Runnable touch = () -> state.touch(id);
+        updates = new ChildUpdates(id, state.children(), state.calls(), touch);
+        requests = new RequestRunner(id, state.children(), state.calls(), false, touch);
+        sweepRequests = new RequestRunner(id, state.children(), state.calls(), true, touch);
+        sweeps = new Sweeps(id, state.children(), sweepRequests);
+    }
+
+    /** Calls the operator at the end of this turn. */
+    void inputChanged() {
+        callAt = Instant.MIN;
+        state.touch(id);
+    }
+
+    void definitionChanged() {
+        updates.reset();
+        output = Optional.empty();
+        error = Optional.empty();
+        inputChanged();
+    }
+
+    /** Returns the operator's latest output for the current definition. */
+    Optional<OperatorOutput> output() {
+        return output;
+    }
+
+    /** Returns why the workload is not what its definition says. */
+    Optional<String> failure() {
+        return error.or(updates::refusal)
+                .map(cause -> "Cannot update %s '%s': %.2000s".formatted(state.kind().name(), id, cause));
+    }
+
+    boolean isChecking() {
+        return updates.isChecking();
+    }
+
+    List<String> sweepTargets() {
+        return sweeps.targets();
+    }
+
+    /** Returns a child whose kind has not reported since this scheduler started. The operator is not called until all have. */
+    Optional<ChildRecord> unknownChild() {
+        return state.children().of(id).stream()
+                .filter(child -> !state.children().isKnown(child))
+                .findFirst();
+    }
+
+    /** Takes the next steps, and returns when to call it again. */
+    Instant advance(Instant now, BiConsumer<String, Action.Result> actionReports) {
+        var caller = record().submitter().toRequester();
+        if (record().removing()) {
+            updates.declare(List.of());
+            return updates.advance(record(), now);
+        }
+        if (unknownChild().isPresent()) {
+            return Instant.MAX;
+        }
+        if (requests.receive(now) || !now.isBefore(callAt)) {
+            call(now, actionReports);
+        }
+        var updateAt = updates.advance(record(), now);
+        if (!updates.refusal().equals(seenRefusal)) {
+            seenRefusal = updates.refusal();
+            inputChanged();
+        }
+        for (var step : sweeps.advance(record().sweeps(), now)) {
+            boolean running = step.result().state() == Action.State.RUNNING;
+            state.put(id, record().withSweep(step.action(), Optional.of(step.sweep()).filter(any -> running)));
+            actionReports.accept(step.action(), step.result());
+        }
+        return Collections.min(
+                List.of(callAt, updateAt, requests.advance(caller, now), sweepRequests.advance(caller, now)));
+    }
+
+    private void call(Instant now, BiConsumer<String, Action.Result> actionReports) {
+        try {
+            accept(state.kind().function().apply(input(now)), now, actionReports);
+        } catch (RuntimeException e) {
+            var cause = Optional.of("its operator failed with %s.".formatted(e));
+            if (!cause.equals(error)) {
+                LOG.log(System.Logger.Level.ERROR, "The operator failed for '%s'.".formatted(id), e);
+            }
+            error = cause;
+            callAt = now.plus(RETRY_FAILED);
+        }
+    }
+
+    private OperatorInput input(Instant now) {
+        var children = state.children().of(id);
+        allowed.retainAll(children.stream()
+                .flatMap(child -> state.children().instances(child).stream())
+                .filter(ChildInstance::awaitsPermission)
+                .map(ChildInstance::task)
+                .collect(Collectors.toSet()));
+        return new OperatorInput(
+                id,
+                record().role(),
+                now,
+                record().definition().deepCopy(),
+                state.status(id).map(StatusRecord::status),
+                children.stream()
+                        .map(child -> state.children().view(child, allowed))
+                        .toList(),
+                requests.results(),
+                record().actions(),
+                updates.refusal());
+    }
+
+    private void accept(OperatorOutput next, Instant now, BiConsumer<String, Action.Result> actionReports) {
+        error = OutputRules.problem(next).map(problem -> problem + ".");
+        if (error.isPresent()) {
+            callAt = now.plus(RETRY_FAILED);
+            return;
+        }
+        boolean changed = state.putStatus(id, new StatusRecord(next.status(), next.addresses()));
+        output = Optional.of(next);
+        updates.declare(next.children());
+        requests.request(next.requests());
+        for (var action : next.actions().entrySet()) {
+            if (record().actions().containsKey(action.getKey())) {
+                actionReports.accept(action.getKey(), action.getValue());
+                if (action.getValue().state() != Action.State.RUNNING) {
+                    state.put(id, record().withAction(action.getKey(), Optional.empty()));
+                    changed = true;
+                }
+            }
+        }
+        allowStops(Set.copyOf(next.allowedStops()));
+        statusChanges = changed ? statusChanges + 1 : 0;
+        var soon = now.plus(statusChanges > STATUS_CHANGES_AT_ONCE ? Duration.ofSeconds(1) : CALL_AGAIN_MIN);
+        callAt = changed ? soon : Collections.max(List.of(soon, next.askAgainAt().orElse(Instant.MAX)));
+    }
+
+    private void allowStops(Set<TaskId> tasks) {
+        for (var child : tasks.isEmpty() ? List.<ChildRecord>of() : state.children().of(id)) {
+            for (var instance : state.children().instances(child)) {
+                if (instance.awaitsPermission() && tasks.contains(instance.task()) && allowed.add(instance.task())) {
+                    sendPermission(child, instance.task());
+                }
+            }
+        }
+    }
+
+    /** If the call is lost, the stop is still reported as waiting, and the operator decides again. */
+    private void sendPermission(ChildRecord child, TaskId task) {
+        state.calls()
+                .send(
+                        child,
+                        Requester.UNRESTRICTED,
+                        ChildMessage.Type.ALLOW_STOP,
+                        Map.of("task", List.of(task.value())),
+                        JsonText.object(),
+                        reply -> {
+                            if (!reply.ok()) {
+                                allowed.remove(task);
+                                state.children().find(child.name()).ifPresent(state.children()::refresh);
+                            }
+                        });
+    }
+
+    private OwnerRecord record() {
+        return state.find(id).orElseThrow();
+    }
+}
