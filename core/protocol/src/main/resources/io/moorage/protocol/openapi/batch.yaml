@@ -209,7 +209,7 @@ paths:
       - {name: batchId, in: path, required: true, schema: {type: string}}
     post:
       operationId: stopBatch
-      summary: Kill a job's tasks, but keep the job and its outputs for a day
+      summary: Kill a job's tasks, but keep the job and its outputs, for a day if it has a lease
       responses:
         '202':
           description: The tasks are being killed, unless the job has finished.
