@@ -99,6 +99,8 @@ class StoreSettingsTest {
             Files.createSymbolicLink(home.resolve("link"), home.resolve("b"));
             assertThat(set(master, "archive", home + "/link")).startsWith("200").doesNotContain("paused");
             awaitLog(master);
+            assertThat(set(master, "backups", home + "/link")).startsWith("200");
+            assertThat(set(master, "archive", home + "/b")).contains("Backups still go to");
         }
     }
 

@@ -45,6 +45,10 @@ public record StoreChanges(ClusterStores stores) {
                 throw rejection(purpose, e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage()));
             }
         }
+        if (before.backsUpToArchive() && before.backups().equals(after.backups()) && !after.backsUpToArchive()) {
+            notes.add("Backups still go to '%s'. To change that, run 'moor settings unset backups'."
+                    .formatted(after.backups().orElseThrow()));
+        }
         return notes;
     }
 
