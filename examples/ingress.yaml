@@ -5,8 +5,8 @@
 #   moor run examples/ingress.yaml
 #   moor logs /ingress
 #
-# Its token renews itself. With authentication, it serves other roles only if the launch policy lists its role in
-# protect_services.ingress_roles. Without that setting, add "files: {credential: {secret: credential}}" and
+# Its token renews itself. With TLS, the launch policy must list its role in protect_services.ingress_roles.
+# With authentication but "protect_services": false, add "files: {credential: {secret: credential}}" and
 # "--credential credential" below, and first run:
 #
 #   moor token create ingress --renewing ingress | moor secret set credential --role ingress

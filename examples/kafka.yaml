@@ -1,5 +1,5 @@
 # Apache Kafka with one broker, whose topics are on a named volume. Tasks of the same team reach it at kafka.moorage:9092.
-# The agents must run as root, with their data outside /root. On Debian: apt-get install openjdk-17-jre-headless maven
+# The agents must run as root. On Debian: apt-get install openjdk-17-jre-headless maven
 #
 #   moor up --detach --authenticate --data /var/lib/moorage
 #   moor plugin install firewall --data /var/lib/moorage

@@ -253,7 +253,7 @@ final class MasterFeatures {
             operators.tell(source, happening);
             history.recorder().heard(happening);
         });
-        var authority = new Authority(activeRules, loop, chronicle::role);
+        var authority = new Authority(activeRules, loop, chronicle::role, this::hasSecureDefaults);
         context = new MasterContext(
                 vertx,
                 loop,
@@ -763,5 +763,10 @@ final class MasterFeatures {
 
     private Optional<Decided> committed() {
         return resources.registry().caughtUp() ? Optional.of(image.decided()) : Optional.empty();
+    }
+
+    /** The store is encrypted under the same condition: that no master of the previous release can lead. */
+    private boolean hasSecureDefaults() {
+        return config.identity().secret().isPresent() && encryption.encrypts();
     }
 }

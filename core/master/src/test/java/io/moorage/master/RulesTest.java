@@ -97,7 +97,7 @@ class RulesTest {
 
             assertThat(apply(ops, "launchPolicy", "{\"protect_services\": false}"))
                     .startsWith("200");
-            assertThat(ops.ask("GET", RULES, "").body()).contains("shop").doesNotContain("protect_services");
+            assertThat(ops.ask("GET", RULES, "").body()).contains("shop").containsPattern("protect_services\\W+false");
         }
     }
 

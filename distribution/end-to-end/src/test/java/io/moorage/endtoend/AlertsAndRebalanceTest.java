@@ -70,7 +70,7 @@ class AlertsAndRebalanceTest {
                     address,
                     server(
                             "m" + masters.size(),
-                            ("master --http %s --masters %s --cluster-secret %s/.moor/cluster.secret --domain eu/a --agent-ping-timeout 3 "
+                            ("master --http %s --masters %s --cluster-secret %s/.moor/cluster.secret --protect-services=false --domain eu/a --agent-ping-timeout 3 "
                                             + "--agent-reregister-timeout 30 --alert-after 4s --alert-webhook http://127.0.0.1:%d/%s")
                                     .formatted(
                                             address,

@@ -224,7 +224,8 @@ class AutomaticHttpsTest {
         Files.writeString(
                 home.resolve("named.pem"), TestCertificate.of("named.test").pem());
         Files.writeString(home.resolve("policy.json"), """
-                {"roles": {"shop": {"proxy_hosts": ["*.test", "*.localhost"]}, "blue": {"proxy_hosts": ["*.test"]}}}""");
+                {"roles": {"shop": {"proxy_hosts": ["*.test", "*.localhost"]}, "blue": {"proxy_hosts": ["*.test"]}},
+                 "protect_services": false}""");
         Files.writeString(home.resolve("acls.json"), """
                 {"read_certificate_keys": [{"principals": {"values": ["proxy"]}, "roles": {"type": "ANY"}}]}""");
     }

@@ -307,7 +307,7 @@ class BackupRestoreTest {
     }
 
     private MoorProcess startMaster(String name, String http, String flags) throws IOException {
-        var master = start(name, "master --cluster-secret ~/secret --http " + http + flags);
+        var master = start(name, "master --protect-services=false --cluster-secret ~/secret --http " + http + flags);
         await(name + " listens", () -> Optional.of(master.output()).filter(log -> log.contains("Master listening")));
         return master;
     }

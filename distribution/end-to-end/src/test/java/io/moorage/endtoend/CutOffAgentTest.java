@@ -61,6 +61,7 @@ class CutOffAgentTest {
                     moorage: 1
                     kind: service
                     id: worker
+                    user: root
                     command: |
                       cd %s
                       echo $MOORAGE_HOST_IP >>starts

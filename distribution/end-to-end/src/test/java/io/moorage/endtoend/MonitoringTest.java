@@ -51,8 +51,10 @@ class MonitoringTest {
                 mkdir -p .moor/data/master/plugins && echo text > .moor/data/master/plugins/broken.zip
                 moor up --detach --agents 2 --runtime process --http 127.0.0.1:5050 --log-format json \
                     --cluster-secret .moor/cluster.secret
+                echo '{"protect_services": {"monitoring_addresses": ["127.0.0.1"]}}' > policy.json
                 moor cluster authority > authority.pem
                 moor token create admin --admin > admin
+                MOOR_TOKEN=$(cat admin) moor rules apply --launch-policy policy.json
                 moor token create prometheus --read-only --ttl 90d > token
                 moor token create ann --role shop > tenant
                 """);

@@ -126,10 +126,15 @@ final class MultiHostCluster {
         Files.copy(
                 operator.home().resolve(".moor/cluster.secret"), master.home().resolve("cluster.secret"));
         Files.writeString(master.home().resolve("policy.json"), """
-                {"roles": {"%s": {"proxy_hosts": ["*.localhost", "*.test"], "host_paths": ["%s"]}}%s}""".formatted(TEAM, shared(), policyFields));
+                {"roles": {"%s": {"proxy_hosts": ["*.localhost", "*.test"], "host_paths": ["%s"]}}%s}""".formatted(TEAM, shared(), policyFields + openServices()));
         var command = "moor master --http %s --cluster-secret cluster.secret --launch-policy policy.json %s"
                 .formatted(endpoint(master), masterFlags + " " + flags);
         startServer(master, command);
+    }
+
+    /** Tests connect to the team's instances from outside, unless they add the protection. For 0.5, that is the default. */
+    private String openServices() {
+        return policyFields.contains("protect_services") || adminFlag.isEmpty() ? "" : ", \"protect_services\": false";
     }
 
     private void startServer(TestHost host, String command) throws IOException {

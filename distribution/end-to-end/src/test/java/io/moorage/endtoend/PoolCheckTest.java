@@ -99,7 +99,7 @@ class PoolCheckTest {
         cloud.script("bin/systemd-run", """
                 while [ "$1" != -- ]; do case $1 in --setenv=*) export "${1#*=}" ;; esac; shift; done
                 shift
-                ls -A /usr/local/lib/moorage/from-masters /var/lib/moorage/agent/agent-plugins >%s/installed
+                ls -A /usr/local/lib/moorage/from-masters >%s/installed
                 exec "$@"
                 """.formatted(root));
         cloud.script("boot", """
@@ -137,7 +137,7 @@ class PoolCheckTest {
         assertThat(directory.resolve("cloud/apt.log")).content().contains("install curl nftables", "wireguard-tools");
         assertThat(directory.resolve("cloud/installed"))
                 .content()
-                .contains("runtime", "firewall.zip")
+                .contains("runtime")
                 .doesNotContain("operator.key");
         assertThat(cloud.ended()).hasSize(1);
         assertNothingIsLeft();

@@ -58,6 +58,7 @@ class ProtectedServicesTest {
     @BeforeAll
     static void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
         cluster = new MultiHostCluster(directory);
+        cluster.configure("--resources 'cpus:4;mem:4096;disk:8192' --no-firewall", "");
         cluster.start();
         api = new ClusterApi(cluster);
         blue = cluster.tenant("blue");

@@ -37,6 +37,7 @@ class PythonPackageTest {
             cluster.run("cluster", "init");
             cluster.start(
                     "--cluster-secret=" + cluster.home().resolve(".moor/cluster.secret"),
+                    "--switch-user=false", // Tasks use the test's interpreter and directories.
                     "--bundle-max=16MB",
                     "--resources=cpus:2;mem:1024;disk:1024");
             cluster.run("token", "create", "ann", "--admin", "--save");

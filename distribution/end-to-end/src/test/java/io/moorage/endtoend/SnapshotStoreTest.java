@@ -223,7 +223,7 @@ class SnapshotStoreTest {
         Files.writeString(home.resolve("key"), operator.output("cluster recovery-key --cluster-secret ~/lost/secret"));
         Files.createDirectory(home.resolve("mount"));
         start(
-                "master --cluster-secret ~/lost/secret --archive ~/mount/store --backups ~/mount/store --data ~/lost/master --http "
+                "master --protect-services=false --cluster-secret ~/lost/secret --archive ~/mount/store --backups ~/mount/store --data ~/lost/master --http "
                         + address);
         operator.outputOnceReady("token create operator --admin --save --secret ~/lost/secret");
         team = client("red --role red");

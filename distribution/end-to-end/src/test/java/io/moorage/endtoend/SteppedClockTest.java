@@ -87,6 +87,7 @@ class SteppedClockTest {
                 moorage: 1
                 kind: service
                 id: %1$s
+                user: root
                 command: echo hello from %1$s; echo >>%2$s/%1$s.starts; exec sleep 600
                 """.formatted(id, home));
     }

@@ -163,6 +163,7 @@ class StoreRestoreTest {
         moorage: 1
         kind: service
         id: web
+        user: root
         workdir: code
         env: {PW: {secret: db}}
         command: echo "$(cat text)$PW" >>%s; exec sleep 1000

@@ -296,7 +296,7 @@ class TransferTest {
                 address,
                 server(
                         "m" + address.replaceAll(".*:", ""),
-                        "master --http %s --masters %s --cluster-secret %s/.moor/cluster.secret --archive %s/archive"
+                        "master --http %s --masters %s --cluster-secret %s/.moor/cluster.secret --archive %s/archive --protect-services=false"
                                 .formatted(address, addresses, home, home)));
     }
 

@@ -1,5 +1,7 @@
 package io.moorage.simulation;
 
+import io.moorage.api.tenancy.UserAcl;
+import io.moorage.api.tenancy.RoleUser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -114,6 +116,28 @@ class ScheduledWorkTest {
         apply(work + "'concurrency':1," + EACH_MINUTE.formatted(""));
         end('c', TaskState.TASK_FINISHED);
         assertThat(runWith('d', TaskState.TASK_FINISHED)).containsExactly("app:1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldConfineTheRunsOnlyOfAScheduleThatWasNewOnAClusterWithTls(boolean confined) {
+        var work = "'kind':'workflow','steps':{'a':{'command':'x'},'b':{'command':'%s'}}," + EACH_MINUTE.formatted("");
+        cron.actAs(confining(confined));
+        apply(work.formatted("old"));
+        after(5);
+        cron.restart();
+        cron.actAs(confining(!confined));
+        apply(work.formatted("new"));
+
+        assertThat(after(60))
+                .hasSize(2)
+                .extracting(task -> task.info().command().user())
+                .containsOnly(Optional.of(RoleUser.DEFAULT).filter(user -> confined));
+    }
+
+    private static Requester confining(boolean confines) {
+        return new Requester(
+                Optional.empty(), List.of(), LaunchPolicy.NONE, UserAcl.ANY.confiningDefaultRole(confines));
     }
 
     @Test

@@ -59,6 +59,7 @@ final class TenantHosts {
                 "master",
                 "--data=" + directory.resolve("master"),
                 "--http=" + endpoint,
+                "--protect-services=false",
                 "--cluster-secret=" + directory.resolve("operator/.moor/cluster.secret"));
         master.await("a listening master", () -> master.output().contains("listening"));
         tokens.put("operator", word(moor("operator", "token", "create", "operator", "--admin"), "moor1."));

@@ -1,5 +1,7 @@
 package io.moorage.api.isolation;
 
+import java.nio.charset.StandardCharsets;
+import java.util.UUID;
 import io.moorage.api.Experimental;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.util.List;
@@ -11,6 +13,9 @@ import java.util.Optional;
  */
 @Experimental
 public interface PortFilter extends Isolator {
+    /** The ID of the shipped plugin, which is built into a root agent with TLS. */
+    String PLUGIN = "firewall";
+
     /**
      * The DSCP value with which the agent marks the SYN of a health check, and of a connection that it has authorized
      * and forwards. A filter must admit it if the socket is root's.
@@ -34,6 +39,12 @@ public interface PortFilter extends Isolator {
      * half is that port, and the connection's destination is another host port of the container.
      */
     int OTHER_PORT_MARK = 0x4d00_0000;
+
+    /** Returns the name of a filter's table in nftables. Several agents can share a host, so each has its own. */
+    static String tableOf(String stateDirectory) {
+        var hash = UUID.nameUUIDFromBytes(stateDirectory.getBytes(StandardCharsets.UTF_8));
+        return "moorage_" + hash.toString().substring(0, 8);
+    }
 
     /** Receives the agent's rules, which the filter polls. Called once, after {@link #open}. Must not block. */
     void follow(Rules rules);

@@ -38,6 +38,16 @@ public record Requester(
         return !roles.isEmpty();
     }
 
+    /**
+     * Returns this caller for a definition that is not new, and so gets no confinement that it lacks.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    public Requester keepingConfinement() {
+        return new Requester(principal, roles, policy, users.confiningDefaultRole(false));
+    }
+
     /** Returns whether the caller may see and change the role's workloads. */
     public boolean owns(Role role) {
         for (var own : roles) {

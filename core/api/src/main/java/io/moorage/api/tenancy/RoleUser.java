@@ -14,6 +14,9 @@ public final class RoleUser {
     private static final int IDS = 200_000_000;
     private static final Pattern FORM = Pattern.compile("((?:19|20)[0-9]{8}):\\1");
 
+    /** The user of the default roles' confined processes. */
+    public static final String DEFAULT = of(Role.DEFAULT);
+
     private RoleUser() {}
 
     /** Returns the role's user. It owns files on agents, so the derivation must never change. */

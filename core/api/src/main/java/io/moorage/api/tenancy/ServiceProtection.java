@@ -24,6 +24,9 @@ public record ServiceProtection(
     /** The limit of each list. */
     public static final int ENTRIES_MAX = 32;
 
+    /** With the value {@code true}, a task of a default role is protected too, if its agent can do so. */
+    public static final String CONFINED_VARIABLE = "MOORAGE_CONFINED";
+
     private static final Pattern NETWORK = Pattern.compile(
             "%1$s(\\.%1$s){3}(/(3[0-2]|[12]?[0-9]))?".formatted("(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])"));
 
@@ -70,6 +73,18 @@ public record ServiceProtection(
     /** Returns whether a role's services are protected. Those of an ingress must accept the public. */
     public boolean protects(Role role) {
         return covers(role) && !isIngress(role);
+    }
+
+    /** Returns whether a workload's ports are protected. In a default role, its definition decides. */
+    public boolean protects(Role role, boolean confined) {
+        return covers(role) ? protects(role) : confined;
+    }
+
+    /** Returns the networks that may scrape a role's services. The default roles admit all, until monitoring is named. */
+    public List<String> monitoringAddresses(Role role) {
+        return covers(role) || !monitoringRoles.isEmpty() || !monitoringAddresses.isEmpty()
+                ? monitoringAddresses
+                : List.of("0.0.0.0/0");
     }
 
     public boolean isIngress(Role role) {

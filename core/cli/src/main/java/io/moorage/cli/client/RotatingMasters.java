@@ -72,7 +72,7 @@ public final class RotatingMasters implements MasterApi {
                 anyResponse = true;
                 failure = answer.unavailable()
                         ? new UnavailableException(answer.reason())
-                        : new IOException(answer.reason());
+                        : answer.conflict() ? new ConflictException(answer.reason()) : new IOException(answer.reason());
             } catch (FailedException unreachable) {
                 // A master's own reason says more than that another one is down.
                 failure = anyResponse ? failure : new IOException(unreachable.why(), unreachable);
@@ -86,6 +86,15 @@ public final class RotatingMasters implements MasterApi {
         private static final long serialVersionUID = 1L;
 
         UnavailableException(String reason) {
+            super(reason);
+        }
+    }
+
+    /** Another change came first. */
+    public static final class ConflictException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        ConflictException(String reason) {
             super(reason);
         }
     }

@@ -130,7 +130,7 @@ public final class ProtectionFeed {
     private void add(Role role, TaskInfo task) {
         ServiceProtection.users(task)
                 .map(user -> new Member(role, user))
-                .filter(member -> ServiceProtection.covers(role) && !members.contains(member))
+                .filter(member -> !members.contains(member))
                 .forEach(this::add);
     }
 

@@ -1,5 +1,6 @@
 package io.moorage.master.identity;
 
+import java.util.function.BooleanSupplier;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.PluginId;
@@ -37,8 +38,15 @@ public final class Authority {
     private final MasterLoop loop;
     private final TaskTokenAcls.Cache taskTokens = new TaskTokenAcls.Cache();
     private final Function<TaskKey, Optional<Role>> recordedRoles;
+    private final BooleanSupplier secureDefaults;
 
-    public Authority(ActiveRules rules, MasterLoop loop, Function<TaskKey, Optional<Role>> recordedRoles) {
+    /** @param secureDefaults whether the cluster has TLS, and every master can read what the secure defaults store */
+    public Authority(
+            ActiveRules rules,
+            MasterLoop loop,
+            Function<TaskKey, Optional<Role>> recordedRoles,
+            BooleanSupplier secureDefaults) {
+        this.secureDefaults = secureDefaults;
         this.rules = rules;
         this.recordedRoles = recordedRoles;
         this.loop = loop;
@@ -205,8 +213,19 @@ public final class Authority {
                 current.launchPolicy(),
                 current.acls()
                         .users(caller, taskTokens.exceed(current.acls(), caller))
+                        .confiningDefaultRole(secureDefaults.getAsBoolean())
                         .withSubmitter(TokenHoldingTask.submitter(
                                 caller, loop.published().state())));
+    }
+
+    /** Returns whether the cluster protects services and confines the default role unless it is told otherwise. */
+    public boolean hasSecureDefaults() {
+        return secureDefaults.getAsBoolean();
+    }
+
+    /** Returns whether an administrator has made the caller the ingress of all roles. */
+    static boolean isIngress(Caller caller) {
+        return caller.scope().equals(Optional.of(TokenScope.INGRESS)) && caller.exemptFromAcls() && !caller.confined();
     }
 
     /** Whether they may read the files of all tasks that they see. */

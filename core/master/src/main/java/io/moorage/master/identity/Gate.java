@@ -1,5 +1,6 @@
 package io.moorage.master.identity;
 
+import io.moorage.protocol.api.RulesApi;
 import io.moorage.endpoints.LocalOwner;
 import io.moorage.engine.state.Sight;
 import io.moorage.master.loop.MasterLoop;
@@ -208,7 +209,8 @@ public final class Gate {
                                 + advice);
             case MANAGE_RULES ->
                 unless(
-                        authority.managesBackups(caller),
+                        authority.managesBackups(caller)
+                                || (Authority.isIngress(caller) && context.request().path().endsWith(RulesApi.ADMIT_INGRESS.path())),
                         "The rules require an administrator, who may view everything and manage all plugins and tokens."
                                 + advice);
             // No default, so that a new permission does not compile until it is checked.

@@ -19,6 +19,10 @@ public record RuleContent(RuleKind kind, String text, Credentials credentials, O
             Credentials.NONE,
             Optional.empty());
 
+    /** The same for {@code --protect-services=false}. */
+    public static final RuleContent OPEN_SERVICES = new RuleContent(
+            RuleKind.LAUNCH_POLICY, "{\"protect_services\": false}", Credentials.NONE, Optional.empty());
+
     /** Throws {@link IllegalArgumentException} with the line and cause if the text is not valid. */
     public static RuleContent parse(RuleKind kind, String text, Optional<Path> file) {
         switch (kind) {
@@ -41,7 +45,7 @@ public record RuleContent(RuleKind kind, String text, Credentials credentials, O
     }
 
     public boolean isDefault() {
-        return equals(PROTECT_SERVICES);
+        return equals(PROTECT_SERVICES) || equals(OPEN_SERVICES);
     }
 
     /** Returns a text that is as long as {@link ActiveRules#encode} would return, for a dry run. */

@@ -15,6 +15,7 @@ final class ScopedRequests {
     private static final Pattern INGRESS = anyOf(
             "GET /moorage/v1/(masters|discovery|certificates)",
             "POST /moorage/v1/certificates/key",
+            "PUT /moorage/v1/rules/ingress",
             "GET /moorage/v1/acme/challenges");
 
     /** The method, and the path below that of the catalog. */

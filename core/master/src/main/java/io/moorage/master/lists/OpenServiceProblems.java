@@ -42,6 +42,6 @@ final class OpenServiceProblems {
                 new Subject(Subject.Type.AGENT, agent.id().value()),
                 "Services of role '%s' may be open to everyone on agent '%s'"
                         .formatted(role.value(), agent.info().hostname()),
-                "The agent has no working firewall, so it cannot enforce 'protect_services'. Move the services with 'moor restart', or run 'moor plugin install firewall' there.");
+                "The agent has no working firewall, so it cannot enforce 'protect_services'. Move the services with 'moor restart', or install nftables there and restart the agent as root.");
     }
 }

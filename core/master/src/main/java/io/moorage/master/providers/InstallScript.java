@@ -59,9 +59,8 @@ final class InstallScript {
               [ "$(date +%s)" -lt @EXPIRES@ ] || { echo "Cannot download Moorage from any master." >&2; exit 1; }
               sleep 5
             done
-            mkdir -p "$home" /usr/local/bin /var/lib/moorage/agent/agent-plugins
+            mkdir -p "$home" /usr/local/bin /var/lib/moorage/agent
             tar -xf "$work/body" -C "$home"
-            ! command -v nft >/dev/null || cp "$home/plugins/agent/firewall.zip" /var/lib/moorage/agent/agent-plugins
             ln -sfn "$home/moor" /usr/local/bin/moor
             [ ! -f /etc/moor/after-install ] || PATH=$PATH:/usr/local/bin sh -e /etc/moor/after-install
             """;

@@ -36,6 +36,7 @@ record RuleMerge(RuleContent content, List<String> kept) {
         var merged = (ObjectNode) parse(current);
         if (patch.path(PROTECTION).equals(BooleanNode.FALSE)) {
             merged.remove(ImageUser.RULE); // It is valid only behind the firewall.
+            merged.put(PROTECTION, false); // Without the key, the default would return.
         }
         var kept = new ArrayList<String>();
         merge(merged, patch, "", kept);
@@ -56,7 +57,7 @@ record RuleMerge(RuleContent content, List<String> kept) {
         }
         var policy = (ObjectNode) parse(flag.text());
         var before = parse(current.content().toUtf8());
-        if (policy.has(PROTECTION) || !before.path(PROTECTION).isObject()) {
+        if (policy.has(PROTECTION) || !before.has(PROTECTION)) {
             return flag;
         }
         for (var key : List.of(PROTECTION, ImageUser.RULE)) {
@@ -65,6 +66,23 @@ record RuleMerge(RuleContent content, List<String> kept) {
             }
         }
         return RuleContent.parse(flag.kind(), policy.toPrettyString() + "\n", flag.file());
+    }
+
+    /** Returns whether a flag's file is the stored one, apart from the protection that it does not name. Slow for credentials. */
+    static boolean matches(RuleContent flag, ClusterRules stored) {
+        var file = stored.files().get(flag.kind().key());
+        return file != null
+                && keepingProtection(flag, stored).matches(file.content().toUtf8());
+    }
+
+    /** Returns the policy with a value for the protection, or empty if it has one. */
+    static Optional<RuleContent> decidingProtection(String text, boolean protect) {
+        var policy = (ObjectNode) parse(text);
+        if (policy.has(PROTECTION)) {
+            return Optional.empty();
+        }
+        policy.setAll((ObjectNode) parse((protect ? RuleContent.PROTECT_SERVICES : RuleContent.OPEN_SERVICES).text()));
+        return Optional.of(RuleContent.parse(RuleKind.LAUNCH_POLICY, policy.toPrettyString() + "\n", Optional.empty()));
     }
 
     private static void merge(ObjectNode target, ObjectNode patch, String path, List<String> kept) {

@@ -1,5 +1,6 @@
 package io.moorage.master.rules;
 
+import io.moorage.engine.change.ClusterRules;
 import io.moorage.api.Blob;
 import io.moorage.codec.text.UserText;
 import io.moorage.engine.change.RuleFile;
@@ -68,6 +69,7 @@ public final class RuleRoutes implements Feature {
                     },
                     kept);
         });
+        routes.handle(RulesApi.ADMIT_INGRESS, call -> admitIngress(call, call.body().address(), () -> call.respond(call.body())));
         routes.handle(RulesApi.RELOAD_RULES, call -> {
             var kinds = Stream.of(RuleKind.values())
                     .filter(kind -> flag(kind).flatMap(RuleContent::file).isPresent())
@@ -89,13 +91,26 @@ public final class RuleRoutes implements Feature {
         });
     }
 
-    /** Returns the command that lets an ingress reach protected services, if it needs one. Blocks. */
-    public Optional<Function<Ticket, Command>> admitIngress(String address) {
+    /** Lets an ingress reach the published ports of protected services, and then responds. */
+    public void admitIngress(Call<?, ?> call, String address, Runnable respond) {
+        if (!address.matches("\\d{1,3}(\\.\\d{1,3}){3}")) {
+            throw new IllegalArgumentException("The address must be one IPv4 address.");
+        }
+        AuditLog.asked(call.context(), JsonObject.of("address", address));
+        master.vertx()
+                .executeBlocking(() -> admission(address), false)
+                .onSuccess(change -> change.ifPresentOrElse(
+                        command -> master.tickets().submitAuthorized(call.context(), command, respond), respond))
+                .onFailure(call.context()::fail);
+    }
+
+    /** Returns the command that adds the address, if one is needed. Blocks. */
+    private Optional<Function<Ticket, Command>> admission(String address) {
         var rules = master.authority().rules().current();
         return LaunchPolicyEdits.admitIngress(
                         describe(RuleKind.LAUNCH_POLICY, rules).text().orElse("{}"), address)
                 .map(text -> collect(
-                        List.of(load(RuleKind.LAUNCH_POLICY, text, rules).content()), "setup", false))
+                        List.of(load(RuleKind.LAUNCH_POLICY, text, rules).content()), "ingress", false))
                 .map(changes -> ticket ->
                         changes.command(ticket, Optional.of(rules.stored().version())));
     }
@@ -193,13 +208,13 @@ public final class RuleRoutes implements Feature {
                                 .sorted()
                                 .toList())
                         : Optional.empty(),
-                flag.filter(content -> !content.isDefault()).flatMap(content -> warning(content, inForce)));
+                flag.filter(content -> !content.isDefault()).flatMap(content -> warning(content, rules.stored())));
     }
 
-    private Optional<String> warning(RuleContent flag, Optional<String> stored) {
+    private Optional<String> warning(RuleContent flag, ClusterRules stored) {
         try {
             var now = FlagFiles.reread(flag);
-            return stored.map(now::matches).orElseGet(() -> now.equals(flag))
+            return (stored.files().containsKey(flag.kind().key()) ? RuleMerge.matches(now, stored) : now.equals(flag))
                     ? Optional.empty()
                     : Optional.of("%s differs from the rules in force. %s"
                             .formatted(

@@ -1,5 +1,6 @@
 package io.moorage.master.rules;
 
+import io.moorage.master.identity.RuleKind;
 import io.moorage.api.Blob;
 import io.moorage.api.Epoch;
 import io.moorage.api.PluginId;
@@ -38,12 +39,16 @@ public final class RuleUpdates {
 
     private final AtomicInteger running = new AtomicInteger();
 
-    /** The rules with which the flags were last compared without finding an edit to store. */
-    private volatile ClusterRules compared = ClusterRules.NONE;
+    /** What the flags and defaults were last compared with, without finding anything to store. */
+    private volatile Optional<Compared> compared = Optional.empty();
+
+    private volatile boolean hadAgents;
 
     // Only the loop uses these.
     private long term = -1;
     private ClusterRules seen = ClusterRules.NONE;
+
+    private record Compared(long version, boolean secureDefaults) {}
 
     public RuleUpdates(
             MasterContext master,
@@ -62,6 +67,7 @@ public final class RuleUpdates {
         var rules = decided.rules();
         if (epoch.term() != term) {
             term = epoch.term();
+            hadAgents = !decided.agents().isEmpty();
             untold.clear(); // Plugins declare their workloads when they start.
             inBackground(() -> {
                 storeEdits();
@@ -84,8 +90,10 @@ public final class RuleUpdates {
     /** A full queue may have dropped an edit, and a plugin that was starting may have missed its request. */
     private void retry() {
         if (master.loop().published().leads()) {
-            if (running.get() == 0
-                    && master.loop().published().state().decided().rules().version() != compared.version()) {
+            var now = new Compared(
+                    master.loop().published().state().decided().rules().version(),
+                    master.authority().hasSecureDefaults());
+            if (running.get() == 0 && !compared.equals(Optional.of(now))) {
                 inBackground(this::storeEdits);
             }
             untold.forEach(this::tell);
@@ -94,9 +102,6 @@ public final class RuleUpdates {
 
     /** Comparing and storing credentials takes slow hashes. */
     private void inBackground(Runnable work) {
-        if (flags.atStart().isEmpty()) {
-            return;
-        }
         running.incrementAndGet();
         Thread.ofPlatform().daemon().name("moorage-rules").start(() -> {
             try {
@@ -127,10 +132,14 @@ public final class RuleUpdates {
                 LOG.error("Ignoring the edited {}. {}", flag.content().kind().flag(), e.getMessage());
             }
         }
+        boolean secureDefaults = master.authority().hasSecureDefaults();
+        if (secureDefaults && !changes.kinds().contains(RuleKind.LAUNCH_POLICY.key())) {
+            DefaultProtection.addTo(changes, published.state().decided(), flags.atStart(), hadAgents);
+        }
         if (changes.kinds().isEmpty()) {
-            compared = stored;
+            compared = Optional.of(new Compared(stored.version(), secureDefaults));
         } else {
-            LOG.info("Storing {}, which changed since this master's previous start.", changes.kinds());
+            LOG.info("Storing {} from this master's edited flags or its defaults.", changes.kinds());
             published
                     .epoch()
                     .ifPresent(epoch ->
@@ -144,7 +153,7 @@ public final class RuleUpdates {
             if (file != null
                     && !flag.content().isDefault()
                     && !flag.replaces(stored)
-                    && !flag.content().matches(file.content().toUtf8())) {
+                    && !RuleMerge.matches(flag.content(), stored)) {
                 LOG.warn(
                         "Ignoring {}: it differs from the stored rules of {}, and is not a newer edit. See 'moor rules'.",
                         flag.content().kind().flag(),

@@ -12,7 +12,6 @@ import io.moorage.master.backup.BackupConfig;
 import io.moorage.master.identity.Caller;
 import io.moorage.master.rules.RuleRoutes;
 import io.moorage.master.server.Answers;
-import io.moorage.master.server.AuditLog;
 import io.moorage.master.server.Call;
 import io.moorage.master.server.Feature;
 import io.moorage.master.server.Routes;
@@ -23,7 +22,6 @@ import io.moorage.protocol.api.TokenApi;
 import io.moorage.trust.ClusterSecret;
 import io.moorage.trust.JoinToken;
 import io.moorage.trust.SetupToken;
-import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -146,17 +144,7 @@ public record SetupRoutes(
             return;
         }
         var address = call.body().address();
-        if (!address.matches("\\d{1,3}(\\.\\d{1,3}){3}")) {
-            throw new IllegalArgumentException("The address must be one IPv4 address.");
-        }
-        AuditLog.asked(call.context(), JsonObject.of("address", address));
-        Runnable respond = () -> respondWithCredential(call, "ingress-" + address);
-        call.master()
-                .vertx()
-                .executeBlocking(() -> rules.admitIngress(address), false)
-                .onSuccess(change -> change.ifPresentOrElse(
-                        command -> call.master().tickets().submitAuthorized(call.context(), command, respond), respond))
-                .onFailure(call.context()::fail);
+        rules.admitIngress(call, address, () -> respondWithCredential(call, "ingress-" + address));
     }
 
     /** A repeated request gets the same credential. */

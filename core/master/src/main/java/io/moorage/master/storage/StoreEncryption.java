@@ -76,7 +76,8 @@ public final class StoreEncryption {
         }
     }
 
-    private boolean encrypts() {
+    /** Returns whether every master that can lead reads what this version writes. */
+    public boolean encrypts() {
         return !PreviousMasters.canLead(otherMasters.get(), createdCluster || since().isPresent());
     }
 

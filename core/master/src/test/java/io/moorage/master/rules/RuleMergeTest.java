@@ -22,7 +22,7 @@ class RuleMergeTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             {'protect_services':{'ingress_roles':['a']}} | {'protect_services':{}} | {'protect_services':{'ingress_roles':['a']}}
-            {'protect_services':{},'image_users':['*']}  | {'protect_services':false} | {}
+            {'protect_services':{},'image_users':['*']}  | {'protect_services':false} | {'protect_services':false}
             {'roles':{'a':{'exec':false}}}  | {'roles':{'a':{'users':['x']}}} | {'roles':{'a':{'exec':false,'users':['x']}}}
             {'roles':{'a':{},'b':{}}}       | {'roles':{'a':false}}           | {'roles':{'b':{}}}
             {'default':{'exec':true}}       | {'default':{'exec':false}}      | {'default':{'exec':false}}
@@ -68,6 +68,17 @@ class RuleMergeTest {
 
         assertThat(RuleMerge.keepingProtection(flag("{}"), stored).text()).contains("protect_services", "image_users");
         assertThat(RuleMerge.keepingProtection(off, stored)).isEqualTo(off);
+    }
+
+    @Test
+    void shouldDecideTheProtectionOnlyOnce() {
+        var decided = RuleMerge.decidingProtection(json("{'roles':{'a':{}}}"), true).orElseThrow();
+
+        assertThat(new JsonObject(decided.text()))
+                .isEqualTo(new JsonObject(json("{'roles':{'a':{}},'protect_services':{},'image_users':['*']}")));
+        assertThat(RuleMerge.decidingProtection(decided.text(), false)).isEmpty();
+        assertThat(RuleMerge.decidingProtection(RuleContent.OPEN_SERVICES.text(), true))
+                .isEmpty();
     }
 
     private static RuleContent flag(String text) {

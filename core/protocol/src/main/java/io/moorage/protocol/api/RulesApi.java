@@ -32,6 +32,15 @@ public final class RulesApi {
             .accepts(RulesReload.class)
             .commits(RulesChange.class);
 
+    public static final Operation<Ingress, Ingress> ADMIT_INGRESS = Operation.put(
+                    "/rules/ingress", MANAGE_RULES, "Add a proxy's address to `ingress_addresses`; a credential for an ingress may too")
+            .accepts(Ingress.class)
+            .commits(Ingress.class);
+
+    public record Ingress(
+            @Field("The IPv4 address from which the proxy connects to instances.")
+            String address) {}
+
     public record Rules(
             @Field("Counts the changes of the rules and the settings.")
             long version,

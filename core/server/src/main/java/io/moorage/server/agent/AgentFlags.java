@@ -22,6 +22,7 @@ import java.util.function.Function;
  * @param switchUser whether processes run as the users that their commands name, where the agent is root
  * @param capCpus whether tasks have no more processors than they ask for
  * @param reclaim whether the unused requests of tasks are offered as revocable resources
+ * @param firewall whether a root agent with TLS has the firewall plugin built in
  * @param serviceNames whether tasks reach services by name
  * @param ip where tasks' host ports are reached; loopback when nothing was said
  */
@@ -45,6 +46,7 @@ public record AgentFlags(
         boolean switchUser,
         boolean capCpus,
         boolean reclaim,
+        boolean firewall,
         boolean serviceNames,
         Map<PluginId, Map<String, String>> pluginSettings) {
     /** Returns the hostname of one of the agents of {@code moor up}. Several agents get their number as a suffix. */

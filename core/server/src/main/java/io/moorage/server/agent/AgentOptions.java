@@ -147,6 +147,15 @@ public final class AgentOptions {
     private boolean reclaim;
 
     @Option(
+            names = "--firewall",
+            negatable = true,
+            arity = "0..1",
+            defaultValue = "true",
+            fallbackValue = "true",
+            description = "with TLS, protect the ports of tasks; needs root and nftables (default: ${DEFAULT-VALUE})")
+    private boolean firewall;
+
+    @Option(
             names = "--pull-stall-timeout",
             paramLabel = "SECONDS",
             description =
@@ -212,6 +221,7 @@ public final class AgentOptions {
                 switchUser,
                 capCpus,
                 reclaim,
+                firewall,
                 serviceNames,
                 pluginSettings);
     }

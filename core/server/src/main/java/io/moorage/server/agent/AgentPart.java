@@ -1,5 +1,12 @@
 package io.moorage.server.agent;
 
+import io.moorage.agent.runtime.extension.ReclaimExtensions;
+import io.moorage.api.isolation.PortFilter;
+import io.moorage.hosting.PluginRefusedException;
+import io.moorage.server.process.BundledPlugins;
+import java.nio.file.Files;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import io.moorage.agent.daemon.Agent;
 import io.moorage.agent.daemon.AgentSettings;
 import io.moorage.agent.daemon.Host;
@@ -59,6 +66,7 @@ import java.util.stream.Stream;
 
 /** An agent in this process, with the runtimes that it was asked to have. */
 public final class AgentPart {
+    private static final Logger LOG = LoggerFactory.getLogger(AgentPart.class);
     private static final String LOOPBACK = "127.0.0.1";
     private static final String TASK_PATH = System.getenv().getOrDefault("PATH", "/usr/local/bin:/usr/bin:/bin");
 
@@ -194,7 +202,11 @@ public final class AgentPart {
         var extensions = host.extensions();
         var plugins = host.plugins();
         var names = host.names();
-        var shipped = flags.reclaim() ? HostReclaim.shippedPlugin(surroundings) : Optional.<PluginZip>empty();
+        var shipped = flags.reclaim() ? shippedPlugin(surroundings, ReclaimExtensions.DEFAULT_PLUGIN) : Optional.<PluginZip>empty();
+        var builtIn = new ArrayList<>(shipped.stream().toList());
+        if (flags.firewall() && identity.isPresent() && users.switches() && AgentFirewall.isPossible()) {
+            shippedPlugin(surroundings, PortFilter.PLUGIN).ifPresent(builtIn::add);
+        }
         ReclaimHost reclaim = new HostReclaim(
                 new ReclaimSupport(host.cgroups(), host.docker()), extensions.reclaim(), shipped.isPresent());
         try {
@@ -208,7 +220,7 @@ public final class AgentPart {
                             log,
                             host,
                             Optional.of(new AgentPlugins(
-                                    data, flags.pluginSettings(), shipped, new RuntimeExtensions(extensions))),
+                                    data, flags.pluginSettings(), builtIn, new RuntimeExtensions(extensions))),
                             flags.reclaim() ? Optional.of(reclaim) : Optional.empty(),
                             new RuntimeDisk(
                                     host.docker(),
@@ -239,12 +251,28 @@ public final class AgentPart {
                 fetcher.protectServices(access.enabled());
             });
             agent.sendAddressesTo(addresses::replace, addresses::change);
+            if (users.switches()) {
+                AgentFirewall.claimTable(extensions.stateOf(PortFilter.PLUGIN));
+            }
             return agent;
         } catch (IOException broken) {
             throw FailedException.refused(
                     "Cannot start the agent in '%s'.".formatted(data),
                     String.valueOf(broken.getMessage()),
                     "Fix the error above and retry.");
+        }
+    }
+
+    private static Optional<PluginZip> shippedPlugin(Surroundings surroundings, String id) {
+        var file = BundledPlugins.directories(surroundings).stream()
+                .map(directory -> directory.resolve("agent/" + id + ".zip"))
+                .filter(Files::isRegularFile)
+                .findFirst();
+        try {
+            return file.isEmpty() ? Optional.empty() : Optional.of(PluginZip.read(file.get()));
+        } catch (IOException | PluginRefusedException e) {
+            LOG.error("Cannot read '{}': {}", file.orElseThrow(), e.toString());
+            return Optional.empty();
         }
     }
 

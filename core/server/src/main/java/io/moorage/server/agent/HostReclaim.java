@@ -8,18 +8,10 @@ import io.moorage.api.Resources;
 import io.moorage.api.reclaim.Eviction;
 import io.moorage.api.reclaim.Holdback;
 import io.moorage.api.reclaim.HostSample;
-import io.moorage.cli.client.Surroundings;
-import io.moorage.hosting.PluginRefusedException;
-import io.moorage.hosting.PluginZip;
-import io.moorage.server.process.BundledPlugins;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongFunction;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Connects the daemon's reclaim loop to the kernel and to the plugins.
@@ -27,21 +19,7 @@ import org.slf4j.LoggerFactory;
  * @param shipped whether the shipped plugin was found. It loads after the agent has started
  */
 record HostReclaim(ReclaimSupport support, ReclaimExtensions extensions, boolean shipped) implements ReclaimHost {
-    private static final Logger LOG = LoggerFactory.getLogger(HostReclaim.class);
     private static final String ZIP = "agent/" + ReclaimExtensions.DEFAULT_PLUGIN + ".zip";
-
-    static Optional<PluginZip> shippedPlugin(Surroundings surroundings) {
-        var file = BundledPlugins.directories(surroundings).stream()
-                .map(directory -> directory.resolve(ZIP))
-                .filter(Files::isRegularFile)
-                .findFirst();
-        try {
-            return file.isEmpty() ? Optional.empty() : Optional.of(PluginZip.read(file.get()));
-        } catch (IOException | PluginRefusedException e) {
-            LOG.error("Cannot read '{}': {}", file.orElseThrow(), e.toString());
-            return Optional.empty();
-        }
-    }
 
     @Override
     public Optional<String> offReason() {

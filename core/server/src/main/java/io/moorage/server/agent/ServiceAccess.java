@@ -73,19 +73,24 @@ final class ServiceAccess implements PortFilter.Rules {
         boolean ownNetwork = container.hasImageUser() || isBridgedWithoutPorts(container);
         var launch = terms.apply(container.containerId()).orElse(LaunchTerms.UNSTATED);
         var role = launch.role().orElse(Role.DEFAULT);
-        if ((name == null && !ownNetwork)
-                || protection.flatMap(Protection::setting).stream().noneMatch(setting -> setting.protects(role))) {
+        boolean confined = !ServiceProtection.covers(role)
+                && "true".equals(container.environment().get(ServiceProtection.CONFINED_VARIABLE));
+        boolean always = ownNetwork || (confined && container.hostPorts().count() > 0);
+        if ((name == null && !always)
+                || protection.flatMap(Protection::setting).stream()
+                        .noneMatch(setting -> setting.protects(role, confined))) {
             return Optional.empty();
         }
+        var unlisted = new ServiceAddresses("/unlisted", role, List.of(), List.of());
         var listed = Optional.ofNullable(name)
                 .flatMap(id -> book.find(id, role))
-                .filter(service -> service.tenant().equals(ServiceProtection.topOf(role)));
+                .filter(service -> service.tenant().equals(unlisted.tenant()));
         if (listed.isEmpty()
-                && !ownNetwork
+                && !always
                 && launch.framework().filter(ServiceAddresses::publishedBy).isEmpty()) {
             return Optional.empty(); // The original Marathon sets the variable too.
         }
-        return Optional.of(listed.orElseGet(() -> new ServiceAddresses("/unlisted", role, List.of(), List.of())))
+        return Optional.of(listed.orElse(unlisted))
                 .filter(service -> !service.visibleTo().contains(Role.DEFAULT))
                 .map(service -> access(protection.orElseThrow(), service, container.environment()));
     }
@@ -100,8 +105,8 @@ final class ServiceAccess implements PortFilter.Rules {
     PortFilter.Access access(Protection protection, ServiceAddresses service, Map<String, String> variables) {
         var setting = protection.setting().orElseThrow();
         var readers = Stream.concat(Stream.of(service.tenant()), service.visibleTo().stream());
-        boolean monitored = !setting.monitoringRoles().isEmpty()
-                || !setting.monitoringAddresses().isEmpty();
+        var monitors = setting.monitoringAddresses(service.role());
+        boolean monitored = !setting.monitoringRoles().isEmpty() || !monitors.isEmpty();
         return new PortFilter.Access(
                 users(protection, readers, service::isVisibleTo),
                 hostPorts(service, ServiceAddresses.Port::ingressVariables, variables),
@@ -112,7 +117,7 @@ final class ServiceAccess implements PortFilter.Rules {
                         protection,
                         setting.monitoringRoles().stream(),
                         role -> setting.monitoringRoles().contains(ServiceProtection.topOf(role))),
-                setting.monitoringAddresses());
+                monitors);
     }
 
     /** Returns for each port the value of the first of its variables that the instance has. */

@@ -1,5 +1,13 @@
 package io.moorage.server.discovery;
 
+import io.moorage.api.tenancy.ServiceProtection;
+import io.moorage.server.options.HostAddress;
+import io.moorage.protocol.api.RulesApi;
+import io.moorage.cli.client.ApiRequest;
+import io.moorage.cli.client.MasterAddress;
+import io.moorage.cli.client.MasterClient;
+import java.util.stream.Stream;
+import java.util.List;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.LearnedMasters;
 import io.moorage.cli.client.RotatingMasters;
@@ -89,6 +97,49 @@ abstract class BalancerVerb extends AskingVerb implements FlagSources {
         learned = Optional.of(masters);
         return session.map(tokens -> RotatingMasters.following(masters, tokens))
                 .orElseGet(() -> RotatingMasters.following(masters));
+    }
+
+    /** Has this host admitted to the published ports of protected services, which a cluster with TLS has by default. */
+    void announceAddress() {
+        var known = allMasters().stream().map(MasterClient::address).toList();
+        // The firewall knows a task by its role, not by its address.
+        if (known.stream().noneMatch(MasterAddress::secure)
+                || surroundings().variable("MESOS_TASK_ID").isPresent()) {
+            return;
+        }
+        try {
+            var masters = masters();
+            for (var address : ownAddresses(known)) {
+                admit(masters, address);
+            }
+        } catch (IOException e) {
+            warn("Protected services reject this proxy unless the launch policy's 'ingress_addresses' lists it. "
+                    + e.getMessage());
+        }
+    }
+
+    /** If the masters listen on loopback, the agents are on this host too, at any of its addresses. */
+    private static List<String> ownAddresses(List<MasterAddress> masters) throws IOException {
+        var remote = HostAddress.towards(masters);
+        return remote.isPresent()
+                ? List.of(remote.get())
+                : Stream.concat(Stream.of("127.0.0.1"), HostAddress.candidates().stream())
+                        .toList();
+    }
+
+    /** Proxies that start together change the same version of the rules, so all but one get a conflict. */
+    private static void admit(RotatingMasters masters, String address) throws IOException {
+        var request = ApiRequest.of(RulesApi.ADMIT_INGRESS).with(new RulesApi.Ingress(address));
+        for (int attempt = 1; ; attempt++) {
+            try {
+                masters.put(request.url(), request.body().orElseThrow());
+                return;
+            } catch (RotatingMasters.ConflictException e) {
+                if (attempt == ServiceProtection.ENTRIES_MAX) {
+                    throw e;
+                }
+            }
+        }
     }
 
     /** Revokes the tokens that were obtained with the credential. */

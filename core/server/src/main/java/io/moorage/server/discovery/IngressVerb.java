@@ -71,6 +71,7 @@ public final class IngressVerb extends BalancerVerb {
                 "Cannot start the ingress.",
                 () -> TraefikIngress.start(
                         settings, this::masters, surroundings().out()));
+        announceAddress();
         var ended = new CompletableFuture<String>();
         var exited = ingress.ended().thenAccept(ended::complete);
         var announced = ingress.serving()

@@ -100,6 +100,7 @@ public final class ProxyVerb extends BalancerVerb {
                 "Cannot start the proxy on %s."
                         .formatted(http + https.map(" and "::concat).orElse("")),
                 () -> ServiceProxy.start(config, this::masters, log));
+        announceAddress();
         var url = "http://%s:%d".formatted(config.host(), proxy.httpPort());
         var json = Json.object().put("url", url);
         var httpsUrl = https.map(text -> "https://%s:%d"

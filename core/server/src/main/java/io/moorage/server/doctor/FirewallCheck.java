@@ -26,8 +26,8 @@ final class FirewallCheck {
                         && plugin.path("state").asText().equals("RUNNING"));
         return required && !lacking.isEmpty()
                 ? Optional.of(("%s cannot enforce 'protect_services': tenants' work is not placed there, and services "
-                                + "that already run there may be open. Install nftables and run "
-                                + "'moor plugin install firewall' there.")
+                                + "that already run there may be open. Install nftables there, and restart "
+                                + "the agent as root.")
                         .formatted(AgentRuntimes.hosts(lacking)))
                 : Optional.empty();
     }
@@ -98,7 +98,7 @@ final class FirewallCheck {
         return lacking.isEmpty() || lacking.size() == connected(agents).count()
                 ? Optional.empty()
                 : Optional.of(
-                        "missing on %s, where protected engines cannot start. Run 'moor plugin install firewall' there."
+                        "missing on %s, where protected engines cannot start. Install nftables there, and restart the agent as root."
                                 .formatted(AgentRuntimes.hosts(lacking)));
     }
 }

@@ -42,9 +42,8 @@ final class ProtectionCheck {
                         .isPresent()) {
             warn.accept(
                     "teams",
-                    "every task can connect to every team's services. Run 'moor plugin install firewall --data DIR' on each agent. Then add "
-                            + "'protect_services', with every proxy in its 'ingress_addresses' or 'ingress_roles', "
-                            + "to the output of 'moor rules show launch-policy', and run 'moor rules apply --launch-policy FILE'.");
+                    "every task can connect to every service. To close them, put {\"protect_services\": {}} into a file, "
+                            + "run 'moor rules apply --launch-policy FILE', and restart the proxies.");
         }
     }
 

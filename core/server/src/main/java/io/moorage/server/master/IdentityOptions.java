@@ -41,9 +41,11 @@ final class IdentityOptions {
 
     @Option(
             names = "--protect-services",
-            description =
-                    "keep teams from each other's services until the cluster has a launch policy; agents need the firewall plugin")
-    private boolean protectServices;
+            arity = "0..1",
+            fallbackValue = "true",
+            paramLabel = "true|false",
+            description = "the value of 'protect_services' until the cluster has a launch policy (default: true with TLS)")
+    private Optional<Boolean> protectServices = Optional.empty();
 
     @Option(
             names = "--cluster-secret",
@@ -66,7 +68,7 @@ final class IdentityOptions {
                     : read(RuleKind.ACLS, given));
             var policy = launchPolicy
                     .map(file -> read(RuleKind.LAUNCH_POLICY, file))
-                    .or(() -> Optional.of(RuleContent.PROTECT_SERVICES).filter(any -> protectServices));
+                    .or(() -> protectServices.map(on -> on ? RuleContent.PROTECT_SERVICES : RuleContent.OPEN_SERVICES));
             lists.ifPresent(flags::add);
             policy.ifPresent(flags::add);
             groups.ifPresent(file -> flags.add(read(RuleKind.OIDC_GROUPS, file)));

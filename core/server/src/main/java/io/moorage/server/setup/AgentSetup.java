@@ -71,26 +71,24 @@ final class AgentSetup extends ServiceSetup {
         }
     }
 
-    /** A repeated setup upgrades the plugin, but does not add one that the operator has left out or removed. */
+    /** The plugin is built in. An installed copy takes its place, so a repeated setup upgrades that. */
     private void planFirewall() throws IOException {
-        boolean unprotected = master.filter(local ->
-                        local.wasSetUp() && local.config.get("protect-services").isEmpty())
-                .isPresent();
-        if (!PluginDirectory.has(data(), FIREWALL)) {
-            if (options.noFirewall || wasSetUp() || unprotected) {
-                if (options.noFirewall && master.isEmpty()) {
-                    warnings.add(
-                            "Without the firewall, this agent gets no work of teams if the cluster protects services.");
-                }
-                return;
+        if (options.noFirewall) {
+            config.set(FIREWALL, "false");
+            if (master.isEmpty()) {
+                warnings.add("Without the firewall, this agent gets no work of teams if the cluster protects services.");
             }
-            if (HostCommands.find("nft", surroundings.environment()).isEmpty()) {
-                throw rejection(
-                        "Its firewall needs nftables, which is not installed.",
-                        "Install the package 'nftables'. If all teams trust each other, pass --no-firewall on every host instead.");
-            }
+        } else if (!wasSetUp()
+                && master.filter(local -> local.config.get("protect-services").equals(Optional.of("false")))
+                        .isEmpty()
+                && HostCommands.find("nft", surroundings.environment()).isEmpty()) {
+            throw rejection(
+                    "Its firewall needs nftables, which is not installed.",
+                    "Install the package 'nftables'. If all teams trust each other, pass --no-firewall on every host instead.");
         }
-        addPlugin(FIREWALL, PluginDirectory.of(data()));
+        if (PluginDirectory.has(data(), FIREWALL)) {
+            addPlugin(FIREWALL, PluginDirectory.of(data()));
+        }
     }
 
     /** Every site can reach the masters' hosts, so their agents are the relays. */

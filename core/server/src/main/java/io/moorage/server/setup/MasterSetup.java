@@ -60,7 +60,7 @@ final class MasterSetup extends ServiceSetup {
             inherit(read(data().resolve("restored/master.properties")).values());
         }
         if (!hasData && !joins() && (!wasSetUp() || options.noFirewall)) {
-            config.set("protect-services", options.noFirewall ? "" : "true");
+            config.set("protect-services", String.valueOf(!options.noFirewall));
         }
         createsCluster = !hasData && !joins() && !wasSetUp();
         chooseAddress(hasRun);

@@ -47,7 +47,7 @@ class AgentPluginCommandsTest {
         var plugins = new AgentPlugins(
                 directory,
                 Map.of(new PluginId("quiet"), settings),
-                Optional.empty(),
+                List.of(),
                 new RuntimeExtensions(new AgentExtensions(directory)));
         plugins.load();
         return plugins;

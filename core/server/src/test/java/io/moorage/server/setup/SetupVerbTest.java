@@ -61,8 +61,7 @@ class SetupVerbTest {
         assertThat(host.config("master")).containsKeys("cluster-secret", "protect-services", "archive", "backups");
         assertThat(host.config("agent").get("text-attribute")).asString().matches("platform=linux/(amd64|arm64)");
         assertThat(host.config("ingress")).containsKey("credential");
-        assertThat(host.root.resolve("var/lib/moorage/agent/agent-plugins/firewall.zip"))
-                .exists();
+        assertThat(host.config("agent")).doesNotContainKey("firewall");
         assertThat(Files.getPosixFilePermissions(host.root.resolve("etc/moor/cluster.secret")))
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
         assertThat(result.errors()).contains("only the copy that an agent on a second host keeps survives");
@@ -99,7 +98,8 @@ class SetupVerbTest {
         assertThat(host.checksums()).isEqualTo(before);
         assertThat(again.output()).doesNotContain("Wrote", "--join", "recovery key");
         assertThat(ok(host.setup("-ojson")).json().has("recoveryKey")).isFalse();
-        assertThat(host.config("master")).doesNotContainKey("protect-services");
+        assertThat(host.config("master")).containsEntry("protect-services", "false");
+        assertThat(host.config("agent")).containsEntry("firewall", "false");
     }
 
     @Test

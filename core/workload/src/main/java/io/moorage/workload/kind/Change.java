@@ -33,7 +33,8 @@ public record Change(
         ParameterProblem.find(spec).ifPresent(problem -> {
             throw new RejectedException(422, problem.message());
         });
-        var admission = Admission.of(turn.caller(), spec.withIdentity(role, spec.user()), Optional.empty());
+        // Without the stored specification, an update would count as a new workload and change its user.
+        var admission = Admission.of(turn.caller().keepingConfinement(), spec.withIdentity(role, spec.user()), Optional.empty());
         if (admission.rejection().isPresent()) {
             throw new RejectedException(403, admission.rejection().get());
         }

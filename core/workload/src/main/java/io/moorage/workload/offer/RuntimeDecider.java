@@ -28,7 +28,7 @@ public final class RuntimeDecider<W> implements Decider<W> {
         if (!offer.hasRuntime(RuntimeStatus.FIREWALL)) {
             return new Verdict.No(
                     Verdict.Reason.CONSTRAINT,
-                    "agent %s has no working firewall plugin, which 'protect_services' needs (see moor doctor)"
+                    "agent %s has no working firewall plugin, which 'protect_services' needs: run it as root, with nftables"
                             .formatted(offer.label()));
         }
         if (!offer.hasRuntime(RuntimeStatus.PYTHON) && runtimes.apply(work).contains(RuntimeStatus.PYTHON)) {

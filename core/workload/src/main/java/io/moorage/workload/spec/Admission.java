@@ -1,5 +1,6 @@
 package io.moorage.workload.spec;
 
+import io.moorage.api.tenancy.ServiceProtection;
 import io.moorage.api.AgentId;
 import io.moorage.api.Experimental;
 import io.moorage.api.Role;
@@ -28,12 +29,27 @@ public record Admission(TaskSpec spec, Optional<String> rejection) {
         var role = named.equals(Role.DEFAULT) && !caller.owns(named)
                 ? stored.map(old -> old.claim().role()).orElseGet(caller::defaultRole)
                 : named;
-        var spec = given.withIdentity(role, TaskUsers.choose(caller, role, given, stored.flatMap(TaskSpec::user)));
+        var spec = given.withIdentity(role, TaskUsers.choose(caller, role, given, stored.flatMap(TaskSpec::user)))
+                .withConfinement(confinement(caller, role, given, stored));
         return new Admission(
                 spec.options().token().isPresent()
                         ? spec.withSubmitter(caller.users().submitter())
                         : spec,
                 violation(caller, spec));
+    }
+
+    /**
+     * Returns the confinement to store. An update keeps it, because another user could not use the workload's files.
+     *
+     * @since 0.6
+     */
+    public static Confinement confinement(Requester caller, Role role, TaskSpec given, Optional<TaskSpec> stored) {
+        var wanted = given.options().confinement();
+        boolean confined = wanted == Confinement.UNDECIDED
+                && !ServiceProtection.covers(role)
+                && stored.map(old -> old.options().confined())
+                        .orElseGet(() -> caller.users().confinesDefaultRole());
+        return confined ? Confinement.CONFINED : wanted;
     }
 
     /** Returns the first rule that the specification's tasks violate as they are. */

@@ -1,5 +1,6 @@
 package io.moorage.workload.spec;
 
+import io.moorage.api.tenancy.ServiceProtection;
 import io.moorage.api.AgentId;
 import io.moorage.api.Blob;
 import io.moorage.api.CommandInfo;
@@ -43,6 +44,9 @@ public final class TaskBuilder {
         env.putAll(spec.env());
         spec.container().ifPresent(container -> env.putAll(container.settings().toVariables()));
         spec.secrets().env().keySet().forEach(env::remove);
+        if (spec.isConfined()) {
+            env.put(ServiceProtection.CONFINED_VARIABLE, "true");
+        }
         command = spec.command();
         resources = spec.sizes().toResources();
     }
@@ -87,7 +91,7 @@ public final class TaskBuilder {
 
     /** Returns a shell command with the task's environment and user, for a health check. */
     public CommandInfo checkCommand(String line) {
-        return CommandInfo.shell(line, env).as(hostUser());
+        return CommandInfo.shell(line, env).as(spec.hostUser());
     }
 
     /** Returns the task. A custom executor gets the task's ID and no resources of its own. */
@@ -154,15 +158,11 @@ public final class TaskBuilder {
 
     private CommandInfo commandInfo(TaskCommand given) {
         if (given.usesShell()) {
-            return new CommandInfo(true, given.line(), List.of(), env, spec.fetch(), hostUser());
+            return new CommandInfo(true, given.line(), List.of(), env, spec.fetch(), spec.hostUser());
         }
         // The program of an image is its entry point.
         var program = spec.image().isPresent() ? "" : given.argv().getFirst();
-        return new CommandInfo(false, program, given.argv(), env, spec.fetch(), hostUser());
-    }
-
-    private Optional<String> hostUser() {
-        return spec.user().map(ImageUser::onHost);
+        return new CommandInfo(false, program, given.argv(), env, spec.fetch(), spec.hostUser());
     }
 
     Optional<ContainerInfo> container() {
@@ -176,7 +176,7 @@ public final class TaskBuilder {
         var parameters = new ArrayList<>(container.parameters());
         container.driverVolumes().forEach(volume -> parameters.add(volume.parameter()));
         // As in Mesos, Docker ignores the user of a command.
-        hostUser().ifPresent(user -> {
+        spec.hostUser().ifPresent(user -> {
             parameters.removeIf(parameter -> parameter.key().equals("user"));
             parameters.add(new ContainerInfo.Parameter("user", user));
         });

@@ -25,6 +25,7 @@ import java.util.Optional;
  * @param python the Python environment.
  * @param models the models, sorted by path.
  * @param submitter who last submitted a definition with a token; no definition can set it.
+ * @param confinement the field {@code confined}.
  */
 @Experimental
 public record TaskOptions(
@@ -36,7 +37,8 @@ public record TaskOptions(
         List<NamedMount> mounts,
         Optional<PythonSpec> python,
         List<ModelSpec> models,
-        Optional<String> submitter) {
+        Optional<String> submitter,
+        Confinement confinement) {
     public static final TaskOptions NONE = new TaskOptions(
             List.of(),
             Optional.empty(),
@@ -65,6 +67,7 @@ public record TaskOptions(
         python = Objects.requireNonNullElse(python, Optional.empty());
         models = models == null ? List.of() : List.copyOf(models);
         submitter = Objects.requireNonNullElse(submitter, Optional.empty());
+        confinement = Objects.requireNonNullElse(confinement, Confinement.NONE);
     }
 
     /** Creates options that have not been admitted yet. */
@@ -77,12 +80,23 @@ public record TaskOptions(
             List<NamedMount> mounts,
             Optional<PythonSpec> python,
             List<ModelSpec> models) {
-        this(outputs, notifications, stopTimeout, origin, token, mounts, python, models, Optional.empty());
+        this(outputs, notifications, stopTimeout, origin, token, mounts, python, models, Optional.empty(), Confinement.NONE);
     }
 
     /** Returns a copy with another submitter. */
     public TaskOptions withSubmitter(Optional<String> other) {
-        return new TaskOptions(outputs, notifications, stopTimeout, origin, token, mounts, python, models, other);
+        return new TaskOptions(outputs, notifications, stopTimeout, origin, token, mounts, python, models, other, confinement);
+    }
+
+    /** Returns a copy with another confinement. */
+    public TaskOptions withConfinement(Confinement other) {
+        return new TaskOptions(
+                outputs, notifications, stopTimeout, origin, token, mounts, python, models, submitter, other);
+    }
+
+    /** Returns whether the tasks are {@link Confinement#CONFINED}. */
+    public boolean confined() {
+        return confinement == Confinement.CONFINED;
     }
 
     /** Returns a copy without the options that do not affect tasks, so that a change of those restarts none. */
@@ -90,27 +104,28 @@ public record TaskOptions(
         var anonymous =
                 mounts.stream().map(mount -> mount.withWriter(Optional.empty())).toList();
         return new TaskOptions(
-                outputs, Optional.empty(), stopTimeout, Optional.empty(), token, anonymous, python, models);
+                outputs, Optional.empty(), stopTimeout, Optional.empty(), token, anonymous, python, models)
+                .withConfinement(confined() ? confinement : Confinement.NONE);
     }
 
     /** Returns a copy with other notifications, such as those of the workload for one of its parts. */
     public TaskOptions withNotifications(Optional<NotifySpec> other) {
-        return new TaskOptions(outputs, other, stopTimeout, origin, token, mounts, python, models, submitter);
+        return new TaskOptions(outputs, other, stopTimeout, origin, token, mounts, python, models, submitter, confinement);
     }
 
     /** Returns a copy with other named volumes. */
     public TaskOptions withMounts(List<NamedMount> others) {
-        return new TaskOptions(outputs, notifications, stopTimeout, origin, token, others, python, models, submitter);
+        return new TaskOptions(outputs, notifications, stopTimeout, origin, token, others, python, models, submitter, confinement);
     }
 
     /** Returns a copy with another Python environment. */
     public TaskOptions withPython(Optional<PythonSpec> other) {
-        return new TaskOptions(outputs, notifications, stopTimeout, origin, token, mounts, other, models, submitter);
+        return new TaskOptions(outputs, notifications, stopTimeout, origin, token, mounts, other, models, submitter, confinement);
     }
 
     /** Returns a copy with other models. */
     public TaskOptions withModels(List<ModelSpec> others) {
-        return new TaskOptions(outputs, notifications, stopTimeout, origin, token, mounts, python, others, submitter);
+        return new TaskOptions(outputs, notifications, stopTimeout, origin, token, mounts, python, others, submitter, confinement);
     }
 
     static TaskOptions read(Values task) {
@@ -122,7 +137,9 @@ public record TaskOptions(
                 task.optionalText("token").flatMap(TokenScope::parse),
                 MountFields.read(task),
                 PythonSpec.read(task.cursor(), task.has("image") || task.has("build")),
-                ModelSpec.read(task));
+                ModelSpec.read(task),
+                Optional.empty(),
+                Confinement.read(task));
     }
 
     void write(ObjectNode task) {
@@ -132,6 +149,9 @@ public record TaskOptions(
         python.ifPresent(spec -> spec.write(task));
         models.forEach(model -> model.write(task));
         token.ifPresent(scope -> task.put("token", scope.word()));
+        if (confined()) {
+            task.put(Confinement.FIELD.name(), true);
+        }
         task.put("stopTimeout", Units.text(stopTimeout.orElse(AGENT_STOP_TIMEOUT)));
     }
 

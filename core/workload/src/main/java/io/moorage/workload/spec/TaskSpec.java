@@ -1,5 +1,8 @@
 package io.moorage.workload.spec;
 
+import io.moorage.api.tenancy.ServiceProtection;
+import io.moorage.api.tenancy.RoleUser;
+import io.moorage.api.tenancy.ImageUser;
 import io.moorage.api.ConfigFile;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.Experimental;
@@ -285,6 +288,32 @@ public record TaskSpec(
                 files,
                 machines,
                 options);
+    }
+
+    /**
+     * Returns the user as which an agent that switches users runs the tasks; empty for that of the agent or image.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    public Optional<String> hostUser() {
+        return user.map(ImageUser::onHost)
+                .or(() -> isConfined() && image().isEmpty() ? Optional.of(RoleUser.DEFAULT) : Optional.empty());
+    }
+
+    /** The launch policy, not the definition, confines a team. */
+    boolean isConfined() {
+        return options.confined() && !ServiceProtection.covers(claim.role());
+    }
+
+    /**
+     * Returns a copy with another confinement.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    public TaskSpec withConfinement(Confinement other) {
+        return other == options.confinement() ? this : withOptions(options.withConfinement(other));
     }
 
     /** Returns a copy whose tasks' tokens are revoked with this submitter. */

@@ -81,7 +81,9 @@ public final class BenchCluster implements AutoCloseable {
         long from = System.nanoTime();
         var up = Stream.of(
                 "up", "--detach", "--http", "127.0.0.1:0", "--runtime", runtime.name(), "--data", data().toString());
-        var flags = Stream.concat(access.flags().stream(), Stream.of(more));
+        // Tasks use the benchmark's own files.
+        var flags = Stream.of(access.flags(), List.of("--switch-user=false"), List.of(more))
+                .flatMap(List::stream);
         moor(environment, Stream.concat(up, flags).toArray(String[]::new));
         double millis = (System.nanoTime() - from) / 1e6;
         access.signIn(port());

@@ -73,9 +73,9 @@ final class ClusterAccess {
         return surroundings;
     }
 
-    /** Returns the flags of {@code up} and {@code master}. */
+    /** Returns the flags of {@code up} and {@code master}. The benchmarks connect to instances directly. */
     List<String> flags() {
-        return context.isPresent() ? List.of("--cluster-secret=" + secret) : List.of();
+        return context.isPresent() ? List.of("--cluster-secret=" + secret, "--protect-services=false") : List.of();
     }
 
     MasterClient anonymous(int port) {

@@ -50,6 +50,7 @@ public final class StoreCluster implements AutoCloseable {
                     "--hostname=" + name,
                     "--runtime=process",
                     "--no-service-names",
+                    "--switch-user=false",
                     "--resources=cpus:2;mem:%1$d;disk:%1$d".formatted(diskMib));
             if (tls) {
                 agent.command().add("--cluster-secret=" + folder.resolve("cluster.secret"));

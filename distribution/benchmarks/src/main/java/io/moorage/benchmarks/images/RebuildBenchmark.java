@@ -36,8 +36,7 @@ public final class RebuildBenchmark {
             "$MOOR" cluster init
             "$MOOR" up --detach --ip $ADDRESS --cluster-secret .moor/cluster.secret --resources 'cpus:4;mem:8192;ports:[31000-31003]' $POLICY
             "$MOOR" token create operator --admin --save
-            [ -z "$POLICY" ] || "$MOOR" plugin install firewall
-            "$MOOR" token create developer $([ -n "$POLICY" ] && echo --role team || echo --admin) 2>/dev/null >token""";
+            "$MOOR" token create developer $ACCESS 2>/dev/null >token""";
 
     @SuppressWarnings("InlineFormatString") // It is a file of its own.
     private static final String DOCKERFILE = """
@@ -64,7 +63,7 @@ public final class RebuildBenchmark {
 
     /** With {@code team}, a confined token runs the project, so that Buildah builds it. */
     public RebuildBenchmark(String launcher, Path home, boolean team, Report report) {
-        engine = new PrivateDocker(launcher, home, Map.of("POLICY", team ? "--launch-policy policy.json" : ""));
+        engine = new PrivateDocker(launcher, home, Map.of("POLICY", team ? "--launch-policy policy.json" : "--protect-services=false", "ACCESS", team ? "--role team" : "--admin"));
         this.report = report;
     }
 

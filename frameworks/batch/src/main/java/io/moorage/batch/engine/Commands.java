@@ -1,5 +1,6 @@
 package io.moorage.batch.engine;
 
+import io.moorage.api.tenancy.Requester;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.batch.model.DefinitionReader;
 import io.moorage.batch.model.JobDefinition;
@@ -31,9 +32,9 @@ public final class Commands {
     }
 
     /** Creates a job, or the jobs of a workflow. Unless {@code keep} is set, they are only validated. */
-    public Result<List<Job>> create(Turn turn, JsonNode body, boolean keep) {
+    public Result<List<Job>> create(Turn turn, Requester caller, JsonNode body, boolean keep) {
         return DefinitionReader.read(body)
-                .flatMap(given -> newJobs(turn, given, List.of()))
+                .flatMap(given -> newJobs(turn, caller, given, List.of()))
                 .map(jobs -> {
                     if (keep) {
                         add(turn, jobs);
@@ -43,7 +44,7 @@ public final class Commands {
     }
 
     /** Validates new jobs, which take the place of {@code replaced}, without adding them. */
-    Result<List<Job>> newJobs(Turn turn, List<JobDefinition> definitions, List<Job> replaced) {
+    Result<List<Job>> newJobs(Turn turn, Requester caller, List<JobDefinition> definitions, List<Job> replaced) {
         var id = definitions
                 .getFirst()
                 .step()
@@ -54,7 +55,7 @@ public final class Commands {
         var ids = Stream.concat(Stream.of(id), definitions.stream().map(JobDefinition::id))
                 .filter(one -> !taken.contains(one))
                 .toList();
-        return JobAdmission.admit(turn.caller(), definitions, previous)
+        return JobAdmission.admit(caller, definitions, previous)
                 .flatMap(given -> JobAdmission.checkPrefixes(
                         turn.caller(),
                         given,
@@ -82,8 +83,11 @@ public final class Commands {
             return Optional.empty();
         }
         var stored = jobs.stream().map(Job::definition).collect(Collectors.toSet());
+        var caller = jobs.getFirst().definition().spec().options().confined()
+                ? turn.caller()
+                : turn.caller().keepingConfinement();
         return DefinitionReader.read(body)
-                .flatMap(given -> JobAdmission.admit(turn.caller(), given, List.of()))
+                .flatMap(given -> JobAdmission.admit(caller, given, List.of()))
                 .toOptional()
                 .filter(given -> stored.equals(Set.copyOf(given)))
                 .map(same -> jobs);

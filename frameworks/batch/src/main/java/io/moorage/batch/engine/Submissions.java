@@ -41,7 +41,7 @@ public final class Submissions {
         if (existing.isEmpty()
                 || existing.getFirst().removing()
                 || !existing.getFirst().submissionId().equals(id)) {
-            return commands.newJobs(turn, given, List.of())
+            return commands.newJobs(turn, turn.caller(), given, List.of())
                     .map(jobs -> new Plan(definitions(jobs), () -> commands.add(turn, jobs), List.of()));
         }
         var previous = definitions(existing);
@@ -128,7 +128,7 @@ public final class Submissions {
                         "'%s' has finished with another definition. It runs again, and its earlier results are discarded."
                                 .formatted(id))
                 : List.<String>of();
-        return commands.newJobs(turn, given, existing)
+        return commands.newJobs(turn, turn.caller(), given, existing)
                 .map(jobs -> new Plan(
                         definitions(jobs),
                         () -> {

@@ -153,7 +153,7 @@ public final class BatchKind implements WorkloadKind {
         if (engine.state().workflow(change.id()).isPresent()) {
             commands.correct(change.turn(), change.id(), job, keep).orReject();
         } else {
-            commands.create(change.turn(), job, keep).orReject();
+            commands.create(change.turn(), change.turn().caller(), job, keep).orReject();
         }
     }
 

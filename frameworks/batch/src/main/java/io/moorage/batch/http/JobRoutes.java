@@ -81,7 +81,8 @@ record JobRoutes(BatchEngine engine) {
         turn.volumes().rejection(uses, submission).ifPresent(message -> {
             throw reject(Kind.CONFLICT, message);
         });
-        var jobs = require(engine.commands().create(turn, definition, !dryRun));
+        var caller = runOf.isPresent() ? turn.caller().keepingConfinement() : turn.caller();
+        var jobs = require(engine.commands().create(turn, caller, definition, !dryRun));
         var id = jobs.getFirst().submissionId();
         if (!dryRun && !uses.isEmpty()) {
             turn.volumes().claims().submitted(id, submission.orElseThrow());

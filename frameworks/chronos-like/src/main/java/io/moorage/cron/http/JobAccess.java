@@ -1,5 +1,6 @@
 package io.moorage.cron.http;
 
+import io.moorage.workload.spec.Confinement;
 import static io.moorage.framework.http.Routes.reject;
 import static io.moorage.framework.http.Routes.require;
 
@@ -91,7 +92,9 @@ record JobAccess(CronState state, Requester caller) {
     JobDefinition admitInFormat(Turn turn, JobDefinition given) {
         checkNames(given);
         if (given.batchWork().isPresent()) {
-            return checkRest(turn, given);
+            var before = state.job(given.name()).map(job -> job.definition().spec());
+            boolean confined = Admission.confinement(caller, given.role(), given.spec(), before) == Confinement.CONFINED;
+            return checkRest(turn, confined ? given.withConfinedWork() : given);
         }
         var stored = state.job(given.name()).map(Job::definition);
         // A converted job keeps the user with which it was admitted, even if that is none.

@@ -1,5 +1,6 @@
 package io.moorage.cron.model;
 
+import io.moorage.workload.spec.Confinement;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
 import io.moorage.framework.model.ImageTag;
@@ -74,6 +75,12 @@ public record BatchWork(String text, List<Role> authorRoles) {
             }
         });
         return json;
+    }
+
+    BatchWork confined() {
+        var json = definition();
+        tasks(json).forEach(task -> task.put(Confinement.FIELD.name(), true));
+        return new BatchWork(json.toString(), authorRoles);
     }
 
     /** Returns whether the job or any step gets this variable from a secret. */

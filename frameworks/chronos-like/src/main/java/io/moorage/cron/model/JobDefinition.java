@@ -1,5 +1,6 @@
 package io.moorage.cron.model;
 
+import io.moorage.workload.spec.Confinement;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Role;
 import io.moorage.workload.launch.Evictions;
@@ -95,6 +96,12 @@ public record JobDefinition(
                 spec.machines(),
                 spec.mounts(),
                 spec.dependsOnPeers() ? Optional.of(name) : Optional.empty());
+    }
+
+    /** Returns a copy whose {@link #batchWork} is confined. */
+    public JobDefinition withConfinedWork() {
+        var confined = spec.withConfinement(Confinement.CONFINED);
+        return new JobDefinition(name, trigger, confined, policy, labels, behavior, batchWork.map(BatchWork::confined));
     }
 
     /** Returns whether both run the same tasks, whatever their schedules. */

@@ -1,5 +1,6 @@
 package io.moorage.service.discovery;
 
+import io.moorage.api.tenancy.ServiceProtection;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.tenancy.LaunchPolicy;
@@ -59,7 +60,10 @@ final class PrometheusTargets {
                 .put(PREFIX + "port_name", endpoint.port().name().orElse(""))
                 .put(PREFIX + "role", app.roles().role().value())
                 .put(PREFIX + "host", address.instance().place().host());
-        ProtectionJson.of(app, policy).ifPresent(setting -> labels.put(PREFIX + "protected", "true"));
+        // The default roles admit monitoring without a grant.
+        ProtectionJson.of(app, policy)
+                .filter(setting -> ServiceProtection.covers(app.roles().role()))
+                .ifPresent(setting -> labels.put(PREFIX + "protected", "true"));
         putAll(labels, "app_label_", app.labels());
         putAll(
                 labels,

@@ -1,5 +1,6 @@
 package io.moorage.service.format;
 
+import io.moorage.workload.spec.Confinement;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import io.moorage.api.ConfigFile;
@@ -215,6 +216,7 @@ public final class ServiceReader {
                                 Optional.empty(),
                                 List.of())
                         .withMounts(mounts)
+                        .withConfinement(Confinement.read(service))
                         .withModels(specs.stream()
                                 .flatMap(spec -> spec.options().models().stream())
                                 .distinct()

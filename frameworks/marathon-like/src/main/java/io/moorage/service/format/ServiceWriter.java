@@ -1,5 +1,6 @@
 package io.moorage.service.format;
 
+import io.moorage.workload.spec.Confinement;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.moorage.api.GroupMemberKind;
@@ -158,6 +159,9 @@ public final class ServiceWriter {
 
     private void writePod(ObjectNode json, PodDefinition pod) {
         app.spec().user().ifPresent(user -> json.put("user", user));
+        if (app.spec().options().confined()) {
+            json.put(Confinement.FIELD.name(), true);
+        }
         app.spec().options().notifications().ifPresent(spec -> NotifyField.write(json, spec));
         if (!pod.executor().equals(new Sizes(0, 0, 0))) {
             json.putObject("overhead")

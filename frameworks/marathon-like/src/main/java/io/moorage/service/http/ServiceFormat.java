@@ -188,7 +188,7 @@ record ServiceFormat(ServiceEngine engine) implements KindFormat {
             return Optional.empty();
         }
         if (policy.serviceProtection().stream()
-                .noneMatch(setting -> setting.protects(app.roles().role()))) {
+                .noneMatch(setting -> setting.protects(app.roles().role(), app.spec().options().confined()))) {
             return Optional.of(
                     "'%s' can still reach services outside its networks by IP address. To block that, run it in a team's role with 'protect_services'."
                             .formatted(app.id()));
@@ -209,7 +209,7 @@ record ServiceFormat(ServiceEngine engine) implements KindFormat {
                 .anyMatch(proxy -> !proxy.login().isEmpty() || !LOOPBACK.containsAll(proxy.allow()));
         boolean closed = !app.options().visibleTo().contains(Role.DEFAULT)
                 && policy.serviceProtection().stream()
-                        .anyMatch(setting -> setting.protects(app.roles().role()));
+                        .anyMatch(setting -> setting.protects(app.roles().role(), app.spec().options().confined()));
         return restricted && !closed
                 ? Optional.of(
                         "Any task can avoid the login or address list of '%s' by connecting directly to an instance. To block that, run it in a team's role with 'protect_services', and without visibleTo: \"*\"."

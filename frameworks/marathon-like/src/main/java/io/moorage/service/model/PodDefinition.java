@@ -98,6 +98,7 @@ public record PodDefinition(ObjectNode json, List<Container> containers, Sizes e
                             .withIdentity(
                                     pod.roles().role(),
                                     TaskUsers.inherit(task.spec(), pod.spec().user()))
+                            .withConfinement(pod.spec().options().confinement())
                             .withSubmitter(pod.spec().options().submitter()));
         }
     }

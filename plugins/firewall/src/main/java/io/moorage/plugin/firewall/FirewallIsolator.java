@@ -105,9 +105,8 @@ public final class FirewallIsolator implements PortFilter, Configurable {
         stateDirectory = Path.of(context.stateDirectory());
         var range = sysctl("ip_local_port_range").split("\\s+", -1);
         long first = Long.parseLong(range[0]);
-        // Several agents can share a host, so each has its own table.
         ruleset = new Ruleset(
-                "moorage_" + hash(context.stateDirectory()).substring(0, 8),
+                PortFilter.tableOf(context.stateDirectory()),
                 Math.min(first, values.get(LOWEST_PORT)),
                 Ranges.of(first, Long.parseLong(range[1])));
         table = new HostTable(ruleset, nftables, nanos, linkLocal);
@@ -319,7 +318,7 @@ public final class FirewallIsolator implements PortFilter, Configurable {
     private Optional<String> lowPort(Stream<Range> ports) {
         return ports.filter(range -> range.begin() < ruleset.lowestPort())
                 .findFirst()
-                .map(range -> "port %d is below the setting 'lowest-port'. Lower that on every agent"
+                .map(range -> "port %d is below the setting 'lowest-port'. Lower that on every agent, or open the service with visibleTo: \"*\""
                         .formatted(range.begin()));
     }
 

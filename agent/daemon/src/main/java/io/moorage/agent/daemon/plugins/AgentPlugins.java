@@ -34,13 +34,13 @@ public final class AgentPlugins implements AutoCloseable {
      * Creates the plugins of an agent without touching its data directory.
      *
      * @param configured the settings from the agent's flags and config file
-     * @param builtIn a plugin that runs without being installed
+     * @param builtIn the plugins that run without being installed
      * @param registry receives the extensions, and is closed with this object
      */
     public AgentPlugins(
             Path agentData,
             Map<PluginId, Map<String, String>> configured,
-            Optional<PluginZip> builtIn,
+            List<PluginZip> builtIn,
             ExtensionRegistry registry) {
         var loader = new PluginLoader(PluginDirectory.of(agentData).resolve(".unpacked"), configured, LOAD_TIMEOUT);
         installed = new InstalledPlugins(new PluginDirectory(agentData, builtIn), loader, registry);

@@ -1,5 +1,6 @@
 package io.moorage.agent.daemon.plugins;
 
+import io.moorage.api.isolation.PortFilter;
 import io.moorage.agent.daemon.plugins.PluginDirectory.Content;
 import io.moorage.api.AgentPluginStatus;
 import io.moorage.api.isolation.AgentExtension;
@@ -44,11 +45,11 @@ final class InstalledPlugins {
         this.registry = registry;
     }
 
-    /** Leaves the built-in plugin to the scans, because no launch has to wait for it. */
+    /** Leaves the built-in plugin for reclaim to the scans, because no launch has to wait for it. */
     void loadAll() throws IOException {
         loader.clear();
         var found = directory.read();
-        found.values().removeIf(Content::builtIn);
+        found.entrySet().removeIf(entry -> isDefaultReclaim(entry.getKey(), entry.getValue()));
         reconcile(found);
     }
 
@@ -85,7 +86,7 @@ final class InstalledPlugins {
             LOG.error("Cannot load plugin '{}': {}", id, error.get(), e.getCause());
             if (running.containsKey(id)) {
                 LOG.info("The previous version of plugin '{}' is still running.", id);
-            } else if (content.builtIn()
+            } else if (isDefaultReclaim(id, content)
                     || content.zip().filter(ExtensionKind::onlyReclaims).isPresent()) {
                 registry.failReclaim(id, error.get());
             } else {
@@ -135,7 +136,8 @@ final class InstalledPlugins {
     Optional<AgentPluginStatus> remove(String id) throws IOException, PluginRefusedException {
         if (isBuiltIn(id)) {
             throw new PluginRefusedException(
-                    "The plugin is built in. To turn reclaim off, start the agent with --no-reclaim.");
+                    "The plugin is built in. To turn it off, start the agent with --no-%s."
+                            .formatted(id.equals(PortFilter.PLUGIN) ? id : "reclaim"));
         }
         var last = status(id);
         if (last.isPresent()) {
@@ -165,12 +167,16 @@ final class InstalledPlugins {
         LOG.info("Removed plugin '{}'.", id);
     }
 
-    /** Omits the built-in plugin while it is healthy: the list is of what operators have installed. */
+    /** Omits the built-in plugin for reclaim while it is healthy. The master finds the firewall in this list. */
     List<AgentPluginStatus> statuses() {
         return attempts.keySet().stream()
                 .flatMap(id -> status(id).stream())
-                .filter(status -> !isBuiltIn(status.id()) || !status.reason().isEmpty())
+                .filter(status -> !isBuiltIn(status.id()) || status.id().equals(PortFilter.PLUGIN) || !status.reason().isEmpty())
                 .toList();
+    }
+
+    private static boolean isDefaultReclaim(String id, Content content) {
+        return content.builtIn() && !id.equals(PortFilter.PLUGIN);
     }
 
     private boolean isBuiltIn(String id) {

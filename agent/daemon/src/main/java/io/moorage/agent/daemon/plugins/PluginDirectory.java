@@ -32,7 +32,7 @@ public final class PluginDirectory {
 
     private final Path directory;
     private final PluginFolder zips;
-    private final Optional<PluginZip> builtIn;
+    private final List<PluginZip> builtIn;
     private final Map<Path, String> idsByFile = new HashMap<>();
 
     /**
@@ -52,8 +52,8 @@ public final class PluginDirectory {
         void run() throws PluginRefusedException;
     }
 
-    /** @param builtIn a zip that counts as installed unless the directory has another one with its ID */
-    PluginDirectory(Path agentData, Optional<PluginZip> builtIn) {
+    /** @param builtIn the zips that count as installed unless the directory has another one with their ID */
+    PluginDirectory(Path agentData, List<PluginZip> builtIn) {
         this.builtIn = builtIn;
         directory = of(agentData);
         zips = PluginFolder.quiet(directory);
@@ -67,7 +67,7 @@ public final class PluginDirectory {
     /** Returns whether this user can see a plugin in an agent's directory. */
     public static boolean has(Path agentData, String id) {
         return Files.isReadable(of(agentData))
-                && new PluginDirectory(agentData, Optional.empty())
+                && new PluginDirectory(agentData, List.of())
                         .scan(false)
                         .filter(found -> found.containsKey(id))
                         .isPresent();
@@ -90,7 +90,7 @@ public final class PluginDirectory {
                         PluginDirectory::conflict));
         idsByFile.clear();
         found.forEach((id, content) -> content.files().forEach(file -> idsByFile.put(file, id)));
-        builtIn.ifPresent(zip -> found.computeIfAbsent(zip.id().value(), id -> content(List.of(), zip)));
+        builtIn.forEach(zip -> found.computeIfAbsent(zip.id().value(), id -> content(List.of(), zip)));
         return Optional.of(found);
     }
 
@@ -138,7 +138,7 @@ public final class PluginDirectory {
         var previous = files(id);
         // A copy of the built-in zip would hide that of the next release.
         boolean shipped =
-                builtIn.filter(own -> own.sha256().equals(zip.sha256())).isPresent();
+                builtIn.stream().anyMatch(own -> own.sha256().equals(zip.sha256()));
         var target = shipped ? zip.file() : previous.isEmpty() ? newFile(id) : previous.getFirst();
         var newZip = directory.resolve(".new-zip");
         var newSettings = directory.resolve(".new-settings");

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class InstalledPluginsTest {
     private final FakeRegistry registry = new FakeRegistry();
 
-    private Optional<PluginZip> builtIn = Optional.empty();
+    private List<PluginZip> builtIn = List.of();
 
     @TempDir
     private Path data;
@@ -222,14 +222,14 @@ class InstalledPluginsTest {
 
     @Test
     void shouldRunTheBuiltInPluginUnlistedAndStoreOnlyItsSettings() throws Exception {
-        builtIn = Optional.of(zip("1", "Both"));
+        builtIn = List.of(zip("1", "Both"));
         var first = start(Map.of("name", "a"));
         assertThat(statesAfter(2, first)).isEmpty();
         assertThat(registry.names).containsEntry("mine", List.of("a"));
         assertThatThrownBy(() -> first.remove("mine")).hasMessageContaining("--no-reclaim");
         first.restart("mine", set("name", "b"));
 
-        builtIn = Optional.of(zip("2", "Both", "Plain"));
+        builtIn = List.of(zip("2", "Both", "Plain"));
         var upgraded = start(Map.of("name", "a"));
         assertThat(statesAfter(2, upgraded)).isEmpty();
         assertThat(registry.names).containsEntry("mine", List.of("b", "plain"));
@@ -243,7 +243,7 @@ class InstalledPluginsTest {
 
     @Test
     void shouldKeepLaunchingIfAnEstimatorOrTheBuiltInPluginFailsToLoad() throws Exception {
-        builtIn = Optional.of(zip("1", "Estimator"));
+        builtIn = List.of(zip("1", "Estimator"));
         var plugins = start(Map.of("unknown", "a"));
         assertThat(statesAfter(2, plugins)).containsExactly("1 UNHEALTHY");
 

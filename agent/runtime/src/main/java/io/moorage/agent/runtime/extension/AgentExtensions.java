@@ -92,7 +92,7 @@ public final class AgentExtensions implements AutoCloseable {
     public void put(String pluginId, List<? extends AgentExtension> extensions) throws ExtensionException {
         var opened = new ArrayList<LoadedExtension>();
         try {
-            var state = Files.createDirectories(directory().resolve("state").resolve(pluginId));
+            var state = Files.createDirectories(stateOf(pluginId));
             var host = HostInspection.read(dataDirectory);
             for (var extension : extensions) {
                 opened.add(new LoadedExtension(new GuardedExtension(extension, callTimeout), inventory, host));
@@ -291,5 +291,10 @@ public final class AgentExtensions implements AutoCloseable {
         inventory.subscribe(Resources.NONE, total -> {});
         inventory.subscribeUnits(units -> {});
         List.copyOf(plugins.keySet()).forEach(pluginId -> fail(pluginId, "the agent is stopping"));
+    }
+
+    /** Returns the directory in which a plugin keeps its state. */
+    public Path stateOf(String pluginId) {
+        return directory().resolve("state").resolve(pluginId);
     }
 }

@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.process;
 
+import java.util.TreeMap;
 import io.moorage.agent.keeper.Descriptor;
 import io.moorage.api.isolation.Mount;
 import java.io.IOException;
@@ -77,6 +78,7 @@ final class MountTree {
         }
         if (view.isPresent()) {
             view.get().mountTmp(this);
+            view.get().openWays(this);
         }
     }
 
@@ -108,6 +110,65 @@ final class MountTree {
             for (var name : kept) {
                 uncover(ofHost, shared, name);
             }
+        }
+    }
+
+    /**
+     * Lets a user reach paths below a directory that it cannot enter, such as {@code /root}. The directory is replaced by a
+     * read-only one that has only the needed paths, so nothing else in it becomes visible.
+     *
+     * @param wanted the paths whose ancestors are checked
+     */
+    void openWayTo(Collection<Path> wanted, Collection<Path> needed, int uid) throws IOException {
+        for (var path : forms(wanted)) {
+            for (int depth = 1; depth <= path.getNameCount(); depth++) {
+                var ancestor = HOST.resolve(path.subpath(0, depth));
+                if (!isPlain(ancestor)) {
+                    break;
+                }
+                if (isClosedTo(ancestor, uid)) {
+                    showOnly(ancestor, needed);
+                }
+            }
+        }
+    }
+
+    private boolean isPlain(Path path) throws IOException {
+        return Files.exists(staged(path)) && staged(path).toRealPath().equals(staged(path));
+    }
+
+    private boolean isClosedTo(Path directory, int uid) throws IOException {
+        var unix = Files.readAttributes(staged(directory), "unix:mode,uid");
+        return ((int) Objects.requireNonNull(unix.get("mode")) & 1) == 0 && !Objects.equals(unix.get("uid"), uid);
+    }
+
+    private void showOnly(Path directory, Collection<Path> needed) throws IOException {
+        var sources = new TreeMap<Path, Descriptor>();
+        try (var closed = open(directory)) {
+            // Sorted, so a path comes before those below it.
+            for (var path : forms(needed)) {
+                if (path.startsWith(directory)
+                        && !path.equals(directory)
+                        && isPlain(path)
+                        && sources.keySet().stream().noneMatch(path::startsWith)) {
+                    sources.put(path, open(path));
+                }
+            }
+            MountCalls.tmpfs(closed.path(), "mode=755");
+            for (var source : sources.entrySet()) {
+                var relative = directory.relativize(source.getKey());
+                var point = staged(directory);
+                for (int i = 0; i < relative.getNameCount(); i++) {
+                    point = point.resolve(relative.getName(i));
+                    if (!Files.exists(point)) {
+                        create(point, i < relative.getNameCount() - 1 || Files.isDirectory(source.getValue().path()));
+                    }
+                }
+                MountCalls.bind(source.getValue().path(), point, true);
+            }
+            MountCalls.protectMount(staged(directory));
+        } finally {
+            sources.values().forEach(Descriptor::close);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.process;
 
+import java.util.ArrayList;
 import io.moorage.agent.keeper.Descriptor;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -20,8 +21,9 @@ import org.slf4j.LoggerFactory;
  *
  * @param sandbox a path without links
  * @param needed the host's paths that the task needs even if they are in a directory that is replaced
+ * @param data the agent's data directory
  */
-record PrivateView(Path sandbox, TeamDirectories team, List<Path> needed) {
+record PrivateView(Path sandbox, TeamDirectories team, List<Path> needed, Path data, Path javaHome) {
     static final Path TMP = Path.of("/tmp");
 
     /** The content of {@code /tmp} is in the sandbox, so it is measured, limited and deleted with that. */
@@ -77,6 +79,15 @@ record PrivateView(Path sandbox, TeamDirectories team, List<Path> needed) {
             throw new IOException(
                     "cannot mount the sandbox's '%s' at /tmp (%s)".formatted(DIRECTORY, e.getMessage()), e);
         }
+    }
+
+    /** The agent's data and Java may be in root's home, where they are by default if root starts the agent by hand. */
+    void openWays(MountTree tree) throws IOException {
+        // A team's root container can create setuid files in a volume. No rename or hard link leaves a mount.
+        tree.keepIfNeeded(data.toRealPath(), List.of(data));
+        var shown = new ArrayList<>(needed);
+        shown.add(data.resolve("work"));
+        tree.openWayTo(List.of(data, javaHome), shown, team.uid());
     }
 
     /** Root owns the directory, so the user's other tasks cannot replace the mount points in it. */

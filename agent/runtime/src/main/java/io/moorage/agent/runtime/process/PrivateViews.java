@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.process;
 
+import java.util.Objects;
 import io.moorage.agent.keeper.Descriptor;
 import io.moorage.agent.runtime.HostVolumes;
 import io.moorage.api.ContainerId;
@@ -110,6 +111,6 @@ public final class PrivateViews {
                 config.keeperDirectory().toAbsolutePath().resolveSibling(VAR_TMP_DIRECTORY),
                 uid,
                 container.environment().containsKey("ENGINE_NAME"));
-        return Optional.of(new PrivateView(MountPoints.realSandbox(container), team, needed));
+        return Optional.of(new PrivateView(MountPoints.realSandbox(container), team, needed, Objects.requireNonNull(config.keeperDirectory().toAbsolutePath().normalize().getParent()), config.javaHome()));
     }
 }

@@ -1,5 +1,7 @@
 package io.moorage.agent.runtime.process;
 
+import java.nio.charset.StandardCharsets;
+import io.moorage.api.tenancy.RoleUser;
 import io.moorage.agent.runtime.HostUser;
 import io.moorage.agent.runtime.HostVolumes;
 import io.moorage.agent.runtime.Sandbox;
@@ -67,6 +69,7 @@ record TaskSandbox(ContainerConfig container, Optional<HostUser> user) {
             }
             if (user.isPresent()) {
                 VolumeAccess.admit(folder, user.get());
+                takeOverFromRoot(folder, user.get());
                 if (container.namedMount(volume).isEmpty()) {
                     handOver(folder, user.get());
                 } else if (HostVolumes.mayChangeOwner(container, volume)) {
@@ -92,6 +95,23 @@ record TaskSandbox(ContainerConfig container, Optional<HostUser> user) {
             throw new IOException(
                     "failed to link the volume at '%s' in the sandbox; check whether the path already exists"
                             .formatted(relative));
+        }
+    }
+
+    /**
+     * A volume outlives its workload, so a confined process can get one that the default role filled as root. Root keeps its
+     * access. The directory itself changes last, so an interrupted change is repeated.
+     */
+    private static void takeOverFromRoot(Path volume, HostUser owner) throws IOException {
+        if (owner.name().equals(RoleUser.DEFAULT) && Files.getAttribute(volume, "unix:uid").equals(0)) {
+            var chown = new ProcessBuilder("chown", "-hR", "--from=0", owner.name(), volume.toString())
+                    .redirectErrorStream(true)
+                    .start();
+            var output = new String(chown.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            if (chown.onExit().join().exitValue() != 0) {
+                throw new IOException("cannot give the volume '%s' to the default role's user (%s); set 'user: root'"
+                        .formatted(volume, output.lines().findFirst().orElse("")));
+            }
         }
     }
 

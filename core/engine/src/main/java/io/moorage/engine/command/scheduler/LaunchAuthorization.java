@@ -1,5 +1,6 @@
 package io.moorage.engine.command.scheduler;
 
+import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.Role;
 import io.moorage.api.StatusReason;
@@ -30,7 +31,7 @@ import java.util.stream.Stream;
 /** Applies the launch policy to the operations of one accept. */
 final class LaunchAuthorization {
     private static final String NO_FIREWALL =
-            "Cannot start a container with its image's user: the agent has no working firewall plugin, which 'protect_services' needs. Run 'moor doctor'.";
+            "Cannot start a protected task: the agent has no working firewall plugin, which 'protect_services' needs. Run 'moor doctor'.";
 
     private final View view;
     private final Result.Draft draft;
@@ -111,9 +112,16 @@ final class LaunchAuthorization {
     }
 
     private boolean lacksFirewall(TaskInfo task) {
-        return task.container().flatMap(ContainerInfo::imageUser).isPresent()
+        return (task.container().flatMap(ContainerInfo::imageUser).isPresent() || launchesProtectedService())
                 && view.agent(task.agentId())
                         .filter(agent -> !agent.info().filtersPorts())
+                        .isPresent();
+    }
+
+    private boolean launchesProtectedService() {
+        return view.launchPolicy().serviceProtection().stream().anyMatch(setting -> setting.protects(role))
+                && view.framework(caller.frameworkId())
+                        .filter(framework -> ServiceAddresses.publishedBy(framework.info()))
                         .isPresent();
     }
 

@@ -1,5 +1,6 @@
 package io.moorage.engine.command.agents;
 
+import io.moorage.api.discovery.ServiceAddresses;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.AgentId;
@@ -136,6 +137,23 @@ class AgentSetTest {
         framework.accept(framework.offerOf(agent), task);
 
         assertThat(framework.statuses("root")).singleElement().asString().contains("TASK_ERROR", "no working firewall");
+    }
+
+    @Test
+    void shouldRejectATeamsServiceOnAnAgentWithoutAFirewall() {
+        scene.protectServices(true);
+        framework.stop();
+        var services = new FakeFramework(scene, "services")
+                .in("shop")
+                .labelled(ServiceAddresses.LABEL, "true")
+                .subscribe();
+        var task = TaskInfo.builder(new TaskId("web"), agent.id())
+                .resources(Resources.of(1, 32, 0))
+                .build();
+
+        services.accept(services.offerOf(agent), task);
+
+        assertThat(services.statuses("web")).singleElement().asString().contains("TASK_ERROR", "no working firewall");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.moorage.workload.format.bundled;
 
+import io.moorage.workload.spec.Confinement;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.workload.format.Field;
 import io.moorage.workload.format.FieldTable;
@@ -61,7 +62,7 @@ final class ServiceFields {
                                                     List.of("main", "init", "sidecar"),
                                                     "An init container runs to completion before the others. A sidecar stops after the main ones.")
                                             .byDefault("main")),
-                                    PROGRAM,
+                                    PROGRAM.stream().filter(field -> !field.name().equals(Confinement.FIELD.name())).toList(),
                                     PortFields.ALL,
                                     List.of(
                                             Field.duration("timeout", 1, "The time limit of an init container.")
@@ -84,7 +85,7 @@ final class ServiceFields {
                             .toList())
             .map("NAME", 32)
             .inheriting(PROGRAM.stream()
-                    .filter(field -> !Set.of("command", "user").contains(field.name()))
+                    .filter(field -> !Set.of("command", "user", Confinement.FIELD.name()).contains(field.name()))
                     .toList());
 
     private static final Field UPDATE = Field.object(

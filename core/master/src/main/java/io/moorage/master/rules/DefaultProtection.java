@@ -1,0 +1,44 @@
+package io.moorage.master.rules;
+
+import io.moorage.api.tenancy.ServiceProtection;
+import io.moorage.engine.state.Decided;
+import io.moorage.master.identity.RuleKind;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Adds {@code protect_services} to a launch policy that does not name it. A cluster in which teams already work without it gets
+ * {@code false}: their services would lose their clients, and could not restart on agents without the firewall.
+ */
+final class DefaultProtection {
+    private DefaultProtection() {}
+
+    /** @param hadAgents whether the cluster had agents when this master began to lead; without any, no work has run */
+    static void addTo(RuleChanges changes, Decided decided, List<FlagFiles.Flag> flags, boolean hadAgents) {
+        var stored = Optional.ofNullable(decided.rules().files().get(RuleKind.LAUNCH_POLICY.key()));
+        var flag = flags.stream()
+                .filter(one -> one.content().kind() == RuleKind.LAUNCH_POLICY)
+                .findFirst();
+        var text = stored.map(file -> file.content().toUtf8())
+                .or(() -> flag.map(one -> one.content().text()))
+                .orElse("{}");
+        // The time stays, so that an edit of a flag's file still counts as newer.
+        var writtenAt = stored.map(file -> file.writtenAt())
+                .or(() -> flag.map(FlagFiles.Flag::editedAt))
+                .orElse(Instant.EPOCH);
+        RuleMerge.decidingProtection(text, !(hadAgents && hasTeams(decided)))
+                .ifPresent(policy -> changes.add(
+                        policy,
+                        stored.map(file -> file.source()).orElse("default"),
+                        stored.map(file -> file.author()).orElse("master"),
+                        writtenAt));
+    }
+
+    private static boolean hasTeams(Decided decided) {
+        return decided.plugins().values().stream()
+                .flatMap(plugin -> plugin.frameworkId().flatMap(decided::framework).stream())
+                .flatMap(framework -> framework.info().roles().stream())
+                .anyMatch(ServiceProtection::covers);
+    }
+}
