@@ -29,6 +29,8 @@ class WaitingRulesTest {
             "FolderRemovalTest",
             // It leaves time for a response that must not come.
             "HazelcastGridTest",
+            // It is a plugin that spins on purpose, until the master ends its process.
+            "BurningPlugin",
             // It breaks the purity rules on purpose.
             "TouchesOutsideWorld");
 
