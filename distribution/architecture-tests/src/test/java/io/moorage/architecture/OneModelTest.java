@@ -49,6 +49,13 @@ class OneModelTest {
     }
 
     @Test
+    void shouldNotAskForTheSyntaxInTheSharedLibrary() throws IOException {
+        var question = Pattern.compile("options(\\(\\))?\\s*\\.origin\\(\\)\\s*\\.is(Present|Empty)");
+
+        assertThat(find("core/workload", question, READER_OR_WRITER)).isEmpty();
+    }
+
+    @Test
     void shouldFindQuestionsInCodeButNotInComments() {
         var source = """
                 /** Uses Syntax.of. */

@@ -12,9 +12,9 @@ import io.moorage.workload.format.Values;
  */
 @Experimental(since = "0.6")
 public enum Confinement {
-    /** The tasks have the agent's user and open ports, as in Mesos. */
+    /** The tasks have the agent's user and open ports, and a role's user replaces that of an image, as in Mesos. */
     NONE,
-    /** Like {@link #NONE}, but a new workload gets the cluster's default. */
+    /** Like {@link #NONE}, but a new workload gets the cluster's default, and an image may keep its user. */
     UNDECIDED,
     CONFINED;
 

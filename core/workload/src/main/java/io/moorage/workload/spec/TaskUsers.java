@@ -48,7 +48,7 @@ public final class TaskUsers {
         }
         var name = named(given);
         if (roleId.isPresent()
-                && given.options().origin().isPresent()
+                && given.options().confinement() != Confinement.NONE
                 && given.image().isPresent()
                 && caller.policy().allowsImageUsers(role)) {
             var confined = Optional.of(new ImageUser(name.orElse(""), roleId.get()).text());
