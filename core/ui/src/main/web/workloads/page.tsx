@@ -13,11 +13,13 @@ import { href } from '../shell/router';
 import { logSearchTab } from '../logs/search';
 import { pastTasksTab } from '../tasks/history';
 import { UsagePlots } from '../usage/plots';
+import { ActionButtons, ActionRuns, useActions } from './actions';
 import { useCatalog } from './catalog';
 import { ComponentTable } from './component-table';
 import { RemovalButtons } from './removal';
 import { Reasons, useCauseTone, useCauses } from './status';
 import { WorkloadLogs, WorkloadTasks } from './tasks';
+import { VersionTable } from './versions';
 
 const ENDPOINTS_MAX = 200;
 
@@ -56,10 +58,12 @@ function Details({ workload, path }: { workload: WorkloadDetail; path: string })
   const { blocked, lines, notes } = useCauses(kind, id);
   const tone = useCauseTone(kind, id);
   const { changesKind, may } = useRights();
+  const { versions, actions = [], runs = [] } = useActions(path).data ?? {};
   const overview = () => (
     <>
       <Access workload={workload} />
       {workload.components.length > 0 && <ComponentTable components={workload.components} path={path} editable={changesKind(kind)} />}
+      {runs.length > 0 && <ActionRuns runs={runs} />}
       {plugin && <UsagePlots kind={plugin} workload={id} />}
     </>
   );
@@ -70,6 +74,8 @@ function Details({ workload, path }: { workload: WorkloadDetail; path: string })
     ...(may('readFiles') ? [{ id: 'logs', title: 'Logs', render: () => <WorkloadLogs tasks={tasks} /> }] : []),
     { id: 'events', title: 'Events', render: () => <EventTable prefix="events." filter={{ kind, workload: id }} /> },
   ];
+  const mayRollBack = changesKind(kind) && actions.some(({ name, available }) => name === 'rollback' && available);
+  if (versions) tabs.push({ id: 'versions', title: 'Versions', render: () => <VersionTable path={path} mayRollBack={mayRollBack} /> });
   if (definition) tabs.push({ id: 'definition', title: 'Definition', render: () => <CodeView label="Current definition" value={definition} /> });
   return (
     <>
@@ -92,7 +98,7 @@ export function WorkloadPage({ kind, id }: { kind: string; id: string }) {
       <PageHeader
         title={id}
         parent={listOfKind(kind)}
-        status={data && <StatusBadge status={data.scaling ? 'SCALING' : data.state} />}
+        status={data && <StatusBadge status={data.paused ? 'PAUSED' : data.scaling ? 'SCALING' : data.state} />}
         description={data && [`Kind ${kind}, role `, <RoleLink role={data.role} />]}
       >
         {data && (
@@ -102,6 +108,7 @@ export function WorkloadPage({ kind, id }: { kind: string; id: string }) {
                 Edit
               </a>
             )}
+            <ActionButtons id={id} path={path} />
             <RemovalButtons workload={data} path={path} />
           </MayChange>
         )}

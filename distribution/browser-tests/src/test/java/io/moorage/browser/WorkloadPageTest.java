@@ -43,6 +43,23 @@ class WorkloadPageTest extends DetailPageTest {
     }
 
     @Test
+    void shouldOfferTheActionsAndVersionsThatAKindDeclares() throws IOException {
+        engine("acting", "'part':{'scalable':true,'count':0}");
+        engine("acting", "'part':{'scalable':true,'count':0,'env':{'MODE':'second'}}");
+        visit("/workloads/engine/acting");
+        assertThat(button("Resume")).hasCount(0);
+
+        submit("Pause", "Pause workload");
+        assertThat(pageStatus()).hasText("paused");
+        assertThat(page.locator("table[aria-label='Recent actions']")).containsText("pause");
+        submit("Resume", "Resume workload");
+
+        page.getByText("Versions").click();
+        submit("Roll back to v1", "Roll back workload");
+        assertThat(row("v3")).containsText("env");
+    }
+
+    @Test
     void shouldShowWhetherThePortsAreProtected() throws IOException {
         var definition =
                 "{'id':'guarded','user':'nobody','protected':%s,'template':{'components':{'part':{'command':'true','scalable':true,'count':0}}}}";
