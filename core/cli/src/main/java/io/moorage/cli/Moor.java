@@ -1,5 +1,6 @@
 package io.moorage.cli;
 
+import io.moorage.cli.workload.kind.ActionVerb;
 import io.moorage.cli.agents.AgentOrderVerb;
 import io.moorage.cli.agents.AgentsVerb;
 import io.moorage.cli.agents.DrainVerb;
@@ -148,13 +149,27 @@ public final class Moor {
                     "run 'moor %s'".formatted(named),
                     "Run it from the release archive or the Debian package, on Linux.");
         }
-        CommandLine line = commandLine(surroundings.withArguments(args), args[0]);
+        CommandLine line = commandLine(surroundings.withArguments(args), args[0], namesKind(args));
         CommandLine command = line.getSubcommands().get(args[0]);
         hostSetup.join();
         return line.execute(
                 command != null && command.getCommand() instanceof FlagSources sources
                         ? sources.prepare(command, args)
                         : args);
+    }
+
+    /** Returns whether the first word may be a kind of workload. The command 'pool' has one action of its own. */
+    private static boolean namesKind(String... args) {
+        return VERBS.containsKey(args[0])
+                ? args[0].equals("pool") && args.length > 2 && args[1].matches("(?!check$)[a-z][a-z-]*")
+                : args[0].matches("[a-z][a-z0-9-]*");
+    }
+
+    private static FailedException unknownCommand(String name) {
+        return FailedException.usage(
+                "Unknown command '%s'.".formatted(name),
+                "Available commands: " + String.join(", ", names()),
+                "Run 'moor help' for usage.");
     }
 
     private static int callWithDefaults(String name, Surroundings surroundings) {
@@ -166,9 +181,11 @@ public final class Moor {
     }
 
     /** With the one verb that is asked for, because describing all of them costs more time than most verbs take. */
-    private static CommandLine commandLine(Surroundings surroundings, String asked) {
+    private static CommandLine commandLine(Surroundings surroundings, String asked, boolean kind) {
         var line = new CommandLine(new Moor());
-        if (isInstalled(asked) && !asked.equals("help")) {
+        if (kind) {
+            line.addSubcommand(asked, new ActionVerb(surroundings, asked, () -> unknownCommand(asked)));
+        } else if (isInstalled(asked) && !asked.equals("help")) {
             line.addSubcommand(asked, command(asked, surroundings));
         } else {
             commands(surroundings).forEach(line::addSubcommand);
@@ -213,14 +230,12 @@ public final class Moor {
         // picocli repeats the word "option" in its message about an invalid KEY=VALUE.
         String message = (spec.userObject() instanceof FlagSources sources ? sources.origin(wrong) : "")
                 + String.valueOf(wrong.getMessage()).replace("option option ", "option ");
-        var failed = FailedException.usage(
-                known
-                        ? "Invalid arguments for '%s'.".formatted(spec.qualifiedName())
-                        : "Unknown command '%s'.".formatted(args[0]),
-                known
-                        ? message + (message.endsWith(".") ? "" : ".")
-                        : "Available commands: " + String.join(", ", names()),
-                "Run '%s' for usage.".formatted(known ? spec.qualifiedName() + " --help" : "moor help"));
+        var failed = known
+                ? FailedException.usage(
+                        "Invalid arguments for '%s'.".formatted(spec.qualifiedName()),
+                        message + (message.endsWith(".") ? "" : "."),
+                        "Run '%s --help' for usage.".formatted(spec.qualifiedName()))
+                : unknownCommand(args[0]);
         return Failures.print(failed, List.of(args).contains("json"), surroundings)
                 .code();
     }

@@ -281,8 +281,6 @@ class BatchVerbsTest {
         assertThat(terminal.run("logs", "sweep").output()).isEqualTo("hello\n");
         assertThat(terminal.run("logs", "sweep.ab.2.1").output()).isEqualTo("hello\n");
         assertThat(terminal.run("describe", "sweep").output()).contains("sweep: succeeded");
-        assertThat(terminal.run("kill", "sweep").errors())
-                .contains("Cancel and delete the job with 'moor batch cancel sweep'.");
     }
 
     @Test

@@ -34,15 +34,15 @@ class WorkloadMatrixTest {
             logs ID              | from service                     | from pod                   | from cron                | from batch              | from crew
             exec ID -- true      | f/service-1/exec                 | f/pod-1/exec               | f/cron-1/exec            | f/batch-1/exec          | f/crew-1/exec
             signal ID HUP        | HUP to service-1                 | HUP to pod-1               | HUP to cron-1            | HUP to batch-1          | HUP to crew-1
-            kill ID              | DELETE /v2/apps/web/tasks        | clock::instances/i-1       | task/kill/nightly        | (batch cancel sweep)    | (moor rm crew:demo)
+            kill ID              | DELETE /v2/apps/web/tasks        | clock::instances/i-1       | task/kill/nightly        | action=kill             | action=kill
             rm ID                | Removed /web; Removed service:   | Removed pod:/clock         | Removed cron:nightly     | Removed batch:sweep     | Removed crew:demo
             scale ID 1           | from 1 to 1; of service:/web     | of pod:/clock to 1         | (moor run FILE)          | (moor batch --help)     | of crew:demo to 1
-            restart ID           | POST /v2/apps/web/restart        | /v2/pods/clock::restart    | (jobs nightly --now)     | (batch retry sweep)     | (moor run FILE)
-            history ID           | v1                               | v1                         | (moor jobs nightly)      | (batch results sweep)   | (moor run FILE)
-            diff ID              | mem: 1 -> 2                      | mem: 1 -> 2                | (moor run FILE)          | (moor batch --help)     | (moor run FILE)
-            rollback ID          | rollback/web?version=v1          | rollback/clock?version=v1  | (moor run FILE)          | (moor batch --help)     | (moor run FILE)
-            pause ID             | d-service/pause                  | Continue with 'moor resume | (jobs nightly --suspend) | (moor batch --help)     | (moor run FILE)
-            resume ID --detach   | d-service/resume                 | d-pod/resume               | (--resume)               | (moor batch --help)     | (moor run FILE)
+            restart ID           | POST /v2/apps/web/restart        | /v2/pods/clock::restart    | (jobs nightly --now)     | action=restart          | action=restart
+            history ID           | v1                               | v1                         | ann                      | ann                     | ann
+            diff ID              | mem: 1 -> 2                      | mem: 1 -> 2                | mem: 1 -> 2              | mem: 1 -> 2             | mem: 1 -> 2
+            rollback ID          | rollback/web?version=v1          | rollback/clock?version=v1  | action=rollback          | action=rollback         | action=rollback
+            pause ID             | d-service/pause                  | Continue with 'moor resume | action=pause             | action=pause            | action=pause
+            resume ID --detach   | d-service/resume                 | d-pod/resume               | action=resume            | action=resume           | action=resume
             promote ID --detach  | d-service/promote                | d-pod/promote              | (moor run FILE)          | (moor batch --help)     | (moor run FILE)
             """;
 
@@ -67,10 +67,21 @@ class WorkloadMatrixTest {
                     {"id":"%s","state":"READY","components":[{"name":"main","ready":1,"desired":1,"scalable":%b}],
                      "tasks":[{"id":"%s-1","agentId":"a","state":"TASK_RUNNING"}]}""".formatted(id, !kind.matches("cron|batch"), kind))
                     .answer("POST " + path, 200, "{\"component\":\"main\"}")
+                    .answer("GET " + path + "?view=actions", 200, actions(kind))
+                    .answer("GET " + path + "?view=versions", 200, "{\"versions\":[{\"version\":\"v1\",\"author\":\"ann\"}]}")
+                    .answer("GET " + path + "?view=diff&from=1&to=0", 200, "{\"before\":{\"mem\":1},\"after\":{\"mem\":2}}")
                     .answer("DELETE " + path, 200, "{}")
                     .answer("POST /moorage/v1/tasks/f/%s-1/signal".formatted(kind), 200, "{}")
                     .answer("GET /moorage/v1/tasks/f/%s-1/file".formatted(kind), 200, "text/plain", "from " + kind);
         });
+    }
+
+    private static String actions(String kind) {
+        return "{\"actions\":%s}"
+                .formatted(Stream.of("restart", "kill", "pause", "resume", "rollback")
+                        .filter(name -> !(kind + name).equals("cronrestart"))
+                        .map("{\"name\":\"%s\"}"::formatted)
+                        .toList());
     }
 
     @AfterAll

@@ -84,9 +84,9 @@ record FrameworkTask(MasterClient master, PlacedTask task) implements SingleTask
     }
 
     @Override
-    public void kill(Verb verb) {
+    public boolean kill(Verb verb) {
         if (replace(verb, true)) {
-            return;
+            return true;
         }
         throw FailedException.refused(
                 cannot("kill"),

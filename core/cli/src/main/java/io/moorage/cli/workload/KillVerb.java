@@ -1,5 +1,9 @@
 package io.moorage.cli.workload;
 
+import io.moorage.cli.client.Json;
+import picocli.CommandLine.Option;
+import io.moorage.cli.workload.kind.ChangeOptions;
+import io.moorage.cli.workload.kind.Actions;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
@@ -8,18 +12,24 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "kill",
-        description = "Kill a task, or all tasks of an app, pod or cron job; apps and pods replace killed tasks.")
+        description = "Kill a task, or all tasks of a workload. Tasks that should keep running are replaced.")
 public final class KillVerb extends AskingVerb {
     @Parameters(paramLabel = "ID", description = "ID or KIND:ID of a workload, or the ID of a task of an app or engine")
     private String id = "";
+
+    @Option(names = "--yes", description = "accept the consequence, if the kind names one")
+    private boolean yes;
 
     public KillVerb(Surroundings surroundings) {
         super(surroundings);
     }
 
     @Override
-    protected ExitCode run() {
-        new WorkloadResolver(master()).find(id).kill(this);
+    protected ExitCode run() throws InterruptedException {
+        var workload = new WorkloadResolver(master()).find(id);
+        if (!workload.kill(this)) {
+            Actions.supporting(master(), workload, "kill").run(this, "kill", Json.object(), new ChangeOptions(), yes);
+        }
         return ExitCode.OK;
     }
 }

@@ -12,7 +12,6 @@ import io.moorage.cli.workload.kind.SingleTask;
 import io.moorage.cli.workload.kind.Workload;
 import io.moorage.cli.workload.kind.WorkloadReport;
 import io.moorage.cli.workload.service.App;
-import io.moorage.cli.workload.service.Deployable;
 import io.moorage.cli.workload.service.Pod;
 import io.moorage.cli.workload.service.Services;
 import java.util.ArrayList;
@@ -79,15 +78,6 @@ public final class WorkloadResolver {
 
     Optional<Workload> findPast(String text) {
         return PastWorkload.find(master, text).or(() -> only(text, FrameworkTask.past(master, text)));
-    }
-
-    /** Finds an app or pod, for a command that applies to no other kind. */
-    public Deployable findDeployable(String text, String command) {
-        var workload = find(text);
-        if (workload instanceof Deployable deployable) {
-            return deployable;
-        }
-        throw workload.unsupported(command);
     }
 
     /** Returns empty if nothing matches. Still fails if the ID is ambiguous or a plugin is unavailable. */

@@ -82,12 +82,7 @@ record BatchJob(BatchJobs jobs, JsonNode json) implements Workload {
 
     @Override
     public String alternative(String command) {
-        return switch (command) {
-            case "kill" -> "Cancel and delete the job with 'moor batch cancel %s'.".formatted(id());
-            case "restart" -> "Rerun its tasks with 'moor batch retry %s'.".formatted(id());
-            case "history" -> "List its tasks with 'moor batch results %s'.".formatted(id());
-            default -> "Run 'moor batch --help' for the available actions.";
-        };
+        return "Run 'moor batch --help' for the available actions.";
     }
 
     /** Prints the job's progress, reasons for waiting, steps and recent failures. */

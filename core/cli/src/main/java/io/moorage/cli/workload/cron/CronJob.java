@@ -86,7 +86,7 @@ record CronJob(CronJobs jobs, JsonNode json) implements Workload {
     }
 
     @Override
-    public void kill(Verb verb) {
+    public boolean kill(Verb verb) {
         jobs.kill(id())
                 .orFail(
                         "Cannot kill the tasks of job '%s'.".formatted(id()),
@@ -94,6 +94,7 @@ record CronJob(CronJobs jobs, JsonNode json) implements Workload {
         verb.answer(Json.object().put("name", id()));
         verb.say("Stopping the tasks of job %1$s; its schedule stays active. To suspend it: moor jobs %1$s --suspend"
                 .formatted(id()));
+        return true;
     }
 
     @Override
@@ -105,8 +106,6 @@ record CronJob(CronJobs jobs, JsonNode json) implements Workload {
     public String alternative(String command) {
         return switch (command) {
             case "restart" -> "Start a run with 'moor jobs %s --now'.".formatted(id());
-            case "history" -> "List its runs with 'moor jobs %s'.".formatted(id());
-            case "pause", "resume" -> "Use 'moor jobs %s --suspend' or '--resume'.".formatted(id());
             default -> "Change it with 'moor run FILE', or see the actions of 'moor jobs %s --help'.".formatted(id());
         };
     }

@@ -1,5 +1,6 @@
 package io.moorage.cli.workload.definition;
 
+import java.util.ArrayList;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.cli.client.ExitCode;
@@ -59,7 +60,7 @@ public final class FieldsVerb extends AskingVerb {
             description = "only this field and its members, such as image")
     private Optional<String> field = Optional.empty();
 
-    @Option(names = "--schema", description = "print the JSON Schema of the kind, or of all bundled kinds")
+    @Option(names = "--schema", description = "print the JSON Schema of the kind, or of all kinds; installed ones need a master")
     private boolean schema;
 
     @Option(names = "--older", description = "describe the older syntax, which has no line 'moorage: 1'")
@@ -84,7 +85,7 @@ public final class FieldsVerb extends AskingVerb {
                         "Run 'moor fields --schema'.");
             }
             var json = kind.isEmpty()
-                    ? JsonSchema.of(BundledFields.all())
+                    ? schemaOfAll()
                     : BundledFields.find(kind.get())
                             .<JsonNode>map(table -> JsonSchema.of(List.of(table)))
                             .orElseGet(() -> fromMaster(kind.get()).path("schema"));
@@ -116,6 +117,20 @@ public final class FieldsVerb extends AskingVerb {
         }
         print(name, rows);
         return ExitCode.OK;
+    }
+
+    private JsonNode schemaOfAll() {
+        var schemas = new ArrayList<JsonNode>(List.of(JsonSchema.of(BundledFields.all())));
+        try {
+            var served = master().get(SchedulerDescription.WORKLOADS_PATH).orFail("Cannot list the kinds.", "");
+            for (var name : served.json().path("kinds").findValuesAsText("name")) {
+                var path = MasterClient.path(SchedulerDescription.WORKLOADS_PATH, name) + "?view=fields";
+                master().get(path).json().optional("schema").ifPresent(schemas::add);
+            }
+        } catch (FailedException failed) {
+            note("This schema has only the bundled kinds, because no master has listed the installed ones.");
+        }
+        return JsonSchema.join(schemas);
     }
 
     private void print(String name, List<FieldTable.Row> rows) {

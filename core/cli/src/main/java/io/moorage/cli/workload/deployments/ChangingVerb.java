@@ -1,5 +1,9 @@
 package io.moorage.cli.workload.deployments;
 
+import io.moorage.cli.client.Json;
+import com.fasterxml.jackson.databind.JsonNode;
+import picocli.CommandLine.Option;
+import io.moorage.cli.workload.kind.Actions;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
@@ -10,12 +14,15 @@ import io.moorage.cli.workload.service.Deployable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** A command that changes an app or pod and follows its deployment. */
+/** A command that runs the action of its name on a workload, and follows it. */
 abstract class ChangingVerb extends AskingVerb {
     final String command;
 
-    @Parameters(index = "0", paramLabel = "ID", description = "ID of an app or pod, or KIND:ID")
+    @Parameters(index = "0", paramLabel = "ID", description = "ID or KIND:ID of a workload")
     private String id = "";
+
+    @Option(names = "--yes", description = "accept the consequence, if the kind names one")
+    private boolean yes;
 
     @Mixin
     private ChangeOptions options = new ChangeOptions();
@@ -27,6 +34,10 @@ abstract class ChangingVerb extends AskingVerb {
 
     /** Sends the request and returns the line to print. */
     abstract String change(Deployable workload, boolean force);
+
+    JsonNode arguments() {
+        return Json.object();
+    }
 
     Workload find(WorkloadResolver resolver, String text) {
         return resolver.find(text);
@@ -44,7 +55,8 @@ abstract class ChangingVerb extends AskingVerb {
             return ExitCode.OK;
         }
         if (!(target instanceof Deployable workload)) {
-            throw target.unsupported(command);
+            Actions.supporting(master(), target, command).run(this, command, arguments(), options, yes);
+            return ExitCode.OK;
         }
         workload.change(this, options, () -> change(workload, options.force()));
         return ExitCode.OK;

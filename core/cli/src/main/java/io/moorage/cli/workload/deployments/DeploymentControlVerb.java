@@ -35,14 +35,14 @@ public abstract class DeploymentControlVerb extends ChangingVerb {
         }
     }
 
-    @Command(name = "pause", description = "Stop an app's deployment from replacing instances.")
+    @Command(name = "pause", description = "Hold back a workload's update, runs or further tasks.")
     public static final class Pause extends DeploymentControlVerb {
         public Pause(Surroundings surroundings) {
             super(surroundings, "pause", "Paused");
         }
     }
 
-    @Command(name = "resume", description = "Continue an app's paused or failed deployment.")
+    @Command(name = "resume", description = "Continue a paused workload, or a service's failed deployment.")
     public static final class Resume extends DeploymentControlVerb {
         public Resume(Surroundings surroundings) {
             super(surroundings, "resume", "Resumed");

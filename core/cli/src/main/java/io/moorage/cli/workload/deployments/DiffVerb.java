@@ -1,5 +1,9 @@
 package io.moorage.cli.workload.deployments;
 
+import java.util.List;
+import io.moorage.cli.workload.kind.FieldDiff;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.cli.workload.service.Deployable;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.Json;
@@ -12,17 +16,17 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "diff",
-        description = "Compare two versions of an app or pod.",
-        footer = {"", "To compare a file with the running app, use 'moor run FILE --dry-run'."})
+        description = "Compare two versions of a workload.",
+        footer = {"", "To compare a file with the running workload, use 'moor run FILE --dry-run'."})
 public final class DiffVerb extends AskingVerb {
-    @Parameters(index = "0", paramLabel = "ID", description = "ID of an app or pod, or KIND:ID")
+    @Parameters(index = "0", paramLabel = "ID", description = "ID or KIND:ID of a workload")
     private String id = "";
 
     @Parameters(
             index = "1",
             arity = "0..1",
             paramLabel = "FROM",
-            description = "number or timestamp from 'moor history' (default: 1, the previous version)")
+            description = "number or version from 'moor history' (default: 1, the previous version)")
     private String from = "1";
 
     @Parameters(index = "2", arity = "0..1", paramLabel = "TO", description = "default: 0, the current version")
@@ -34,24 +38,32 @@ public final class DiffVerb extends AskingVerb {
 
     @Override
     protected ExitCode run() {
-        var history = History.read(new WorkloadResolver(master()).findDeployable(id, "diff"));
-        var before = history.find(from);
-        var after = history.find(to);
-        var diff = history.diff(before, after);
-        var json = Json.object()
-                .put("from", before.path("version").asText())
-                .put("to", after.path("version").asText());
+        var workload = new WorkloadResolver(master()).find(id);
+        if (workload instanceof Deployable deployable) {
+            var history = History.read(deployable);
+            var before = history.find(from);
+            var after = history.find(to);
+            print(before.path("version"), after.path("version"), history.diff(before, after), after.path("definition"));
+        } else {
+            var both = new Versions(master(), workload).diff(from, to);
+            var after = both.path("after");
+            print(both.path("from"), both.path("to"), FieldDiff.ofComplete(both.path("before"), after), after);
+        }
+        return ExitCode.OK;
+    }
+
+    private void print(JsonNode before, JsonNode after, List<FieldDiff.Entry> diff, JsonNode definition) {
+        var json = Json.object().put("from", before.asText()).put("to", after.asText());
         var heading = json.get("from").asText() + " -> " + json.get("to").asText();
         say(heading + (diff.isEmpty() ? ": no changes." : ""));
         var changes = json.putArray("changes");
         for (var entry : diff) {
-            var files = ChangedFiles.of(master(), entry, after.path("definition"));
+            var files = ChangedFiles.of(master(), entry, definition);
             say(files.map(ChangedFiles::lines).orElseGet(entry::line));
             var change = (ObjectNode) entry.json();
             changes.add(change);
             files.ifPresent(known -> known.addTo(change));
         }
         answer(json);
-        return ExitCode.OK;
     }
 }

@@ -1,5 +1,7 @@
 package io.moorage.cli.workload.deployments;
 
+import io.moorage.cli.client.Json;
+import io.moorage.cli.workload.service.Deployable;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.Surroundings;
@@ -11,11 +13,11 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "history", description = "List an app's versions, what each changed and whether it became healthy.")
+@Command(name = "history", description = "List a workload's versions, who made each and what it changed.")
 public final class HistoryVerb extends AskingVerb {
     private static final int FIELDS_MAX = 5;
 
-    @Parameters(index = "0", paramLabel = "ID", description = "ID of an app or pod, or KIND:ID")
+    @Parameters(index = "0", paramLabel = "ID", description = "ID or KIND:ID of a workload")
     private String id = "";
 
     public HistoryVerb(Surroundings surroundings) {
@@ -24,7 +26,12 @@ public final class HistoryVerb extends AskingVerb {
 
     @Override
     protected ExitCode run() {
-        var history = History.read(new WorkloadResolver(master()).findDeployable(id, "history"));
+        var workload = new WorkloadResolver(master()).find(id);
+        if (!(workload instanceof Deployable deployable)) {
+            print(new Versions(master(), workload).list());
+            return ExitCode.OK;
+        }
+        var history = History.read(deployable);
         answer(history.json());
         var table = new Table("#", "VERSION", "OUTCOME", "INSTANCES", "CHANGED");
         var versions = history.versions();
@@ -45,6 +52,22 @@ public final class HistoryVerb extends AskingVerb {
                 .ifPresent(version ->
                         say("Latest failure: " + version.get("failure").asText()));
         return ExitCode.OK;
+    }
+
+    private void print(JsonNode history) {
+        answer(history);
+        var table = new Table("#", "VERSION", "CREATED", "AUTHOR", "CHANGED");
+        int number = 0;
+        for (var version : history.path("versions")) {
+            var changed = Json.texts(version.path("changed"));
+            table.row(
+                    Integer.toString(number++),
+                    version.path("version").asText(),
+                    version.has("at") ? ago(version.path("at")) : "",
+                    version.path("author").asText(),
+                    changed.stream().limit(FIELDS_MAX).collect(Collectors.joining(", ", "", changed.size() > FIELDS_MAX ? ", ..." : "")));
+        }
+        say(table);
     }
 
     private String changes(History history, JsonNode before, JsonNode after) {

@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "restart",
         description =
-                "Replace all instances of an app or pod, following its upgrade strategy, or drain and replace an engine's task.")
+                "Replace all tasks of a workload, following its update strategy, or drain and replace one task.")
 public final class RestartVerb extends ChangingVerb {
     public RestartVerb(Surroundings surroundings) {
         super(surroundings, "restart");

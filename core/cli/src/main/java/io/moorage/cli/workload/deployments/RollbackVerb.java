@@ -1,5 +1,7 @@
 package io.moorage.cli.workload.deployments;
 
+import io.moorage.cli.client.Json;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.workload.service.Deployable;
 import io.moorage.cli.workload.service.History;
@@ -9,16 +11,23 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "rollback",
-        description = "Return an app or pod to an earlier configuration, overriding any deployment.")
+        description = "Return a workload to an earlier configuration, overriding any deployment.")
 public final class RollbackVerb extends ChangingVerb {
     @Option(
             names = "--to",
             paramLabel = "VERSION",
-            description = "number or timestamp from 'moor history' (default: the last healthy configuration)")
+            description = "number or version from 'moor history' (default: the last healthy configuration)")
     private Optional<String> to = Optional.empty();
 
     public RollbackVerb(Surroundings surroundings) {
         super(surroundings, "rollback");
+    }
+
+    @Override
+    JsonNode arguments() {
+        var arguments = Json.object();
+        to.ifPresent(version -> arguments.put("to", version));
+        return arguments;
     }
 
     @Override

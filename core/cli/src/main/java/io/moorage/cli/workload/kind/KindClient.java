@@ -107,6 +107,10 @@ public record KindClient(MasterClient master, String name, String plugin, String
         return master.get(path(id) + "?view=" + view);
     }
 
+    Answer post(String id, String query, JsonNode body) {
+        return master.post(path(id) + "?" + query, Optional.of(body));
+    }
+
     /** Removes a workload and keeps its volumes. */
     public Answer delete(String id) {
         return master.delete(path(id) + "?purge=false");

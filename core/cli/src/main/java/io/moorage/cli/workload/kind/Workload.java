@@ -54,8 +54,9 @@ public interface Workload {
         throw unsupported("explain");
     }
 
-    default void kill(Verb verb) {
-        throw unsupported("kill");
+    /** Kills its tasks, or returns false to leave that to the kind's action. */
+    default boolean kill(Verb verb) {
+        return false;
     }
 
     /** Has a plugin replace this task, and returns false if it is not the task of a plugin's workload. */

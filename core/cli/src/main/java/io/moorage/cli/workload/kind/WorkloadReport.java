@@ -189,6 +189,9 @@ public class WorkloadReport implements Workload {
     }
 
     private String shownState() {
+        if (json.path("paused").asBoolean()) {
+            return "paused";
+        }
         return json.path("scaling").asBoolean() ? "scaling" : suspension().isPresent() ? "suspended" : state();
     }
 

@@ -45,12 +45,13 @@ record AppTask(Services services, Task task) implements SingleTask {
     }
 
     @Override
-    public void kill(Verb verb) {
+    public boolean kill(Verb verb) {
         verb.answer(services.master()
                 .delete(Services.path(task.appId()) + MasterClient.path("tasks", id()))
                 .orFail("Cannot kill task '%s'.".formatted(id()), "List running tasks with 'moor ps --tasks'.")
                 .json());
         verb.say("Stopping %s on %s; %s will start a replacement.".formatted(task.name(), task.host(), task.appId()));
+        return true;
     }
 
     @Override

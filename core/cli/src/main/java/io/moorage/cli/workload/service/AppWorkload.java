@@ -99,11 +99,12 @@ record AppWorkload(Services services, App found) implements Deployable {
     }
 
     @Override
-    public void kill(Verb verb) {
+    public boolean kill(Verb verb) {
         var killed = delete("tasks", "", "Cannot kill the tasks of '%s'.".formatted(id()));
         verb.answer(killed);
         verb.say("Stopping %s of %s; the app replaces killed tasks. To remove it: moor rm %s"
                 .formatted(Words.count(killed.path("tasks").size(), "task"), id(), id()));
+        return true;
     }
 
     @Override

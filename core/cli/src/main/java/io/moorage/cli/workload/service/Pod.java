@@ -95,7 +95,7 @@ public final class Pod extends WorkloadReport implements Deployable {
     }
 
     @Override
-    public void kill(Verb verb) {
+    public boolean kill(Verb verb) {
         var status = client().master().get(path("status"));
         check("kill", status);
         var killed = Json.object().arrayNode();
@@ -112,6 +112,7 @@ public final class Pod extends WorkloadReport implements Deployable {
         verb.answer(Json.object().set("instances", killed));
         verb.say("Stopping %s of %s; the pod replaces killed instances. To remove it: moor rm %s"
                 .formatted(Words.count(killed.size(), "instance"), id(), id()));
+        return true;
     }
 
     private Optional<String> onHold() {
