@@ -187,9 +187,9 @@ class FormatVerbsTest {
         assertThat(master.moor("fields", "job", "mem").output()).startsWith("mem (size; default: 256MiB)\n");
         assertThat(master.moor("fields", "service", "healthChecks").output()).startsWith("healthChecks\n");
         assertThat(master.moor("fields", "service", "--older").output()).contains("\ncmd\n");
+        assertThat(master.fake().requests()).isEmpty();
         assertThat(master.moor("fields", "--schema").json().at("/properties/kind/enum"))
                 .hasSize(5);
-        assertThat(master.fake().requests()).isEmpty();
         assertThat(master.moor("fields", "crew").output()).isEqualTo("size (integer; default: 1)\n    How many.\n");
         assertThat(master.moor("fields", "crew", "--schema").json()).hasToString("{\"a\":1}");
         assertThat(master.moor("fields", "servce").exitCode()).isEqualTo(2);

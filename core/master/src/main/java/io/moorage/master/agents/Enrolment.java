@@ -1,6 +1,6 @@
 package io.moorage.master.agents;
 
-import io.moorage.engine.change.IssuedToken;
+import io.moorage.master.identity.JoinRecord;
 import io.moorage.engine.command.tokens.EndedTokens;
 import io.moorage.engine.command.tokens.JoinHandler;
 import io.moorage.engine.state.AdmittedAgent;
@@ -67,7 +67,7 @@ public final class Enrolment {
         }
         var key = key(publicKey);
         var token = checked.token().get();
-        if (EndedTokens.isRevoked(state.decided(), recordOf(token, now))) {
+        if (EndedTokens.isRevoked(state.decided(), JoinRecord.of(token, now))) {
             return Answer.no(JoinHandler.REVOKED);
         }
         var readmission = token.agent().map(agent -> Readmission.of(agent, state));
@@ -84,11 +84,6 @@ public final class Enrolment {
                 .orElseGet(() -> Answer.no(
                         "The join token has reached its usage limit of %d. Create a new one with 'moor cluster token'."
                                 .formatted(token.uses())));
-    }
-
-    /** Returns the registry's record of a token that has not expired. */
-    public static IssuedToken recordOf(JoinToken token, Instant now) {
-        return IssuedToken.ofJoin(token.baseId(), "agent", now, token.expires());
     }
 
     /** Where expiry does not retire the lost certificate, a new name must. */

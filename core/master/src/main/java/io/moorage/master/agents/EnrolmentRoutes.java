@@ -1,5 +1,6 @@
 package io.moorage.master.agents;
 
+import io.moorage.master.identity.JoinRecord;
 import io.moorage.endpoints.BoundedBody;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.Ticket;
@@ -51,7 +52,7 @@ record EnrolmentRoutes(
             var answer = enrolment.join(text, text(body, "publicKey"), address(context), published.state(), now);
             if (answer.certificate().isPresent() && JoinToken.parse(text).uses() > 1) {
                 // A token that was created while no master ran is listed from now on.
-                var record = Enrolment.recordOf(JoinToken.parse(text), now);
+                var record = JoinRecord.of(JoinToken.parse(text), now);
                 published.epoch().ifPresent(epoch -> loop.offer(epoch, new Command.IssueToken(Ticket.NONE, record)));
             }
             return answer;

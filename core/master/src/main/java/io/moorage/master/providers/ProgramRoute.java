@@ -1,6 +1,6 @@
 package io.moorage.master.providers;
 
-import io.moorage.master.agents.Enrolment;
+import io.moorage.master.identity.JoinRecord;
 import io.moorage.engine.command.tokens.JoinHandler;
 import io.moorage.engine.command.tokens.EndedTokens;
 import io.moorage.engine.state.Decided;
@@ -74,7 +74,7 @@ public final class ProgramRoute implements Feature {
         } else if (decided.isEmpty()) {
             Answers.later(context, "This master has not read its registry yet.");
         } else if (EndedTokens.isRevoked(
-                decided.get(), Enrolment.recordOf(checked.token().get(), now))) {
+                decided.get(), JoinRecord.of(checked.token().get(), now))) {
             Answers.refuse(context, 403, JoinHandler.REVOKED);
         } else if (!files.isRelease()) {
             Answers.refuse(

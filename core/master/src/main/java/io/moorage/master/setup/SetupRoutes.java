@@ -1,5 +1,6 @@
 package io.moorage.master.setup;
 
+import io.moorage.master.identity.JoinRecord;
 import io.moorage.api.TokenScope;
 import io.moorage.codec.Sha256;
 import io.moorage.codec.text.UserText;
@@ -7,7 +8,6 @@ import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.command.tokens.EndedTokens;
 import io.moorage.engine.command.tokens.JoinHandler;
-import io.moorage.master.agents.Enrolment;
 import io.moorage.master.backup.BackupConfig;
 import io.moorage.master.identity.Caller;
 import io.moorage.master.rules.RuleRoutes;
@@ -96,7 +96,7 @@ public record SetupRoutes(
         } else {
             Caller.signIn(call.context(), "setup:agent");
         }
-        return checked.token().map(token -> Enrolment.recordOf(token, now));
+        return checked.token().map(token -> JoinRecord.of(token, now));
     }
 
     /** The engine rejects a token that was revoked or that another host has used. */
