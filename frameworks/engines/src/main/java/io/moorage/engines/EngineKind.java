@@ -1,5 +1,9 @@
 package io.moorage.engines;
 
+import io.moorage.workload.spec.TaskSpec;
+import io.moorage.workload.spec.Confinement;
+import io.moorage.engines.model.Component;
+import io.moorage.api.tenancy.RoleUser;
 import io.moorage.workload.kind.WorkloadHistory;
 import io.moorage.workload.kind.Action;
 import io.moorage.engines.model.FormatTemplates;
@@ -235,13 +239,21 @@ record EngineKind(Clusters clusters, Controller controller, Notifier notifier, W
             var admission = Admission.of(
                     change.turn().caller(),
                     component.task().withIdentity(role, component.task().user()),
-                    clusters.find(change.id()).map(stored -> stored.taskSpec(component)));
+                    clusters.find(change.id()).map(stored -> admitted(stored, component)));
             admission.rejection().ifPresent(message -> {
                 throw new RejectedException(403, message);
             });
-            admission.spec().user().ifPresent(user -> users.put(name, user));
+            admission.spec().user().or(admission.spec()::hostUser).ifPresent(user -> users.put(name, user));
         });
         return users;
+    }
+
+    /** Returns a stored component as it was admitted. The cluster records the default role's confinement as that role's user. */
+    private static TaskSpec admitted(Cluster stored, Component component) {
+        var task = stored.taskSpec(component);
+        return stored.users().containsValue(RoleUser.DEFAULT)
+                ? task.withIdentity(stored.role(), Optional.empty()).withConfinement(Confinement.CONFINED)
+                : task;
     }
 
     private Optional<String> conflict(Requester caller, Cluster cluster, ClusterSpec spec) {

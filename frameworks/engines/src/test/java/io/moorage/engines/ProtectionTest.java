@@ -1,5 +1,7 @@
 package io.moorage.engines;
 
+import io.moorage.api.tenancy.UserAcl;
+import io.moorage.api.tenancy.RoleUser;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.api.io.TempDir;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +26,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ProtectionTest {
     private static final Requester RED = Requester.of(List.of(new Role("red")), LaunchPolicy.NONE);
+    private static final Requester ADMINISTRATOR =
+            new Requester(Optional.of("admin"), List.of(), LaunchPolicy.NONE, UserAcl.ANY.confiningDefaultRole(true));
     private static final String DIRECT_HINT = "'hints': {'Direct': 'client {{HEAD_IP}}'}";
 
     private final EngineHost engine = new EngineHost();
@@ -54,6 +58,32 @@ class ProtectionTest {
         assertThat(engine.field("/protected")).isEqualTo("true");
         assertThat(engine.env("worker-2")).containsEntry("ENGINE_CLOSED", "true");
         assertThat(engine.env("worker-2").containsKey("MOORAGE_PROTECT_PORTS")).isEqualTo(asks);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "'components': {'head': {'volume': 8}}"})
+    void shouldGiveTheDefaultRoleItsUserAndTheFirewallOnAClusterWithTls(String fields) {
+        engine.host.actAs(ADMINISTRATOR);
+        engine.start(fields);
+        var tasks = List.copyOf(engine.host.live());
+
+        engine.start(fields);
+
+        assertThat(engine.host.live()).isNotEmpty().isEqualTo(tasks).allSatisfy(task -> {
+            assertThat(task.info().command().user()).contains(RoleUser.DEFAULT);
+            assertThat(task.info().command().environment()).containsKeys("ENGINE_CLOSED", "MOORAGE_PROTECT_PORTS");
+        });
+    }
+
+    @Test
+    void shouldKeepTheUserOfAClusterThatRanBeforeTls() {
+        engine.start("");
+        var tasks = List.copyOf(engine.host.live());
+
+        engine.host.actAs(ADMINISTRATOR);
+        engine.start("");
+
+        assertThat(engine.host.live()).isEqualTo(tasks);
     }
 
     @Test
