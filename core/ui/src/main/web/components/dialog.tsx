@@ -100,6 +100,8 @@ addEventListener('hashchange', () => close());
 
 export function ConfirmHost() {
   const question = useStore(pending);
+  // The sign-in page replaces this, and whoever signs in next must not be asked.
+  useLayoutEffect(() => () => close(), []);
   return question ? (
     <FormDialog key={question.title} title={question.title} submit={question.action} danger onSubmit={async () => question.resolve(true)} onClose={() => close(question)}>
       <p>{question.text}</p>

@@ -1,5 +1,6 @@
 package io.moorage.browser;
 
+import com.microsoft.playwright.options.AriaRole;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -93,6 +94,29 @@ class SignInTest extends PageTest {
                 response -> response.url().endsWith("/explain/frameworks/" + frameworkId),
                 () -> button("Explain " + frameworkId).click());
         Assertions.assertThat(ofFramework.text()).contains("pink").doesNotContain("blue");
+    }
+
+    @Test
+    void shouldNotAskTheNextUserToConfirm() throws IOException {
+        // given
+        var token = new ObjectMapper()
+                .readTree(post("/moorage/v1/tokens", Map.of("principal", "eve", "ttlSeconds", 600, "admin", true)))
+                .path("token")
+                .asText();
+        post("/v2/apps", Map.of("id", "doomed", "cmd", "true", "cpus", 999));
+        page.navigate(URI.create(up.url()).resolve("/#/services").toString());
+        signIn(token);
+        page.getByText("doomed").first().click();
+        button("Remove").click();
+        assertThat(page.getByRole(AriaRole.DIALOG)).isVisible();
+
+        // when
+        post("/moorage/v1/revocations", Map.of("principal", "eve"));
+        signIn(ownerToken());
+
+        // then
+        assertThat(button("Remove")).isVisible();
+        assertThat(page.getByRole(AriaRole.DIALOG)).not().isVisible();
     }
 
     private String post(String path, Map<String, Object> body) throws IOException {
