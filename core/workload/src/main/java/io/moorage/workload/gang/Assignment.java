@@ -56,6 +56,7 @@ public record Assignment(
         }
         all.putAll(variables);
         return new TaskBuilder(member.spec(), all)
+                .excluding(member.excludedAgents().keySet())
                 .ports(
                         portRanges(),
                         ports.stream()

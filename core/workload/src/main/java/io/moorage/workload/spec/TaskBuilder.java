@@ -1,5 +1,6 @@
 package io.moorage.workload.spec;
 
+import java.util.Collection;
 import io.moorage.api.tenancy.ServiceProtection;
 import io.moorage.api.AgentId;
 import io.moorage.api.Blob;
@@ -8,14 +9,12 @@ import io.moorage.api.ContainerInfo;
 import io.moorage.api.ExecutorId;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.Experimental;
-import io.moorage.api.OfferConstraints;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskFiles;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskSubmission;
 import io.moorage.api.Value;
-import io.moorage.api.VolumeMount;
 import io.moorage.api.tenancy.ImageUser;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,6 +32,7 @@ public final class TaskBuilder {
     private final NavigableMap<String, String> env;
     private TaskCommand command;
     private Optional<String> workload = Optional.empty();
+    private Collection<AgentId> excluded = List.of();
     private Resources resources;
     private List<ContainerInfo.PortMapping> mappings = List.of();
     private TaskSubmission submission = TaskSubmission.EMPTY;
@@ -89,6 +89,17 @@ public final class TaskBuilder {
         return this;
     }
 
+    /**
+     * Names the agents on which the task must not run, so that its volumes do not move there.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    public TaskBuilder excluding(Collection<AgentId> agents) {
+        excluded = agents;
+        return this;
+    }
+
     /** Returns a shell command with the task's environment and user, for a health check. */
     public CommandInfo checkCommand(String line) {
         return CommandInfo.shell(line, env).as(spec.hostUser());
@@ -105,7 +116,7 @@ public final class TaskBuilder {
                 .configFiles(spec.files());
         spec.secrets().addTo(task, spec.options());
         if (!spec.mounts().isEmpty()) {
-            var placement = placement(workload.orElse(name));
+            var placement = MountPlacement.of(workload.orElse(name), spec, excluded);
             task.volumes(spec.mounts().stream()
                     .map(mount -> mount.toLaunch(placement))
                     .toList());
@@ -139,21 +150,6 @@ public final class TaskBuilder {
         return task.executor(Optional.of(executor))
                 .data(Blob.utf8(custom.taskData(command)))
                 .build();
-    }
-
-    private VolumeMount.Placement placement(String id) {
-        var required = new AgentConditions(spec, 1, List.of()).required();
-        return new VolumeMount.Placement(
-                id,
-                required.isEmpty()
-                        ? OfferConstraints.NONE
-                        : new OfferConstraints(List.of(new OfferConstraints.Group(required))),
-                spec.constraints().stream()
-                        .filter(one -> one.operator() == Constraint.Operator.UNIQUE
-                                || (one.operator() == Constraint.Operator.MAX_PER
-                                        && one.value().equals(Optional.of("1"))))
-                        .map(Constraint::attribute)
-                        .toList());
     }
 
     private CommandInfo commandInfo(TaskCommand given) {

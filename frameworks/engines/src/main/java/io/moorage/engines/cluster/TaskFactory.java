@@ -83,6 +83,7 @@ record TaskFactory(Clusters clusters, Cluster cluster, Component component) {
         var task = new TaskBuilder(place.member().spec(), variables)
                 .command(command)
                 .workload(cluster.id())
+                .excluding(place.member().excludedAgents().keySet())
                 .build(taskId, name, place.agentId());
         return withSecretsAndLabels(clusters.images().pin(cluster, component, task), terms)
                 .check(Optional.of(Supervisor.check(
