@@ -187,7 +187,7 @@ final class ArchivedSandbox {
         }
         return isWhole()
                 ? "no such file in the archive, which has only logs and declared outputs"
-                : "the sandbox cannot be read, and its upload to the archive is incomplete";
+                : "the sandbox cannot be read, and its upload to the archive is incomplete or was deleted to free space";
     }
 
     private static ToMaster.FileContent failure(String path, String cause) {

@@ -1,5 +1,7 @@
 package io.moorage.master.storage;
 
+import java.time.InstantSource;
+import io.moorage.master.archive.LogTrimmer;
 import io.moorage.api.DataLoss;
 import io.moorage.api.store.ObjectStore;
 import io.moorage.master.bundles.BundleStore;
@@ -63,7 +65,7 @@ public final class ClusterStores implements AutoCloseable {
     private final ObjectStore watchedMain;
     private final ObjectStore backups;
     private final BundleStore bundles;
-    private final PeriodicWork worker;
+    private final List<PeriodicWork> workers;
     private final AtomicReference<@Nullable StoreConfig> checked = new AtomicReference<>();
     private volatile Runnable onChange = () -> {};
     private volatile Optional<String> problem = Optional.empty();
@@ -120,7 +122,14 @@ public final class ClusterStores implements AutoCloseable {
                 () -> Optional.of(main)
                         .filter(any -> config.get().archive().isEmpty()
                                 && config.get().bundles().isEmpty()));
-        worker = new PeriodicWork("check the store", CHECK_INTERVAL, this::check);
+        var trimmer = new LogTrimmer(new StoreDirectory(own), own.toFile()::getUsableSpace, InstantSource.system());
+        workers = List.of(
+                new PeriodicWork("check the store", CHECK_INTERVAL, this::check),
+                new PeriodicWork("delete old logs from the default store", LogTrimmer.CHECK_INTERVAL, () -> {
+                    if (master.loop().committed().isPresent() && config.get().archive().isEmpty()) {
+                        trimmer.check();
+                    }
+                }));
     }
 
     /** Sets what drops the leader's knowledge of the stores' content when their settings change. */
@@ -273,7 +282,7 @@ public final class ClusterStores implements AutoCloseable {
 
     @Override
     public void close() {
-        worker.close();
+        workers.forEach(PeriodicWork::close);
         defaultStore.close();
     }
 }

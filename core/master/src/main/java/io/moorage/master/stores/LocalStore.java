@@ -33,12 +33,17 @@ public record LocalStore(ObjectStore plugin, StoreDirectory directory, Path data
     @Override
     public void put(String key, InputStream content, long length) throws IOException {
         var disk = data.toFile();
-        if (disk.getUsableSpace() - length < Math.min(disk.getTotalSpace() / 20, RESERVE_BYTES_MAX)
+        if (disk.getUsableSpace() - length < reserve(key, disk.getTotalSpace())
                 && Files.exists(directory.root())
                 && Files.getFileStore(directory.root()).equals(Files.getFileStore(data))) {
             throw new UnusableStoreException(UnusableStoreException.FULL);
         }
         plugin.put(key, content, length);
+    }
+
+    /** Returns the space that an object must leave free. Logs and outputs also leave room for backups. */
+    static long reserve(String key, long diskBytes) {
+        return Math.min(diskBytes / 20, RESERVE_BYTES_MAX) * (StoreDirectory.isArchived(key) ? 2 : 1);
     }
 
     @Override

@@ -82,9 +82,21 @@ public record StoreDirectory(Path root) {
         return found;
     }
 
+    /** Returns whether an object belongs to a task's logs or outputs. */
+    static boolean isArchived(String key) {
+        return key.startsWith(ARCHIVE + "/");
+    }
+
+    /** Deletes an object of the archive, and its task's directory if that is then empty. */
+    public void delete(String key) throws IOException {
+        var file = root.resolve(key);
+        Files.deleteIfExists(file);
+        var unused = file.resolveSibling("").toFile().delete();
+    }
+
     /** Notes that a master deletes an object on purpose. A copy of the store deletes nothing else. */
     void noteDeletion(String key, Instant now) throws IOException {
-        if (key.startsWith(ARCHIVE + "/")) {
+        if (isArchived(key)) {
             return;
         }
         var day = now.truncatedTo(ChronoUnit.DAYS);
