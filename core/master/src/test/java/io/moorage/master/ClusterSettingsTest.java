@@ -1,10 +1,10 @@
 package io.moorage.master;
 
+import io.moorage.master.identity.LaunchPolicyReader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.moorage.api.PluginId;
-import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.master.identity.Acls;
 import io.moorage.master.identity.Credentials;
 import io.moorage.master.identity.IdentityConfig;
@@ -220,27 +220,31 @@ class ClusterSettingsTest {
     }
 
     @Test
-    void shouldKeepTheAclsAndGroupsWithoutTheirFlags() throws IOException {
+    void shouldKeepTheRulesWithoutTheirFlags() throws IOException {
         var acls = RuleContent.parse(RuleKind.ACLS, "{\"permissive\": false}", Optional.empty());
         var groups = RuleContent.parse(RuleKind.OIDC_GROUPS, FakeProvider.GROUPS_FILE, Optional.empty());
+        var policy = RuleContent.parse(RuleKind.LAUNCH_POLICY, "{\"roles\": {\"blue\": {}}}", Optional.empty());
+        var passwords = RuleContent.parse(RuleKind.CREDENTIALS, "spark hunter2", Optional.empty());
         var open = RunningMaster.config(data, Map.of());
         var flagged = new IdentityConfig(
                 false,
                 false,
                 false,
-                Credentials.NONE,
+                passwords.credentials(),
                 Acls.parse(acls.text()),
                 Optional.empty(),
-                LaunchPolicy.NONE,
-                List.of(acls, groups));
+                LaunchPolicyReader.read(policy.text()),
+                List.of(passwords, acls, policy, groups));
         try (var master = RunningMaster.start(open.asking(flagged))) {
             Await.eventually(
                     "the flags are stored",
-                    () -> master.master.features.image.decided().rules().version() > 0);
+                    () -> master.master.features.image.decided().rules().files().containsKey(RuleKind.CREDENTIALS.key()));
         }
 
         try (var master = RunningMaster.start(open)) {
             var rules = master.master.features.context.authority().rules();
+            assertThat(rules.current().launchPolicy()).isEqualTo(flagged.launchPolicy());
+            assertThat(rules.current().credentials().principals()).containsExactly("spark");
             assertThat(rules.current().acls().permissive()).isFalse();
             assertThat(rules.groups().groups()).containsKey("ops");
         }

@@ -93,14 +93,14 @@ class RulesEndToEndTest {
         assertThat(operator.send("PUT /v1/scheduler/job/old")).startsWith("20");
         awaitRunning("red_old.", 2);
         awaitRunning(".old.", 1);
-        assertThat(operator.moor("doctor").output()).contains("version 2", "'/red/old'", "'red-old'", "id_prefixes");
+        assertThat(operator.moor("doctor").output()).contains("version 3", "'/red/old'", "'red-old'", "id_prefixes");
 
         leader.destroyForcibly();
         // Until then, the list of masters can still describe the old term.
         leader.onExit().join();
         assertThat(new MasterTrio(operator).awaitLeader().pid()).isNotEqualTo(leader.pid());
         up.await("the plugins run", () -> operator.moor("doctor").output().contains("'/red/old'"));
-        assertThat(moor("rules")).contains("Version 2", "policy.json");
+        assertThat(moor("rules")).contains("Version 3", "policy.json");
         assertThat(moor("rules", "show", "launch-policy")).contains("id_prefixes");
         assertThat(blue.send(APP.replace("ID", "red/late") + "}")).startsWith("403");
         assertThat(operator.send("PUT /v2/apps/red/old?force=true {'instances':3}"))

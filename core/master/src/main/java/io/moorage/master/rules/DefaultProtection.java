@@ -1,5 +1,6 @@
 package io.moorage.master.rules;
 
+import io.moorage.master.identity.ActiveRules;
 import io.moorage.api.tenancy.ServiceProtection;
 import io.moorage.engine.state.Decided;
 import io.moorage.master.identity.RuleKind;
@@ -12,11 +13,15 @@ import java.util.Optional;
  * {@code false}: their services would lose their clients, and could not restart on agents without the firewall.
  */
 final class DefaultProtection {
+    /** The source of a policy that has nothing but the default. */
+    static final String SOURCE = "default";
+
     private DefaultProtection() {}
 
     /** @param hadAgents whether the cluster had agents when this master began to lead; without any, no work has run */
     static void addTo(RuleChanges changes, Decided decided, List<FlagFiles.Flag> flags, boolean hadAgents) {
-        var stored = Optional.ofNullable(decided.rules().files().get(RuleKind.LAUNCH_POLICY.key()));
+        var stored = changes.file(RuleKind.LAUNCH_POLICY)
+                .or(() -> Optional.ofNullable(decided.rules().files().get(RuleKind.LAUNCH_POLICY.key())));
         var flag = flags.stream()
                 .filter(one -> one.content().kind() == RuleKind.LAUNCH_POLICY)
                 .findFirst();
@@ -24,14 +29,12 @@ final class DefaultProtection {
                 .or(() -> flag.map(one -> one.content().text()))
                 .orElse("{}");
         // The time stays, so that an edit of a flag's file still counts as newer.
-        var writtenAt = stored.map(file -> file.writtenAt())
-                .or(() -> flag.map(FlagFiles.Flag::editedAt))
-                .orElse(Instant.EPOCH);
+        var writtenAt = stored.map(file -> file.writtenAt()).orElse(Instant.EPOCH);
         RuleMerge.decidingProtection(text, !(hadAgents && hasTeams(decided)))
                 .ifPresent(policy -> changes.add(
                         policy,
-                        stored.map(file -> file.source()).orElse("default"),
-                        stored.map(file -> file.author()).orElse("master"),
+                        stored.map(file -> file.source()).orElse(SOURCE),
+                        stored.map(file -> file.author()).orElse(ActiveRules.FIRST_FLAG),
                         writtenAt));
     }
 

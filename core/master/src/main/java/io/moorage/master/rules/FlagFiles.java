@@ -5,7 +5,6 @@ import io.moorage.codec.Sha256;
 import io.moorage.codec.text.UserText;
 import io.moorage.engine.change.ClusterRules;
 import io.moorage.master.identity.RuleContent;
-import io.moorage.master.identity.RuleKind;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -45,10 +44,10 @@ public final class FlagFiles {
      */
     record Flag(RuleContent content, Instant editedAt) {
 
-        /** Returns whether a master without the flag would lack these ACLs or groups. */
+        /** Returns whether the cluster has no such file, or only the default of a master without the flag. */
         boolean isUnstored(ClusterRules stored) {
-            return (content.kind() == RuleKind.ACLS || content.kind() == RuleKind.OIDC_GROUPS)
-                    && !stored.files().containsKey(content.kind().key());
+            var file = stored.files().get(content.kind().key());
+            return !content.isDefault() && (file == null || file.source().equals(DefaultProtection.SOURCE));
         }
 
         /** Returns whether this edit is newer than the stored file. Blocks. */

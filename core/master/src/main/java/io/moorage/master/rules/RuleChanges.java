@@ -43,6 +43,10 @@ final class RuleChanges {
         }
     }
 
+    Optional<RuleFile> file(RuleKind kind) {
+        return Optional.ofNullable(files.get(kind.key()));
+    }
+
     List<String> kinds() {
         return List.copyOf(files.keySet());
     }

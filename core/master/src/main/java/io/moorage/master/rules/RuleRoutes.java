@@ -200,7 +200,7 @@ public final class RuleRoutes implements Feature {
                         .or(() -> flag.map(content -> RuleChanges.source(content, master)))
                         .orElse("none"),
                 stored.map(RuleFile::author),
-                stored.map(RuleFile::writtenAt),
+                stored.map(RuleFile::writtenAt).filter(Instant.EPOCH::isBefore),
                 secret ? Optional.empty() : inForce.or(() -> flag.map(RuleContent::text)),
                 secret ? Optional.of(rules.credentials().principals().size()) : Optional.empty(),
                 secret

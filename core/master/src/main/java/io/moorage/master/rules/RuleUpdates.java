@@ -13,13 +13,14 @@ import io.moorage.master.identity.ActiveRules;
 import io.moorage.master.plugins.PluginHost;
 import io.moorage.master.server.MasterContext;
 import io.moorage.workload.TurnScheduler;
-import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -116,25 +117,16 @@ public final class RuleUpdates {
         var published = master.loop().published();
         var stored = published.state().decided().rules();
         var changes = new RuleChanges(master.authority().rules()::encode);
-        for (var flag : flags.atStart()) {
-            try {
-                if (flag.isUnstored(stored)) {
-                    changes.add(
-                            flag.content(), RuleChanges.source(flag.content(), master), ActiveRules.FIRST_FLAG, Instant.now());
-                } else if (flag.replaces(stored)) {
-                    changes.add(
-                            RuleMerge.keepingProtection(flag.content(), stored),
-                            RuleChanges.source(flag.content(), master),
-                            "restart",
-                            flag.editedAt());
-                }
-            } catch (IllegalArgumentException e) {
-                LOG.error("Ignoring the edited {}. {}", flag.content().kind().flag(), e.getMessage());
-            }
-        }
+        var byPasswords = flags.atStart().stream()
+                .collect(Collectors.partitioningBy(flag -> flag.content().kind() == RuleKind.CREDENTIALS));
+        byPasswords.getOrDefault(false, List.of()).forEach(flag -> add(changes, flag, stored));
         boolean secureDefaults = master.authority().hasSecureDefaults();
-        if (secureDefaults && !changes.kinds().contains(RuleKind.LAUNCH_POLICY.key())) {
+        if (secureDefaults) {
             DefaultProtection.addTo(changes, published.state().decided(), flags.atStart(), hadAgents);
+        }
+        // Hashing can take minutes, for which the other files must not wait.
+        if (changes.kinds().isEmpty()) {
+            byPasswords.getOrDefault(true, List.of()).forEach(flag -> add(changes, flag, stored));
         }
         if (changes.kinds().isEmpty()) {
             compared = Optional.of(new Compared(stored.version(), secureDefaults));
@@ -147,11 +139,28 @@ public final class RuleUpdates {
         }
     }
 
+    /** The file keeps the time of its edit, so that another master's later edit still replaces it. */
+    private void add(RuleChanges changes, FlagFiles.Flag flag, ClusterRules stored) {
+        try {
+            boolean first = flag.isUnstored(stored);
+            if (first || flag.replaces(stored)) {
+                changes.add(
+                        RuleMerge.keepingProtection(flag.content(), stored),
+                        RuleChanges.source(flag.content(), master),
+                        first ? ActiveRules.FIRST_FLAG : "restart",
+                        flag.editedAt());
+            }
+        } catch (IllegalArgumentException e) {
+            LOG.error("Cannot store the file of {}. {}", flag.content().kind().flag(), e.getMessage());
+        }
+    }
+
     private void warnOfIgnoredFlags(ClusterRules stored) {
         for (var flag : flags.atStart()) {
             var file = stored.files().get(flag.content().kind().key());
             if (file != null
                     && !flag.content().isDefault()
+                    && !flag.isUnstored(stored)
                     && !flag.replaces(stored)
                     && !RuleMerge.matches(flag.content(), stored)) {
                 LOG.warn(
