@@ -71,7 +71,7 @@ public final class RedisOperator extends Operator<RedisOperator.Redis, RedisOper
                 "instances", count,
                 "mem", redis.mem(),
                 "port", "auto",
-                "volumes", Map.of("data", redis.size()),
+                "volumes", Map.of("data", Map.of("name", context.id().replace('/', '.'), "size", redis.size(), "perInstance", true)),
                 "env", redis.password().map(name -> Map.of("REDISCLI_AUTH", Map.of("secret", name))).orElse(Map.of()),
                 "constraints", List.of(List.of("hostname", "UNIQUE"))));
         var primary = nodes.instance(status.primary()).filter(ChildInstance::ready);

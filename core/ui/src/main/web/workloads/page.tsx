@@ -15,6 +15,7 @@ import { pastTasksTab } from '../tasks/history';
 import { UsagePlots } from '../usage/plots';
 import { ActionButtons, ActionRuns, useActions } from './actions';
 import { useCatalog } from './catalog';
+import { ChildTable } from './child-table';
 import { ComponentTable } from './component-table';
 import { RemovalButtons } from './removal';
 import { Reasons, useCauseTone, useCauses } from './status';
@@ -53,7 +54,7 @@ function Waiting({ work, frameworkId, explained }: { work: WaitingWork; framewor
 function Details({ workload, path }: { workload: WorkloadDetail; path: string }) {
   const { kind, id, definition } = workload;
   const { frameworkId, plugin } = useCatalog().data?.kinds.find(({ name }) => name === kind) ?? {};
-  const tasks = frameworkId ? workload.tasks.map((task) => ({ ...task, frameworkId })) : [];
+  const tasks = frameworkId ? workload.tasks.map((task) => ({ ...task, frameworkId: task.frameworkId ?? frameworkId })) : [];
   const repeated = workload.waiting.some((work) => work.waiting > 0 && work.sentences.includes(workload.message));
   const { blocked, lines, notes } = useCauses(kind, id);
   const tone = useCauseTone(kind, id);
@@ -62,6 +63,7 @@ function Details({ workload, path }: { workload: WorkloadDetail; path: string })
   const overview = () => (
     <>
       <Access workload={workload} />
+      {workload.children && <ChildTable rows={workload.children} />}
       {workload.components.length > 0 && <ComponentTable components={workload.components} path={path} editable={changesKind(kind)} />}
       {runs.length > 0 && <ActionRuns runs={runs} />}
       {plugin && <UsagePlots kind={plugin} workload={id} />}

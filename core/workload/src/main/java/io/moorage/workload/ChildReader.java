@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.AgentId;
 import io.moorage.api.Blob;
+import io.moorage.api.FrameworkId;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
 import io.moorage.api.scheduler.Request;
@@ -19,10 +20,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 
 /** Reads the workloads of one kind for the operator of another, through the kind's public routes. */
 record ChildReader(
-        String kind, String ownerKind, BiFunction<Turn, Request, Response> routes, Optional<OwnerAware> owned) {
+        String kind, String ownerKind, BiFunction<Turn, Request, Response> routes, Optional<OwnerAware> owned, Supplier<Optional<FrameworkId>> framework) {
     /** A report lists at most this many instances: first those that wait for their owner. */
     static final int INSTANCES_MAX = 2_000;
 
@@ -48,12 +50,13 @@ record ChildReader(
         var report = get(turn, id, Map.of()).orElseGet(() -> JsonText.object().put("state", "READY"));
         var instances = owned.map(scheduler -> instances(turn, id)).orElseGet(() -> tasks(report));
         report.remove(List.of("definition", "hints", "endpoints"));
-        var ended = report.path("tasks")
-                .valueStream()
-                .filter(task -> TaskState.valueOf(task.path("state").asText()).terminal())
-                .limit(INSTANCES_MAX)
-                .toList();
-        report.putArray("tasks").addAll(ended);
+        for (var field : List.of("tasks", "waiting")) {
+            var kept = report.path(field).valueStream().limit(INSTANCES_MAX).toList();
+            kept.forEach(entry -> framework.get()
+                    .filter(any -> !entry.hasNonNull("frameworkId"))
+                    .ifPresent(own -> ((ObjectNode) entry).put("frameworkId", own.value())));
+            report.putArray(field).addAll(kept);
+        }
         return new ChildReport(
                 id, owner.map(Owner::id), definition.orElseThrow().path("revision").asText(), instances, report);
     }

@@ -1,6 +1,7 @@
 package io.moorage.workload;
 
 import io.moorage.api.Blob;
+import io.moorage.api.FrameworkId;
 import io.moorage.api.TaskId;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
@@ -33,6 +34,7 @@ final class ChildRequests {
     private final Map<String, ChildFeed> feeds = new TreeMap<>();
     private final BiFunction<Turn, Request, Response> routes;
     private final Optional<OwnerAware> owned;
+    private Optional<FrameworkId> framework = Optional.empty();
     private Instant timerAt = Instant.MAX;
     private boolean ownEvent;
 
@@ -43,6 +45,10 @@ final class ChildRequests {
 
     /** Returns true if the event is this object's timer. */
     boolean take(SchedulerEvent event) {
+        if (event instanceof SchedulerEvent.Subscribed(var id)) {
+            framework = Optional.of(id);
+            feeds.values().forEach(ChildFeed::allChanged);
+        }
         if (event instanceof SchedulerEvent.TimerFired(var name) && name.equals(TIMER)) {
             timerAt = Instant.MAX;
             ownEvent = true;
@@ -54,7 +60,7 @@ final class ChildRequests {
     Optional<Request> handle(Turn turn, SchedulerEvent.Requested requested) {
         var call = Call.of(requested.request());
         var segments = call.segments();
-        var reader = new ChildReader(segments.get(3), segments.get(4), routes, owned);
+        var reader = new ChildReader(segments.get(3), segments.get(4), routes, owned, () -> framework);
         Consumer<Response> respond = response -> turn.call(new SchedulerCall.Respond(requested.requestId(), response));
         if (!(call.body() instanceof Parsed.Document(var json))) {
             ownEvent = true;

@@ -22,6 +22,7 @@ class WaitingRulesTest {
             // They pace a load or hold a fault.
             "FollowerProcessTest",
             "HttpLoad",
+            "RedisOperatorEndToEndTest",
             "Soak",
             "SoakFault",
             "StarvationTest",

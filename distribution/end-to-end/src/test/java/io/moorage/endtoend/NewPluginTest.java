@@ -109,6 +109,18 @@ class NewPluginTest {
     }
 
     @Test
+    void shouldRunANewOperator() throws IOException {
+        try (var shell = new AuthorShell("mine")) {
+            install(shell, "operator", "mine 1.0 is running");
+
+            shell.output(MOOR + "run demo.yaml");
+
+            shell.await(MOOR + "logs mine:demo", "Ahoy from mine");
+            assertThat(shell.output(MOOR + "mine greet demo")).contains("Ahoy");
+        }
+    }
+
+    @Test
     void shouldRentAMachineFromANewNodeProvider() throws IOException {
         try (var shell = new AuthorShell("mine")) {
             install(shell, "node-provider", "Installed node provider mine 1.0");

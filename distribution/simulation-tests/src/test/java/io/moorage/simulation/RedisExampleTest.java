@@ -69,7 +69,7 @@ class RedisExampleTest extends KindContract {
         assertThat(cluster.get(CACHE).json().at("/status/primary").asInt()).isOne();
 
         cluster.post(CACHE, "{\"count\": 1}");
-        cluster.settle();
+        cluster.advance(Duration.ofMinutes(1));
 
         assertThat(cluster.get(CACHE).json().at("/status/primary").asInt()).isZero();
         assertThat(cluster.tasks()).hasSize(1);

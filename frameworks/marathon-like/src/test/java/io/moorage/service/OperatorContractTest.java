@@ -1,11 +1,11 @@
 package io.moorage.service;
 
 import io.moorage.testkit.cluster.SchedulerTest;
-import io.moorage.testkit.cluster.WithPlugins;
+import io.moorage.testkit.cluster.WithKinds;
 import io.moorage.testkit.kind.SimulatedKindContract;
 
 @SchedulerTest(StackOperator.class)
-@WithPlugins(ServiceSchedulerFactory.class)
+@WithKinds("service")
 class OperatorContractTest extends SimulatedKindContract {
     @Override
     protected String definition() {

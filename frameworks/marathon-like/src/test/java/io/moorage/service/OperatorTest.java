@@ -14,7 +14,7 @@ import io.moorage.testkit.cluster.SchedulerTest;
 import io.moorage.testkit.cluster.Seeds;
 import io.moorage.testkit.cluster.SimulatedAgent;
 import io.moorage.testkit.cluster.SimulatedCluster;
-import io.moorage.testkit.cluster.WithPlugins;
+import io.moorage.testkit.cluster.WithKinds;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs an operator beside the service framework, on the production master and agents. */
 @SchedulerTest(StackOperator.class)
-@WithPlugins(ServiceSchedulerFactory.class)
+@WithKinds("service")
 class OperatorTest {
     private static final String STACKS = "/moorage/v1/workloads/stack";
     private static final String SERVICES = "/moorage/v1/workloads/service";

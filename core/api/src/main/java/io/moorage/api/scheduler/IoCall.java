@@ -216,12 +216,13 @@ public sealed interface IoCall {
      *
      * @param ownerKind one of the sender's own kinds
      * @param caller the user who submitted the owner
+     * @param adds whether it may add to the stored state. Other messages are delivered although that is full.
      * @since 0.6
      */
     @Experimental(since = "0.6")
     @TypeName("CallChild")
     @Compatible("Only sent by plugins that are built for this call.")
-    record CallChild(String id, String ownerKind, String kind, Requester caller, Blob message) implements IoCall {
+    record CallChild(String id, String ownerKind, String kind, Requester caller, Blob message, boolean adds) implements IoCall {
         /** The prefix of the path at which the children's scheduler receives it. Their kind and the owner's follow. */
         public static final String PATH = "/moorage/internal/children/";
 
@@ -238,7 +239,7 @@ public sealed interface IoCall {
          */
         public Request toRequest(boolean trusted) {
             var query = Map.of("trusted", List.of(Boolean.toString(trusted)));
-            return new Request("POST", PATH + kind + "/" + ownerKind, query, Map.of(), message, caller);
+            return new Request(adds ? "POST" : "GET", PATH + kind + "/" + ownerKind, query, Map.of(), message, caller);
         }
 
         /** Omits the message, which may hold credentials. */

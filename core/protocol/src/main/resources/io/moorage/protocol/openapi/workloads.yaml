@@ -279,6 +279,8 @@ components:
         desired: {type: integer}
         scaling: {type: boolean, description: 'Present if the state is STARTING, but the workload works and only its size changes.'}
         paused: {type: boolean, description: Present if a user has paused the workload.}
+        children: {type: array, items: {$ref: '#/components/schemas/WorkloadChild'}}
+        owner: {type: string, description: 'The workload that owns this one, as KIND:ID.'}
         notes: {type: array, items: {type: string}}
         components: {type: array, items: {$ref: '#/components/schemas/WorkloadComponent'}}
         revocable: {type: boolean, description: Present if the workload has revocable tasks.}
@@ -319,10 +321,22 @@ components:
                   component: {type: string}
                   agentId: {type: string}
                   state: {$ref: '#/components/schemas/TaskState'}
+                  frameworkId: {type: string, description: Present for the task of a child.}
                   revocable: {type: boolean, description: Present in a revocable workload; false if the task holds regular resources after evictions.}
                   evictions: {type: integer}
             waiting: {type: array, items: {$ref: '#/components/schemas/WaitingWork'}}
             definition: {$ref: '#/components/schemas/WorkloadDefinition'}
+            status: {type: object, additionalProperties: true, description: The status that an operator keeps.}
+    WorkloadChild:
+      type: object
+      required: [kind, id, state, message, ready, desired]
+      properties:
+        kind: {type: string}
+        id: {type: string}
+        state: {type: string, enum: [WAITING, STARTING, READY, RUNNING, STOPPING, SUCCEEDED, FAILED]}
+        message: {type: string}
+        ready: {type: integer}
+        desired: {type: integer}
     WorkloadDefinition:
       description: The other fields depend on the kind.
       type: object

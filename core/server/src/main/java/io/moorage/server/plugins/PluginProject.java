@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  */
 public record PluginProject(String kind, Path directory) {
     public static final List<String> KINDS = List.of(
+            "operator",
             "scheduler",
             "isolator",
             "resource-type",
@@ -48,7 +49,7 @@ public record PluginProject(String kind, Path directory) {
         var rehearse = "moor rehearse --plugin " + zip;
         var install = "moor plugin install " + zip;
         var steps = switch (kind) {
-            case "scheduler" -> List.of(install, "moor run " + definition(), "moor logs demo");
+            case "operator", "scheduler" -> List.of(install, "moor run " + definition(), "moor logs demo");
             // The pool is not ready until the author runs the machine's start script.
             case "node-provider" -> List.of(install, "moor run --detach " + definition());
             case "allocator" ->
@@ -72,7 +73,7 @@ public record PluginProject(String kind, Path directory) {
                     "The directory's name becomes the plugin ID, and '%s' is not a valid one.".formatted(id()),
                     "Use fewer than 60 letters, digits and inner hyphens, starting with a letter.");
         }
-        if (kind.equals("scheduler") && TAKEN_KINDS.contains(id())) {
+        if (addsKind() && TAKEN_KINDS.contains(id())) {
             throw FailedException.usage(
                     failure,
                     "The directory's name becomes the kind of workload, and '%s' is reserved.".formatted(id()),
@@ -101,6 +102,7 @@ public record PluginProject(String kind, Path directory) {
         List.of("pom.xml", "plugin-zip.xml", "plugin.properties")
                 .forEach(name -> files.put(directory.resolve(name), name));
         var classes = switch (kind) {
+            case "operator" -> List.of("Operator", "OperatorTest");
             case "scheduler" -> List.of("Scheduler", "SchedulerFactory", "SchedulerTest");
             case "isolator" -> List.of("Isolator", "IsolatorTest");
             case "node-provider" -> List.of("NodeProvider", "NodeProviderTest");
@@ -117,12 +119,20 @@ public record PluginProject(String kind, Path directory) {
         }
         if (rehearses()) {
             files.put(directory.resolve("history.jsonl"), "history.jsonl");
-        } else if (kind.equals("scheduler")) {
-            files.put(directory.resolve(definition()), "scheduler.yaml");
+        } else if (addsKind()) {
+            files.put(directory.resolve(definition()), kind + ".yaml");
         } else if (!kind.equals("store")) {
             files.put(directory.resolve(definition()), kind + ".json");
         }
         return files;
+    }
+
+    private String testDependency() throws IOException {
+        return rehearses() ? render("replay.xml") : kind.equals("operator") ? render("service.xml") : "";
+    }
+
+    private boolean addsKind() {
+        return kind.matches("operator|scheduler");
     }
 
     private boolean rehearses() {
@@ -131,7 +141,7 @@ public record PluginProject(String kind, Path directory) {
 
     private String definition() {
         return switch (kind) {
-            case "scheduler" -> "demo.yaml";
+            case "operator", "scheduler" -> "demo.yaml";
             case "node-provider" -> "pool.json";
             default -> "service.json";
         };
@@ -140,10 +150,10 @@ public record PluginProject(String kind, Path directory) {
     private String render(String template) throws IOException {
         try (var in = Objects.requireNonNull(PluginProject.class.getResourceAsStream(template + ".template"))) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)
-                    .replace("{{replay}}", template.equals("pom.xml") && rehearses() ? render("replay.xml") : "")
+                    .replace("{{testDependency}}", template.equals("pom.xml") ? testDependency() : "")
                     .replace("{{kind}}", kind.equals("allocator") ? "plugin.kind=allocator\n" : "")
                     .replace("{{id}}", id())
-                    .replace("{{api}}", kind.equals("scheduler") ? "workload" : "api")
+                    .replace("{{api}}", addsKind() ? "workload" : "api")
                     .replace("{{Name}}", classPrefix())
                     .replace("{{NAME}}", id().toUpperCase(Locale.ROOT).replace('-', '_'))
                     .replace("{{spi}}", SpiVersions.CURRENT)

@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
             "restart ID              reload a plugin; its tasks keep running. Use --set to change its settings,",
             "                        and --out-of-process or --in-process to move a bundled scheduler",
             "host FILE               run a plugin zip in this process, in the foreground, connected to a master",
-            "new KIND DIR            create a Maven project; KIND is scheduler, isolator, resource-type,",
+            "new KIND DIR            create a Maven project; KIND is operator, scheduler, isolator, resource-type,",
             "                        node-provider, allocator, estimator, qos-controller or store"
         })
 public final class PluginVerb extends AskingVerb {

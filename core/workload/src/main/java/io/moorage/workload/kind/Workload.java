@@ -173,13 +173,13 @@ public final class Workload {
     }
 
     /**
-     * Adds a workload that this one owns, and the reasons why that waits.
+     * Adds a workload that this one owns, with its tasks and the reasons why it waits.
      *
      * @param report the report of the child's own kind; empty if the child does not exist yet
      * @since 0.6
      */
     @Experimental(since = "0.6")
-    public Workload child(String kind, String id, JsonNode report) {
+    public Workload child(String kind, String id, String component, JsonNode report) {
         add("children")
                 .put("kind", kind)
                 .put("id", report.path("id").asText(id))
@@ -187,6 +187,15 @@ public final class Workload {
                 .put("message", report.path("message").asText())
                 .put("ready", report.path("ready").asLong())
                 .put("desired", report.path("desired").asLong());
+        for (var task : report.path("tasks")) {
+            task(
+                    component,
+                    new TaskId(task.path("id").asText()),
+                    new AgentId(task.path("agentId").asText()),
+                    TaskState.valueOf(task.path("state").asText()));
+            task.optional("frameworkId").ifPresent(framework -> json.withObject("/tasks/" + (json.path("tasks").size() - 1))
+                    .set("frameworkId", framework));
+        }
         report.path("waiting").forEach(json.withArrayProperty("waiting")::add);
         return this;
     }

@@ -31,6 +31,7 @@ public record Child(
         Optional<JsonNode> status) {
     public Child {
         instances = List.copyOf(instances);
+        status = status.filter(json -> !json.isNull());
     }
 
     /** Returns whether the child has its declared definition, and is ready or has succeeded. */

@@ -29,6 +29,10 @@ public record OperatorInput(
         List<Result> results,
         Map<String, JsonNode> actions,
         Optional<String> refusal) {
+    public OperatorInput {
+        status = status.filter(json -> !json.isNull());
+    }
+
     /** A request with its latest outcome. */
     public record Result(OperatorOutput.Request request, Outcome outcome) {}
 }

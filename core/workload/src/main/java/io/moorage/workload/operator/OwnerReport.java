@@ -1,8 +1,6 @@
 package io.moorage.workload.operator;
 
-import io.moorage.api.AgentId;
-import io.moorage.api.TaskId;
-import io.moorage.api.TaskState;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.workload.child.ChildMessage;
 import io.moorage.workload.child.ChildReport;
 import io.moorage.workload.format.FieldTable;
@@ -10,10 +8,12 @@ import io.moorage.workload.json.JsonText;
 import io.moorage.workload.kind.Workload;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Builds the report on an operator's workload from its last output and its children's reports. */
 record OwnerReport(OperatorState state, String id, OwnerRecord owner) {
     private static final int NOTES_MAX = 20;
+    private static final int SENTENCES_MAX = 4;
 
     Workload summary() {
         var workload = new Workload(id, owner.role());
@@ -22,6 +22,10 @@ record OwnerReport(OperatorState state, String id, OwnerRecord owner) {
         var progress = progress(reconciler, children);
         workload.state(progress.state()).message("%.2500s".formatted(progress.message()));
         addComponents(workload, children, progress.state());
+        for (var child : children) {
+            var report = state.children().report(child).map(ChildReport::report).orElseGet(JsonText::object);
+            workload.child(child.kind(), child.id(), component(child), report);
+        }
         reconciler.output().stream()
                 .flatMap(output -> output.notes().stream())
                 .limit(NOTES_MAX)
@@ -38,20 +42,6 @@ record OwnerReport(OperatorState state, String id, OwnerRecord owner) {
                         .forEach(address -> workload.endpoint(
                                 ChildMessage.relative(service.name()), address.host() + ":" + address.port()));
             }
-        }
-        for (var child : state.children().of(id)) {
-            var report = state.children().report(child).map(ChildReport::report).orElseGet(JsonText::object);
-            workload.child(child.kind(), child.id(), report);
-            var component = component(child);
-            report.path("tasks")
-                    .forEach(task -> workload.task(
-                            component,
-                            new TaskId(task.path("id").asText()),
-                            new AgentId(task.path("agentId").asText()),
-                            TaskState.valueOf(task.path("state").asText())));
-            state.children()
-                    .instances(child)
-                    .forEach(instance -> workload.task(component, instance.task(), instance.agent(), instance.state()));
         }
         return workload;
     }
@@ -74,11 +64,11 @@ record OwnerReport(OperatorState state, String id, OwnerRecord owner) {
                             .orElse(""));
         }
         var derived = ofChildren(reconciler, records);
-        // The failure of a child explains more than the operator's wait for it.
+        // A child that has failed or cannot be placed explains more than the operator's wait for it.
+        boolean blocked = derived.state() == Workload.State.FAILED || derived.state() == Workload.State.WAITING;
         return output.get()
                 .state()
-                .filter(own -> derived.state() != Workload.State.FAILED
-                        || (own != Workload.State.STARTING && own != Workload.State.WAITING))
+                .filter(own -> !blocked || (own != Workload.State.STARTING && own != Workload.State.WAITING))
                 .map(own -> new Progress(own, output.get().message()))
                 .orElse(derived);
     }
@@ -99,11 +89,20 @@ record OwnerReport(OperatorState state, String id, OwnerRecord owner) {
             return new Progress(busy ? Workload.State.STARTING : Workload.State.READY, "");
         }
         var first = pending.getFirst();
+        boolean waits = first.current() && first.state() == Workload.State.WAITING;
+        var message = waits && first.message().isEmpty() ? whyWaiting(first) : first.message();
         return new Progress(
-                first.current() && first.state() == Workload.State.WAITING
-                        ? Workload.State.WAITING
-                        : Workload.State.STARTING,
-                first.message().isEmpty() ? "" : first.name() + ": " + first.message());
+                waits ? Workload.State.WAITING : Workload.State.STARTING,
+                message.isEmpty() ? "" : first.name() + ": " + message);
+    }
+
+    private String whyWaiting(Child child) {
+        return state.children().find(child.name()).flatMap(state.children()::report).stream()
+                .flatMap(found -> found.report().at("/waiting/0/sentences").valueStream())
+                .map(JsonNode::asText)
+                .distinct()
+                .limit(SENTENCES_MAX)
+                .collect(Collectors.joining(" "));
     }
 
     private void addComponents(Workload workload, List<ChildRecord> children, Workload.State progress) {

@@ -68,7 +68,7 @@ final class ChildRouter {
         };
         var server = server(SchedulerDescription.WORKLOADS_PATH + "/" + kind);
         if (server.isEmpty()) {
-            once.accept(message(501, "No plugin serves the kind '%s'. Add it with @WithPlugins.".formatted(kind)));
+            once.accept(message(501, "No plugin serves the kind '%s'. Add it with @WithKinds.".formatted(kind)));
         } else if (cluster.request(server.get(), request, once)) {
             cluster.world().after(TIMEOUT, () -> once.accept(message(504, "Its plugin did not respond.")));
         } else {

@@ -50,13 +50,10 @@ final class ClusterExtension
                                 .formatted(context.getRequiredTestClass().getSimpleName())));
         SchedulerFactory factory = ReflectionSupport.newInstance(scheduler.value());
         Settings.apply(List.of(factory), settings(context));
-        var others = AnnotationSupport.findAnnotation(
-                        context.getRequiredTestClass(), WithPlugins.class, context.getEnclosingTestClasses())
-                .stream()
-                .flatMap(found -> Stream.of(found.value()))
-                .<SchedulerFactory>map(ReflectionSupport::newInstance)
-                .toList();
-        Settings.apply(others, Map.of());
+        var test = context.getRequiredTestClass();
+        var others = AnnotationSupport.findAnnotation(test, WithKinds.class, context.getEnclosingTestClasses())
+                .map(found -> ClassPathPlugins.serving(List.of(found.value()), test.getClassLoader()))
+                .orElse(List.of());
         Long seed = context.getStore(OURS).get(SEED, Long.class);
         return SimulatedCluster.hosting(factory, others, seed == null ? Long.getLong(SEED, 1) : seed);
     }

@@ -230,11 +230,11 @@ public final class SimulatedCluster {
         }
     }
 
-    private record Picture(List<String> tasks, List<Map<String, Blob>> states) {}
+    private record Picture(List<String> tasks, List<SortedMap<String, Blob>> states) {}
 
     private Picture picture() {
         return new Picture(tasks().stream().map(RunningTask::id).toList(), plugins.keySet().stream()
-                .<Map<String, Blob>>map(id -> new TreeMap<>(cluster.master().image().decided().plugin(id).entries()))
+                .map(this::state)
                 .toList());
     }
 
@@ -363,11 +363,15 @@ public final class SimulatedCluster {
 
     /** Returns the scheduler's committed key-value state. */
     public SortedMap<String, Blob> state() {
-        return new TreeMap<>(cluster.master().image().decided().plugin(PLUGIN).entries());
+        return state(PLUGIN);
+    }
+
+    private SortedMap<String, Blob> state(PluginId id) {
+        return new TreeMap<>(cluster.master().image().decided().plugin(id).entries());
     }
 
     boolean isNamed(String taskId) {
-        return SchedulerWatch.names(state(), taskId);
+        return plugins.keySet().stream().anyMatch(id -> SchedulerWatch.names(state(id), taskId));
     }
 
     /** Returns the number of tasks with the given name that the scheduler has launched so far. */

@@ -35,12 +35,12 @@ public class WorkloadReport implements Workload {
 
     public static Listing listing(List<WorkloadReport> workloads) {
         var table = new Table("WORKLOAD", "KIND", "STATE", "READY", "ROLE");
-        workloads.forEach(one -> table.row(
-                one.id(),
-                one.kind(),
-                one.shownState(),
-                one.counts(),
-                one.json.path("role").asText()));
+        for (var one : workloads) {
+            table.row(one.id(), one.kind(), one.shownState(), one.counts(), one.json.path("role").asText());
+            for (var child : one.list("children")) {
+                table.row("  " + child.path("id").asText(), child.path("kind").asText(), stateOf(child), readyOf(child), "");
+            }
+        }
         return new Listing(
                 "workloads", workloads.stream().map(WorkloadReport::json).toList(), table);
     }
@@ -80,6 +80,11 @@ public class WorkloadReport implements Workload {
         verb.answer(causes.addTo(json));
         verb.say(label() + ": " + progress(causes));
         verb.say("  role: " + json.path("role").asText());
+        json.optional("owner").ifPresent(owner -> verb.say("  owner: " + owner.asText()));
+        for (var child : list("children")) {
+            var name = child.path("kind").asText() + ":" + child.path("id").asText();
+            verb.say("  child %s: %s (%s)".formatted(name, stateOf(child), readyOf(child)));
+        }
         Revocability.of(json).ifPresent(text -> verb.say("  resources: " + text));
         list("notes").forEach(note -> verb.say("  " + note.asText()));
         usage().forEach(verb::say);
@@ -137,7 +142,8 @@ public class WorkloadReport implements Workload {
         printer.sentences(repeated || message().isEmpty() ? List.of() : List.of(message()));
         for (var waiting : list("waiting")) {
             if (waiting instanceof ObjectNode report) {
-                var work = new WaitingWork(client.plugin(), report.put("frameworkId", client.frameworkId()));
+                var framework = report.path("frameworkId").asText(client.frameworkId());
+                var work = new WaitingWork(client.plugin(), report.put("frameworkId", framework));
                 printer.sentences(List.of(
                         "%s: %s waiting".formatted(report.path("id").asText(), Words.count(work.waiting(), "task"))));
                 printer.placement(work, report);
@@ -243,6 +249,14 @@ public class WorkloadReport implements Workload {
                 .collect(Collectors.joining(", "));
     }
 
+    private static String stateOf(JsonNode child) {
+        return child.path("state").asText().toLowerCase(Locale.ROOT);
+    }
+
+    private static String readyOf(JsonNode child) {
+        return child.path("ready").asInt() + "/" + child.path("desired").asInt();
+    }
+
     private Stream<String> pairs(String field, String key, String value) {
         return list(field).stream()
                 .map(item ->
@@ -252,7 +266,7 @@ public class WorkloadReport implements Workload {
     private Sandbox sandbox(JsonNode task) {
         return new Sandbox(
                 client.master(),
-                client.frameworkId(),
+                task.path("frameworkId").asText(client.frameworkId()),
                 task.path("id").asText(),
                 task.path("agentId").asText());
     }

@@ -1,0 +1,54 @@
+package io.moorage.workload.operator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.workload.json.JsonText;
+import io.moorage.workload.json.Parsed;
+import io.moorage.workload.json.RecordMapper;
+import org.junit.jupiter.api.Test;
+
+/** An operator in another language reads and writes this JSON. */
+class OperatorMessagesTest {
+    private static final String REQUEST = """
+            {"target": "t1", "action": "", "arguments": ["true"], "everySeconds": 2}""";
+
+    @Test
+    void shouldReadAndWriteAnInput() {
+        assertRoundTrip(OperatorInput.class, """
+                {"id": "cache", "role": "shop", "now": "2027-01-01T00:00:00Z", "definition": {"instances": 2}, "status": null,
+                 "children": [{"kind": "service", "id": "cache/node", "definition": {"port": 1}, "exists": true, "current": true,
+                   "modified": false, "state": "READY", "message": "", "status": {"primary": 0},
+                   "instances": [{"task": "t1", "agent": "a1", "state": "TASK_RUNNING", "index": 0, "host": "10.0.0.1",
+                     "ports": [{"name": "", "number": 31000}], "ready": true,
+                     "stop": {"reason": "DRAIN", "deadline": "2027-01-01T00:10:00Z", "allowed": false}}]}],
+                 "results": [{"request": %s, "outcome": {"exitCode": 0, "output": "", "error": "", "at": "2027-01-01T00:00:00Z"}}],
+                 "actions": {"switchover": {}}, "refusal": null}""".formatted(REQUEST));
+    }
+
+    @Test
+    void shouldReadAndWriteAnOutput() {
+        assertRoundTrip(OperatorOutput.class, """
+                {"status": {"primary": 1},
+                 "children": [{"kind": "service", "id": "cache/node", "definition": {"port": 1}, "revert": false, "takeOver": false}],
+                 "addresses": [{"name": "", "port": 6379, "to": [{"host": "10.0.0.1", "port": 31000}]}],
+                 "requests": [%s], "allowedStops": ["t1"], "actions": {"switchover": {"state": "SUCCEEDED", "message": "Done."}},
+                 "state": "STARTING", "message": "Switching over.", "notes": ["A note."], "askAgainAt": null}""".formatted(REQUEST));
+    }
+
+    @Test
+    void shouldReadANullAsAnEmptyStatus() {
+        assertThat(new RecordMapper().read(parse("{\"status\": null}"), OperatorInput.class).status()).isEmpty();
+    }
+
+    private static void assertRoundTrip(Class<? extends Record> type, String text) {
+        var mapper = new RecordMapper();
+        var json = parse(text);
+
+        assertThat(parse(mapper.write(mapper.read(json, type)).toString())).isEqualTo(json);
+    }
+
+    private static JsonNode parse(String text) {
+        return ((Parsed.Document) JsonText.parse(text)).node();
+    }
+}
