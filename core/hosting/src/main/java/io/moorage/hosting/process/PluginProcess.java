@@ -1,5 +1,6 @@
 package io.moorage.hosting.process;
 
+import io.moorage.api.PluginId;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.hosting.ExtensionKind;
 import io.moorage.hosting.LoadedPlugin;
@@ -41,8 +42,7 @@ public final class PluginProcess implements AutoCloseable {
     /** How long a callback may go on after the link is lost. */
     static final Duration STUCK_MAX = Duration.ofSeconds(10);
 
-    private final PluginZip zip;
-    private final SchedulerFactory factory;
+    private final Plugin plugin;
     private final Settings settings;
     private final Consumer<String> say;
     private final Runnable onStuck;
@@ -96,10 +96,12 @@ public final class PluginProcess implements AutoCloseable {
         }
     }
 
-    private PluginProcess(
-            PluginZip zip, SchedulerFactory factory, Settings settings, Consumer<String> say, Runnable onStuck) {
-        this.zip = zip;
-        this.factory = factory;
+    /** A loaded scheduler, with the SHA-256 of its file. */
+    public record Plugin(PluginId id, String version, String sha256, SchedulerFactory factory) {}
+
+    /** Hosts a scheduler that is already loaded. The other arguments are those of {@link #open}. */
+    public PluginProcess(Plugin plugin, Settings settings, Consumer<String> say, Runnable onStuck) {
+        this.plugin = plugin;
         this.settings = settings;
         this.client = settings.client();
         this.say = say;
@@ -123,24 +125,25 @@ public final class PluginProcess implements AutoCloseable {
                 settings.values(),
                 LoadedPlugin.Origin.of(false, settings.trusted()),
                 unpacked);
-        return new PluginProcess(zip, loaded.extensions(SchedulerFactory.class).getFirst(), settings, say, onStuck);
+        var factory = loaded.extensions(SchedulerFactory.class).getFirst();
+        return new PluginProcess(new Plugin(zip.id(), zip.version(), zip.sha256(), factory), settings, say, onStuck);
     }
 
     /** Serves until it is closed, which gives nothing, or refused for good, which gives the sentence. */
     public Optional<String> run() throws InterruptedException {
-        Thread.currentThread().setContextClassLoader(factory.getClass().getClassLoader());
+        Thread.currentThread().setContextClassLoader(plugin.factory().getClass().getClassLoader());
         Thread.ofPlatform().daemon().name("host-watch").start(this::watch);
         var hello = new FromHost.Hello(
                 HostProtocol.VERSION,
                 PreviousRelease.SPI_VERSION,
-                zip.id(),
-                zip.version(),
-                zip.sha256(),
-                factory.describe(),
+                plugin.id(),
+                plugin.version(),
+                plugin.sha256(),
+                plugin.factory().describe(),
                 process,
                 settings.secret());
         say.accept("Plugin '%s' %s (sha256 %s) is connecting to %s."
-                .formatted(zip.id().value(), zip.version(), zip.sha256(), settings.master()));
+                .formatted(plugin.id().value(), plugin.version(), plugin.sha256(), settings.master()));
         while (ending.getCount() > 0) {
             try {
                 var refused = serveOneLink(hello);
@@ -171,14 +174,14 @@ public final class PluginProcess implements AutoCloseable {
     }
 
     private Optional<ToHost.Refused> serve(MasterConnection connection) throws LinkLostException, InterruptedException {
-        var scheduler = new HostedScheduler(factory, settings.values());
+        var scheduler = new HostedScheduler(plugin.factory(), settings.values());
         while (true) {
             switch (connection.next()) {
                 case ToHost.Welcome welcome -> {
                     pause = PAUSE_MIN;
                     lastSaid = "";
                     say.accept("Connected to the master (%s); hosting plugin '%s' in this process."
-                            .formatted(welcome.masterVersion(), zip.id().value()));
+                            .formatted(welcome.masterVersion(), plugin.id().value()));
                 }
                 case ToHost.Refused refused -> {
                     return Optional.of(refused);
@@ -226,7 +229,7 @@ public final class PluginProcess implements AutoCloseable {
                     lostNanos = System.nanoTime();
                 } else if (System.nanoTime() - lostNanos > STUCK_MAX.toNanos()) {
                     say.accept("The connection was lost (%s) and plugin '%s' is stuck in a callback; exiting."
-                            .formatted(connection.lost().get(), zip.id().value()));
+                            .formatted(connection.lost().get(), plugin.id().value()));
                     onStuck.run();
                     return;
                 }

@@ -1,5 +1,11 @@
 package io.moorage.server.plugins;
 
+import java.util.List;
+import java.nio.file.Files;
+import io.moorage.workload.operator.ProgramOperator;
+import io.moorage.hosting.process.OperatorProcess;
+import io.moorage.codec.Sha256;
+import io.moorage.api.PluginId;
 import io.moorage.cli.client.Authorities;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
@@ -13,14 +19,17 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** A plugin's zip in this process, in the foreground. */
+/** Hosts a plugin's zip or an operator's program from this process, in the foreground. */
 public final class HostedPlugin {
+    /** A program's version is the start of its SHA-256. */
+    private static final int VERSION_LENGTH = 8;
+
     private HostedPlugin() {}
 
     /** Returns when the master refuses it for good; SIGTERM and Ctrl-C end the process with exit code 0. */
     public static void serve(
             Surroundings surroundings,
-            Path zip,
+            Path file,
             MasterClient client,
             boolean trusted,
             Map<String, String> values,
@@ -32,7 +41,7 @@ public final class HostedPlugin {
                 .map(Set::of)
                 .orElseGet(() -> master.secure() ? new Authorities(surroundings).known() : Set.of());
         var settings = new PluginProcess.Settings(
-                zip,
+                file,
                 surroundings.moorHome().resolve("cache/plugins"),
                 master.authority(),
                 trusted,
@@ -40,18 +49,50 @@ public final class HostedPlugin {
                 authorities,
                 values);
         try {
-            var process =
-                    PluginProcess.open(settings, say, () -> Runtime.getRuntime().halt(SupervisedProcess.STUCK));
-            var stop = new Thread(() -> stop(process, say), "moor-stop");
-            Runtime.getRuntime().addShutdownHook(stop);
-            var refused = process.run();
-            if (refused.isPresent()) {
-                Runtime.getRuntime().removeShutdownHook(stop);
-                throw failed(zip, refused.get());
+            if (file.toString().endsWith(".zip")) {
+                run(PluginProcess.open(settings, say, HostedPlugin::halt), file, say);
+            } else {
+                serveProgram(settings, say);
             }
         } catch (IOException | PluginRefusedException e) {
-            throw failed(zip, String.valueOf(e.getMessage()));
+            throw failed(file, String.valueOf(e.getMessage()));
         }
+    }
+
+    /** The program exits when this process does, because its standard input closes. */
+    private static void serveProgram(PluginProcess.Settings settings, Consumer<String> say)
+            throws InterruptedException {
+        var file = settings.zip();
+        if (!Files.isRegularFile(file) || !Files.isExecutable(file)) {
+            throw failed(file, "It is neither a .zip file nor an executable program.");
+        }
+        if (!settings.values().isEmpty()) {
+            throw failed(file, "A program has no settings. Pass environment variables instead of --set.");
+        }
+        try (var program =
+                new OperatorProcess(List.of(file.toAbsolutePath().toString()), OperatorProcess.CALL_TIMEOUT)) {
+            var operator = new ProgramOperator(program.declaration(), program::call);
+            var sha256 = Sha256.of(file);
+            var plugin = new PluginProcess.Plugin(
+                    new PluginId(operator.kind()), sha256.substring(0, VERSION_LENGTH), sha256, operator);
+            run(new PluginProcess(plugin, settings, say, HostedPlugin::halt), file, say);
+        } catch (IOException | IllegalArgumentException e) {
+            throw failed(file, "The program did not declare an operator: %s.".formatted(e.getMessage()));
+        }
+    }
+
+    private static void run(PluginProcess process, Path file, Consumer<String> say) throws InterruptedException {
+        var stop = new Thread(() -> stop(process, say), "moor-stop");
+        Runtime.getRuntime().addShutdownHook(stop);
+        var refused = process.run();
+        if (refused.isPresent()) {
+            Runtime.getRuntime().removeShutdownHook(stop);
+            throw failed(file, refused.get());
+        }
+    }
+
+    private static void halt() {
+        Runtime.getRuntime().halt(SupervisedProcess.STUCK);
     }
 
     private static void stop(PluginProcess process, Consumer<String> say) {
@@ -61,9 +102,9 @@ public final class HostedPlugin {
         Runtime.getRuntime().halt(0);
     }
 
-    private static FailedException failed(Path zip, String why) {
+    private static FailedException failed(Path file, String why) {
         return FailedException.refused(
-                "Cannot host plugin '%s'.".formatted(zip),
+                "Cannot host plugin '%s'.".formatted(file),
                 why,
                 "Fix the error above and retry. Check the plugins with 'moor plugin list'.");
     }

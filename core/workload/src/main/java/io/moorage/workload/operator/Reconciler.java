@@ -122,7 +122,8 @@ final class Reconciler {
         try {
             accept(state.kind().function().apply(input(now)), now, actionReports);
         } catch (RuntimeException e) {
-            var cause = Optional.of("its operator failed with %s.".formatted(e));
+            var thrown = e instanceof OperatorFailedException ? e.getMessage() : e.toString();
+            var cause = Optional.of("its operator failed with %s.".formatted(thrown));
             if (!cause.equals(error)) {
                 LOG.log(System.Logger.Level.ERROR, "The operator failed for '%s'.".formatted(id), e);
             }
