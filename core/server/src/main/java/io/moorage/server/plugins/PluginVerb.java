@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
             "remove ID               delete a plugin; for a scheduler, also remove its framework and kill its tasks",
             "restart ID              reload a plugin; its tasks keep running. Use --set to change its settings,",
             "                        and --out-of-process or --in-process to move a bundled scheduler",
-            "host FILE               run a plugin zip in this process, in the foreground, connected to a master",
+            "host FILE               run a plugin zip or an operator's program in the foreground, connected to a master",
             "new KIND DIR            create a Maven project; KIND is operator, scheduler, isolator, resource-type,",
             "                        node-provider, allocator, estimator, qos-controller or store"
         })
@@ -122,7 +122,7 @@ public final class PluginVerb extends AskingVerb {
                         outOfProcess || inProcess ? Optional.of(outOfProcess) : Optional.empty()));
             case HOST ->
                 HostedPlugin.serve(
-                        surroundings(), Path.of(what("a zip file", "FILE")), master(), trusted, set, this::sayAndTell);
+                        surroundings(), Path.of(what("a zip or a program", "FILE")), master(), trusted, set, this::sayAndTell);
             case NEW -> create();
         }
         return ExitCode.OK;
