@@ -1,7 +1,5 @@
 package io.moorage.server;
 
-import java.time.Duration;
-import io.moorage.testing.Await;
 import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -92,11 +90,11 @@ class RedisOperatorEndToEndTest {
 
     private void disturb(ExamplePlugin plugin) throws Exception {
         awaitWrites();
-        assertThat(act("switchover")).contains("The primary is node 1.");
+        assertThat(moor("redis", "switchover", "cache")).contains("The primary is node 1.");
         awaitWrites();
 
         var tasks = tasks();
-        act("restart");
+        moor("restart", "redis:cache");
         awaitWrites();
         assertThat(tasks()).hasSize(2).doesNotContainAnyElementsOf(tasks);
 
@@ -114,7 +112,7 @@ class RedisOperatorEndToEndTest {
         awaitWrites();
         install(plugin, "1.1");
         awaitWrites();
-        assertThat(act("switchover")).contains("The primary is node %d.".formatted(primary));
+        assertThat(moor("redis", "switchover", "cache")).contains("The primary is node %d.".formatted(primary));
         awaitWrites();
         assertThat(tasks()).isEqualTo(tasks);
     }
@@ -136,16 +134,6 @@ class RedisOperatorEndToEndTest {
                 .findFirst()
                 .orElseThrow();
         primaryFile = up.sandbox(task.path("id").asText()).resolve("primary");
-    }
-
-    /** Runs an action to its successful end, and returns its message. */
-    private String act(String action) throws Exception {
-        var path = "/moorage/v1/workloads/redis/cache";
-        assertThat(operator.send("POST " + path + "?action=" + action)).startsWith("202");
-        var run = Await.atMost(Duration.ofMinutes(4))
-                .until(action, () -> operator.json(path + "?view=actions").at("/runs/0"), latest -> latest.has("finishedAt"));
-        assertThat(run.path("state").asText()).as("%s", run).isEqualTo("SUCCEEDED");
-        return run.path("message").asText();
     }
 
     private void install(ExamplePlugin plugin, String version) throws IOException {
