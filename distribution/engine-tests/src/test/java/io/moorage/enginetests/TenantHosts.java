@@ -74,7 +74,7 @@ final class TenantHosts implements AutoCloseable {
         }
         var docker = serve(first, DOCKERD);
         first.run("moor cluster init");
-        var master = serve(first, "exec moor master --http $ADDRESS:5050 --cluster-secret $HOME/.moor/cluster.secret");
+        var master = serve(first, "exec moor master --http $ADDRESS:5050 --cluster-secret $HOME/.moor/cluster.secret --protect-services=false");
         master.await("the master", () -> Files.readString(master.log()).contains("listening"));
         first.run("moor token create operator --admin --save");
         var token = first.run("moor cluster token --uses 2 --master $ADDRESS:5050 2>/dev/null")
@@ -89,7 +89,7 @@ final class TenantHosts implements AutoCloseable {
             host.run("moor agent join %s --ip $ADDRESS --data $HOME/agent --no-start".formatted(token));
             serve(
                     host,
-                    "exec moor agent --ip $ADDRESS --hostname $ADDRESS --data $HOME/agent --resources 'cpus:8;mem:16384;disk:16384'"
+                    "exec moor agent --ip $ADDRESS --hostname $ADDRESS --data $HOME/agent --no-firewall --resources 'cpus:8;mem:16384;disk:16384'"
                             + (host.equals(first) ? "" : " --runtime process"));
         }
         servers.getLast().await("the agents", () -> ADDRESSES.stream().allMatch(first.run("moor agents")::contains));

@@ -33,7 +33,12 @@ final class Shortening {
         return switch (type) {
             case FieldType.Single single -> complete;
             case FieldType.Any any -> complete.deepCopy();
-            case FieldType.Either either -> value(either.typeOf(complete), complete, scope);
+            case FieldType.Either either -> {
+                var chosen = either.typeOf(complete);
+                var brief = value(chosen, complete, scope);
+                // The short form can be a word of the other type, such as 'none' for a health check's path.
+                yield either.typeOf(brief).equals(chosen) ? brief : complete.deepCopy();
+            }
             case FieldType.ListOf list ->
                 JsonText.array()
                         .addAll(complete.valueStream()
