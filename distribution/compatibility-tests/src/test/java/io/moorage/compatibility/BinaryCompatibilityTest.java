@@ -63,6 +63,15 @@ class BinaryCompatibilityTest {
                         file -> file.getMethods()
                                 .removeIf(method -> method.getName().equals("signedUrl"))));
 
+        // This package-private class has moved. It appears only in a package-private constructor, which no plugin can call.
+        var table = "io/moorage/workload/state/StateTable.class";
+        released.put(
+                table,
+                ApiSignatures.edit(
+                        released.get(table),
+                        file -> file.renameClass(
+                                "io/moorage/workload/state/RecordMapper", "io/moorage/workload/json/RecordMapper")));
+
         assertThat(incompatibilities(jar("released", released), jar("current", ApiSignatures.read())))
                 .as("Changes that break released plugins; see docs/operate/upgrades.md")
                 .isEmpty();
