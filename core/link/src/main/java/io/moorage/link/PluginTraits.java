@@ -27,7 +27,7 @@ public record PluginTraits(Map<String, String> labels) {
         NUMBERED
     }
 
-    /** @param plugin empty for a framework that uses the Mesos API */
+    /** Returns the traits of a framework. One that uses the Mesos API has no plugin. */
     public static PluginTraits of(Optional<PluginId> plugin, FrameworkInfo framework) {
         return plugin.isEmpty() ? EXTERNAL : ofPlugin(framework);
     }

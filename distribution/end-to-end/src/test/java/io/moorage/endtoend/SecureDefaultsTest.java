@@ -44,7 +44,7 @@ class SecureDefaultsTest {
             new Protection("the default role is closed", WITH_TLS, SecureDefaultsTest::closesDefaultRole),
             new Protection("a team is not root, and closed", WITH_TLS, SecureDefaultsTest::closesTeam),
             new Protection("the proxy and monitoring keep access", ALL, SecureDefaultsTest::admitsProxy),
-            new Protection("engines are closed", EnumSet.of(UP), SecureDefaultsTest::closesEngines),
+            new Protection("engines are closed", ALL, SecureDefaultsTest::closesEngines),
             new Protection("a token needs a role, and stays revoked", ALL, SecureDefaultsTest::limitsTokens),
             new Protection("join tokens are listed", WITH_TLS, SecureDefaultsTest::listsJoinTokens),
             new Protection("a team reaches no link-local address", WITH_TLS, SecureDefaultsTest::closesLinkLocal),
