@@ -69,7 +69,9 @@ record TaskSandbox(ContainerConfig container, Optional<HostUser> user) {
             }
             if (user.isPresent()) {
                 VolumeAccess.admit(folder, user.get());
-                takeOverFromRoot(folder, user.get());
+                if (!container.isReadOnly(volume)) {
+                    takeOverFromRoot(folder, user.get());
+                }
                 if (container.namedMount(volume).isEmpty()) {
                     handOver(folder, user.get());
                 } else if (HostVolumes.mayChangeOwner(container, volume)) {
