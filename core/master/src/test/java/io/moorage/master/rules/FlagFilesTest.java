@@ -66,6 +66,23 @@ class FlagFilesTest {
     }
 
     @Test
+    void shouldStoreAFirstPolicyOverTheDefaultButNotOverAnAppliedOne() {
+        var policy = RuleContent.parse(RuleKind.LAUNCH_POLICY, "{}", Optional.empty());
+        var flag = new FlagFiles.Flag(policy, Instant.EPOCH);
+
+        assertThat(flag.isUnstored(ClusterRules.NONE)).isTrue();
+        assertThat(flag.isUnstored(policyFrom(DefaultProtection.SOURCE))).isTrue();
+        assertThat(flag.isUnstored(policyFrom("applied"))).isFalse();
+        assertThat(new FlagFiles.Flag(RuleContent.OPEN_SERVICES, AFTER).isUnstored(policyFrom(DefaultProtection.SOURCE)))
+                .isFalse();
+    }
+
+    private static ClusterRules policyFrom(String source) {
+        var file = new RuleFile(Blob.utf8(RuleContent.PROTECT_SERVICES.text()), source, "ops", Instant.EPOCH);
+        return new ClusterRules(1, Map.of(RuleKind.LAUNCH_POLICY.key(), file), Optional.empty());
+    }
+
+    @Test
     void shouldTreatANewFlagAsAnEditButNotOneThatReturns() throws IOException {
         FlagFiles.open(directory.resolve("record"), List.of(), Map.of(), Set.of(), AFTER);
         assertThat(replacesAtStart("ops first", AFTER)).isTrue();
