@@ -117,6 +117,47 @@ class PythonOperatorTest extends KindContract {
     }
 
     @Test
+    void shouldCarryEveryTypeOfFieldAndRequest() throws IOException {
+        var source = """
+                from dataclasses import asdict, dataclass
+                from datetime import timedelta
+                from typing import Optional
+                from moorage.operators import field, serve
+                @dataclass
+                class Site:
+                    text: str = field("A.")
+                    tags: list[str] = field("B.", default=["x"])
+                    limits: dict[str, int] = field("C.", default={})
+                    owner: Optional[str] = field("D.", default=None)
+                    share: float = field("E.", default=0.5, max=1)
+                    fast: bool = field("F.", default=True)
+                    pause: str = field("G.", default="5m", unit="duration")
+                def reconcile(site, status, context):
+                    web = context.child("service", "hello/web", {"command": "serve"}, revert=True)
+                    context.ask_again_after(timedelta(seconds=10))
+                    status["site"] = asdict(site)
+                    if web.ready and "probed" not in status:
+                        if outcome := context.probe(web.instances[0], timedelta(seconds=1), "true"):
+                            status["probed"] = outcome.succeeded
+                    elif web.exists and "probed" in status and "restarted" not in status:
+                        if outcome := context.act(web, "restart"):
+                            status["restarted"] = outcome.succeeded
+                    return status
+                serve("site", Site, reconcile)
+                """;
+        try (var program = python("-c", source)) {
+            host(program);
+
+            submit(withText("a").replace("}", ", \"limits\": {\"b\": 2}}"));
+            cluster.advance(Duration.ofSeconds(30));
+
+            assertThat(site().path("status")).as("%s", site()).isEqualTo(new SimulatedResponse(200, """
+                    {"probed": true, "restarted": true, "site": {"text": "a", "tags": ["x"], "limits": {"b": 2},
+                     "owner": null, "share": 0.5, "fast": true, "pause": "5m"}}""").json());
+        }
+    }
+
+    @Test
     void shouldReplaceASlowProgramAndNeverUseItsLateResponse() throws IOException {
         var script = "echo first; while read line; do case $line in slow*) sleep 600;; esac; echo $line; done";
         try (var program = new OperatorProcess(List.of("sh", "-c", script), OperatorProcess.CALL_TIMEOUT)) {
