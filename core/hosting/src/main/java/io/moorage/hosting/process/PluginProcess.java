@@ -200,7 +200,7 @@ public final class PluginProcess implements AutoCloseable {
         long millis = (long) (pause.toMillis() * (0.5 + jitter.nextDouble() / 2));
         pause = pause.multipliedBy(2).compareTo(PAUSE_MAX) > 0 ? PAUSE_MAX : pause.multipliedBy(2);
         boolean ends = ending.await(millis, TimeUnit.MILLISECONDS);
-        assert ends == (ending.getCount() == 0);
+        assert !ends || ending.getCount() == 0; // It may also be closed just after the wait.
     }
 
     /** A master that is away for a day is said to be away once. */
