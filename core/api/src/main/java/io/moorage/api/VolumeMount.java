@@ -1,14 +1,14 @@
 package io.moorage.api;
 
-import java.util.TreeMap;
-import java.util.SortedMap;
-import java.util.Comparator;
-import java.util.Collections;
-import java.util.Collection;
 import io.moorage.api.format.Compatible;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
@@ -75,7 +75,8 @@ public record VolumeMount(
             Optional<Rules> further) {
         public Placement {
             distinct = List.copyOf(distinct);
-            further = Objects.requireNonNullElse(further, Optional.<Rules>empty()).filter(rules -> !rules.equals(Rules.NONE));
+            further = Objects.requireNonNullElse(further, Optional.<Rules>empty())
+                    .filter(rules -> !rules.equals(Rules.NONE));
         }
 
         public Placement(String workload, OfferConstraints constraints, List<String> distinct) {

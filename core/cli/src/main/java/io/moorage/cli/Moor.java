@@ -1,6 +1,5 @@
 package io.moorage.cli;
 
-import io.moorage.cli.workload.kind.ActionVerb;
 import io.moorage.cli.agents.AgentOrderVerb;
 import io.moorage.cli.agents.AgentsVerb;
 import io.moorage.cli.agents.DrainVerb;
@@ -61,6 +60,7 @@ import io.moorage.cli.workload.deployments.HistoryVerb;
 import io.moorage.cli.workload.deployments.RestartVerb;
 import io.moorage.cli.workload.deployments.RollbackVerb;
 import io.moorage.cli.workload.init.InitVerb;
+import io.moorage.cli.workload.kind.ActionVerb;
 import io.moorage.hosting.HostTimeZones;
 import io.moorage.trust.HostCertificates;
 import io.moorage.trust.NativeCrypto;

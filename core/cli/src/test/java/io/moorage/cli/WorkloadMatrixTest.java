@@ -68,8 +68,14 @@ class WorkloadMatrixTest {
                      "tasks":[{"id":"%s-1","agentId":"a","state":"TASK_RUNNING"}]}""".formatted(id, !kind.matches("cron|batch"), kind))
                     .answer("POST " + path, 200, "{\"component\":\"main\"}")
                     .answer("GET " + path + "?view=actions", 200, actions(kind))
-                    .answer("GET " + path + "?view=versions", 200, "{\"versions\":[{\"version\":\"v1\",\"author\":\"ann\"}]}")
-                    .answer("GET " + path + "?view=diff&from=1&to=0", 200, "{\"before\":{\"mem\":1},\"after\":{\"mem\":2}}")
+                    .answer(
+                            "GET " + path + "?view=versions",
+                            200,
+                            "{\"versions\":[{\"version\":\"v1\",\"author\":\"ann\"}]}")
+                    .answer(
+                            "GET " + path + "?view=diff&from=1&to=0",
+                            200,
+                            "{\"before\":{\"mem\":1},\"after\":{\"mem\":2}}")
                     .answer("DELETE " + path, 200, "{}")
                     .answer("POST /moorage/v1/tasks/f/%s-1/signal".formatted(kind), 200, "{}")
                     .answer("GET /moorage/v1/tasks/f/%s-1/file".formatted(kind), 200, "text/plain", "from " + kind);

@@ -1,8 +1,5 @@
 package io.moorage.endpoints;
 
-import java.util.regex.Pattern;
-import java.util.function.Predicate;
-import java.util.Objects;
 import io.moorage.api.RelayMark;
 import io.netty.channel.Channel;
 import io.netty.util.AttributeKey;
@@ -13,10 +10,13 @@ import io.vertx.core.net.impl.ConnectionBase;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Who counts as the owner of a server without showing a credential. The server's handlers ask with {@link #sent}. */

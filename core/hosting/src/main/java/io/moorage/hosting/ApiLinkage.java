@@ -96,8 +96,8 @@ public final class ApiLinkage {
         for (var api : ancestry) {
             for (var member : api.members().keySet()) {
                 if (isApi(api.name()) && ancestry.stream().noneMatch(other -> implemented(other, member))) {
-                    problems.add("%s does not implement %s"
-                            .formatted(type.name().replace('/', '.'), describe(api, member)));
+                    problems.add(
+                            "%s does not implement %s".formatted(type.name().replace('/', '.'), describe(api, member)));
                 }
             }
         }

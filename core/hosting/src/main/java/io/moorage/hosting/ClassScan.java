@@ -49,8 +49,7 @@ final class ClassScan {
                 int count = super.read(buffer, offset, length);
                 jarBytes += Math.max(0, count);
                 if (jarBytes > jarBytesMax) {
-                    throw new IOException(
-                            "The jars unpack to more than the limit of %d bytes.".formatted(jarBytesMax));
+                    throw new IOException("The jars unpack to more than the limit of %d bytes.".formatted(jarBytesMax));
                 }
                 return count;
             }

@@ -1,8 +1,7 @@
 package io.moorage.hosting;
 
-import io.moorage.api.isolation.Preparation;
 import io.moorage.api.isolation.Isolator;
-import java.util.stream.Stream;
+import io.moorage.api.isolation.Preparation;
 import io.moorage.api.settings.Configurable;
 import io.moorage.api.settings.Setting;
 import io.moorage.api.settings.Settings;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The classes that a zip lists as extensions, sorted by name. They are instantiated here because PF4J only logs why an

@@ -29,7 +29,8 @@ class ApiLinkageTest {
     static final class Sample implements SchedulerFactory, Scheduler {
         @Override
         public SchedulerDescription describe() {
-            throw new IllegalStateException(List.of(new TaskId("a").value(), Role.DEFAULT.hashCode()).toString());
+            throw new IllegalStateException(
+                    List.of(new TaskId("a").value(), Role.DEFAULT.hashCode()).toString());
         }
 
         @Override

@@ -24,7 +24,8 @@ class ExtensionIndexTest {
 
     @Test
     void shouldRefuseAnIsolatorWhosePrepareWouldNeverBeCalled() {
-        var index = new ExtensionIndex(Set.of(Uncalled.class.getName()), getClass().getClassLoader());
+        var index =
+                new ExtensionIndex(Set.of(Uncalled.class.getName()), getClass().getClassLoader());
 
         assertThatThrownBy(() -> index.create(ExtensionKind.AGENT, Map.of()))
                 .hasMessageContaining("Implement prepare(Launch)");

@@ -133,6 +133,7 @@ class RiskyCallsTest {
             }
         }
         ClassScan.visit(dir, 2000, (path, type) -> {});
-        assertThatThrownBy(() -> ClassScan.visit(dir, 1999, (path, type) -> {})).hasMessageContaining("limit of 1999 bytes");
+        assertThatThrownBy(() -> ClassScan.visit(dir, 1999, (path, type) -> {}))
+                .hasMessageContaining("limit of 1999 bytes");
     }
 }

@@ -1,19 +1,19 @@
 package io.moorage.link;
 
-import java.util.Optional;
-import java.util.Set;
-import java.time.Duration;
-import io.moorage.api.Role;
-import io.moorage.api.PluginId;
-import io.moorage.api.FrameworkInfo;
-import java.util.Map;
-import io.moorage.api.scheduler.PluginLabels;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.FrameworkInfo;
+import io.moorage.api.PluginId;
+import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.scheduler.PluginLabels;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,7 +39,8 @@ class WorkloadNameTest {
                 .group(grouped ? List.of(new TaskId(id)) : List.of())
                 .build();
 
-        assertThat(WorkloadName.of(new PluginTraits(Map.of(PluginLabels.NAMING, naming)), task)).isEqualTo(new WorkloadName(workload, part));
+        assertThat(WorkloadName.of(new PluginTraits(Map.of(PluginLabels.NAMING, naming)), task))
+                .isEqualTo(new WorkloadName(workload, part));
     }
 
     @Test

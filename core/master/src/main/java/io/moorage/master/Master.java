@@ -1,8 +1,7 @@
 package io.moorage.master;
 
-import io.moorage.registry.PortAdmission;
-import io.moorage.endpoints.LocalOwner;
 import io.moorage.api.Role;
+import io.moorage.endpoints.LocalOwner;
 import io.moorage.endpoints.ProcessLog;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.Ticket;
@@ -13,6 +12,7 @@ import io.moorage.master.loop.FirstReads;
 import io.moorage.master.peers.Peers;
 import io.moorage.master.usage.report.UsageReports;
 import io.moorage.protocol.Operation;
+import io.moorage.registry.PortAdmission;
 import io.moorage.registry.RaftRegistry;
 import io.moorage.registry.RegistryConfig;
 import io.moorage.registry.RegistryTls;
@@ -87,9 +87,7 @@ public final class Master implements AutoCloseable {
         return secret.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new MasterTrust(
-                        ClusterSecret.read(secret.get()),
-                        config.http().reachedAs(),
-                        Clock.systemUTC()));
+                        ClusterSecret.read(secret.get()), config.http().reachedAs(), Clock.systemUTC()));
     }
 
     private static Master start(

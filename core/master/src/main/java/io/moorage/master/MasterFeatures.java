@@ -1,6 +1,5 @@
 package io.moorage.master;
 
-import io.moorage.master.plugins.http.ChildRequests;
 import io.moorage.api.Epoch;
 import io.moorage.api.machine.NodeProvider;
 import io.moorage.endpoints.ProcessLog;
@@ -71,6 +70,7 @@ import io.moorage.master.metrics.MetricsRoutes;
 import io.moorage.master.outbound.WebhookSender;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.plugins.allocator.AllocatorHost;
+import io.moorage.master.plugins.http.ChildRequests;
 import io.moorage.master.plugins.http.KindRequests;
 import io.moorage.master.plugins.http.PendingResponses;
 import io.moorage.master.plugins.http.PluginFeature;
@@ -258,7 +258,13 @@ final class MasterFeatures {
                 vertx,
                 loop,
                 peers,
-                new Gate(resources.trust().isPresent(), this::authentication, resources.tokens(), authority, loop, clock),
+                new Gate(
+                        resources.trust().isPresent(),
+                        this::authentication,
+                        resources.tokens(),
+                        authority,
+                        loop,
+                        clock),
                 new Visible(loop, authority),
                 new PendingTickets(vertx, loop, authority, limits.commitTimeout()),
                 resources.audit(),
@@ -352,10 +358,7 @@ final class MasterFeatures {
         backups = hasStore ? Optional.of(startBackups()) : Optional.empty();
         // Until the registry is replayed, the stored limits are unknown.
         history.keepAllWhile(() -> committed().map(Decided::held).orElse(true));
-        snapshots = new SnapshotArea(
-                loop,
-                hasStore ? Optional.of(snapshotStore()) : Optional.empty(),
-                storeThreads);
+        snapshots = new SnapshotArea(loop, hasStore ? Optional.of(snapshotStore()) : Optional.empty(), storeThreads);
         storeCopies = new StoreCopies(
                 context,
                 agents.links(),
@@ -573,10 +576,7 @@ final class MasterFeatures {
                 new TokenRoutes(issuer),
                 new RenewalRoutes(resources.tokens(), () -> settings.get().renewedTokenTtl(), Clock.systemUTC()),
                 new LoginRoutes(
-                        context,
-                        resources.tokens(),
-                        () -> settings.get().oidc(groups),
-                        Clock.systemUTC()),
+                        context, resources.tokens(), () -> settings.get().oidc(groups), Clock.systemUTC()),
                 ruleRoutes,
                 settingsFeature,
                 new SetupRoutes(
@@ -588,7 +588,10 @@ final class MasterFeatures {
                         issuer,
                         Clock.systemUTC()),
                 new ProgramRoute(
-                        resources.trust().map(MasterTrust::secret), ProgramFiles.ofThisProcess(), loop::committed, Clock.systemUTC()),
+                        resources.trust().map(MasterTrust::secret),
+                        ProgramFiles.ofThisProcess(),
+                        loop::committed,
+                        Clock.systemUTC()),
                 new AccessRoute(loop, authority, context.gate()),
                 new RightsRoute(plugins.host()),
                 new MembershipRoutes(membership, loop, secrets.exchange(), stores::lossesWith),

@@ -73,11 +73,12 @@ record MasterResources(
             var ruleFlags =
                     FlagFiles.open(data.ruleFlags(), config.identity().ruleFlags(), flags, afterRestore, Instant.now());
             stores.load(data.secretStores(), config.plugins().settings());
-            
+
             var recoveryKey = RecoveryKey.of(data.secret(config.identity().secret()));
             var storeKeys = Keyring.ofStore(recoveryKey, config.dataDir().resolve(BackupIndex.STORE_KEYS));
             var tokens = new Tokens(
-                    data.secret(config.identity().secret()), Optional.of(storeKeys).filter(any -> trust.isEmpty()));
+                    data.secret(config.identity().secret()),
+                    Optional.of(storeKeys).filter(any -> trust.isEmpty()));
             int registryPort = config.group().isPresent()
                     ? config.group().get().own().member().port() // the others know it
                     : data.holdPort(config.registryPort(), "registry").number();

@@ -147,8 +147,8 @@ public final class StoreRestore {
     }
 
     private void restoreFiles(List<BackupIndex.Entry> entries, Path data) throws IOException {
-        try (var history =
-                new TaskHistory(data.resolve("history"), () -> HistoryConfig.DEFAULT, () -> false, InstantSource.system())) {
+        try (var history = new TaskHistory(
+                data.resolve("history"), () -> HistoryConfig.DEFAULT, () -> false, InstantSource.system())) {
             for (var entry : entries) {
                 try {
                     if (entry.path().startsWith(BackupIndex.HISTORY)) {

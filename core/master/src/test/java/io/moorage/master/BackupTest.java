@@ -98,10 +98,11 @@ class BackupTest {
         try (var master = Asker.start(dir.resolve("data"), Acls.NONE, "ops")) {
             var ops = Asker.basic(master, "ops");
             var ann = Asker.bearer(master, annsToken);
-            var issued = ops.ask(
-                    "POST", "/moorage/v1/tokens", "{\"principal\":\"bob\",\"ttlSeconds\":600,\"admin\":true}");
+            var issued =
+                    ops.ask("POST", "/moorage/v1/tokens", "{\"principal\":\"bob\",\"ttlSeconds\":600,\"admin\":true}");
             var bob = Asker.bearer(master, new JsonObject(issued.body()).getString("token"));
-            var report = new JsonObject(bob.ask("POST", "/moorage/v1/restore/report", "").body());
+            var report = new JsonObject(
+                    bob.ask("POST", "/moorage/v1/restore/report", "").body());
             assertThat(report.getJsonArray("suspendedTokens")).containsExactly("ann");
             assertThat(ann.ask("GET", "/moorage/v1/state", "").statusCode()).isEqualTo(401);
 

@@ -213,7 +213,8 @@ class ClusterSettingsTest {
             var features = master.master.features;
             assertThat(master.get("/moorage/v1/state").statusCode()).isEqualTo(401);
             assertThat(master.get(LoginApi.GET_LOGIN_METHODS.url()).body()).contains("true");
-            assertThat(features.context.loop().config().agentReregisterTimeout()).hasMinutes(10);
+            assertThat(features.context.loop().config().agentReregisterTimeout())
+                    .hasMinutes(10);
             assertThat(features.plugins.host().outbound().allowedFor(new PluginId("relay")))
                     .contains("hooks.invalid");
         }
@@ -286,7 +287,10 @@ class ClusterSettingsTest {
                 try (var socket = (SSLSocket) sockets.createSocket("127.0.0.1", master.port())) {
                     socket.setEnabledProtocols(new String[] {"TLSv1.2"});
                     var presented = (X509Certificate) socket.getSession().getPeerCertificates()[0];
-                    return presented.getNotAfter().toInstant().isBefore(Instant.now().plus(Duration.ofDays(1)));
+                    return presented
+                            .getNotAfter()
+                            .toInstant()
+                            .isBefore(Instant.now().plus(Duration.ofDays(1)));
                 } catch (IOException notYet) {
                     return false;
                 }

@@ -1,14 +1,12 @@
 package io.moorage.master;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.moorage.testing.Await;
-import io.moorage.master.zipped.TrimmingPlugin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.master.zipped.TrimmingPlugin;
+import io.moorage.testing.Await;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -18,6 +16,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Isolated("sets a system property")
 class FullStateTest {
@@ -72,7 +72,8 @@ class FullStateTest {
         }
         System.setProperty(LIMIT, "2500");
         try (var master = RunningMaster.start(data, installed ? Map.of() : Map.of("notes", new TrimmingPlugin()))) {
-            Await.eventually("it runs", () -> master.plugin("notes").getString("state").equals("RUNNING"));
+            Await.eventually(
+                    "it runs", () -> master.plugin("notes").getString("state").equals("RUNNING"));
             // The history makes room for the third note.
             for (var name : new String[] {"history", "a", "b", "c"}) {
                 assertThat(send(master, "PUT", name).statusCode()).isEqualTo(200);

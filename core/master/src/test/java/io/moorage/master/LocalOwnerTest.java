@@ -1,6 +1,5 @@
 package io.moorage.master;
 
-import io.vertx.core.json.JsonArray;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.RelayMark;
@@ -9,6 +8,7 @@ import io.moorage.master.identity.Acls;
 import io.moorage.master.server.HttpConfig;
 import io.moorage.testing.Await;
 import io.moorage.testing.OtherUser;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -77,7 +77,8 @@ class LocalOwnerTest {
                 assertThat(answer.body()).contains("through a proxy", "moor token create");
             }
 
-            for (var puller : List.of("docker/27.5.1 go/go1.22", "containerd/v2.0.0", "containers/5.30", "libpod/5.0")) {
+            for (var puller :
+                    List.of("docker/27.5.1 go/go1.22", "containerd/v2.0.0", "containers/5.30", "libpod/5.0")) {
                 var pull = Asker.nobody(master).request("GET", STATE, "").header("User-Agent", puller);
                 assertThat(master.send(pull).statusCode()).isEqualTo(401);
             }
@@ -202,7 +203,9 @@ class LocalOwnerTest {
 
             // then
             var reader = Asker.bearer(masters.at(masters.leader()), token);
-            Await.until("the new leader responds", () -> reader.ask("GET", STATE, "").statusCode() != 503);
+            Await.until(
+                    "the new leader responds",
+                    () -> reader.ask("GET", STATE, "").statusCode() != 503);
             assertThat(reader.ask("GET", STATE, "").statusCode()).isEqualTo(200);
         }
     }

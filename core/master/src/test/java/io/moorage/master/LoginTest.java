@@ -58,7 +58,8 @@ class LoginTest {
     }
 
     private RunningMaster startMaster() throws IOException {
-        return RunningMaster.start(RunningMaster.config(data, Map.of()).asking(identity()).withSettings(provider.settings()));
+        return RunningMaster.start(
+                RunningMaster.config(data, Map.of()).asking(identity()).withSettings(provider.settings()));
     }
 
     private static JsonObject begin(RunningMaster master) {

@@ -179,7 +179,8 @@ class OutOfProcessTest {
             var next = masters.leader();
             var leader = masters.at(next);
             Await.eventually(
-                    "the zip is listed", () -> leader.get("/moorage/v1/plugins").body().contains("was removed"));
+                    "the zip is listed",
+                    () -> leader.get("/moorage/v1/plugins").body().contains("was removed"));
             assertThat(leader.get("/keeping").statusCode()).isEqualTo(404);
             assertThat(PluginInstallTest.remove(leader, "keeping").statusCode()).isEqualTo(200);
             assertThat(zipOn(next.port())).doesNotExist();
@@ -200,6 +201,8 @@ class OutOfProcessTest {
 
     private static void awaitStop(RunningMaster master, String id, String cause) {
         Await.until(
-                "the stop is listed", () -> master.plugin(id).getJsonArray("stops").encode(), stops -> stops.contains(cause));
+                "the stop is listed",
+                () -> master.plugin(id).getJsonArray("stops").encode(),
+                stops -> stops.contains(cause));
     }
 }

@@ -340,7 +340,8 @@ class PluginInstallTest {
             assertThat(refused.statusCode()).isEqualTo(400);
             assertThat(refused.body()).contains(missing);
             assertThat(master.get("/keeping").body()).startsWith("1.0.0");
-            Await.eventually("it is listed", () -> rows(master, "good").toString().contains(missing));
+            Await.eventually(
+                    "it is listed", () -> rows(master, "good").toString().contains(missing));
         }
     }
 

@@ -68,12 +68,10 @@ class PluginIoTest {
         server.start();
         var origin = "http://127.0.0.1:" + server.getAddress().getPort();
         PluginZips.of("relay", RelayPlugin.class).writeTo(data.resolve("bundled/relay.zip"));
-        var plugins = new MasterConfig.Plugins(
-                List.of(data.resolve("bundled")),
-                Map.of(), Map.of());
+        var plugins = new MasterConfig.Plugins(List.of(data.resolve("bundled")), Map.of(), Map.of());
         var allowed = Map.of("allow-http", "relay=" + origin + "/hook");
-        try (var master =
-                RunningMaster.start(RunningMaster.config(data, Map.of()).withPlugins(plugins).withSettings(allowed))) {
+        try (var master = RunningMaster.start(
+                RunningMaster.config(data, Map.of()).withPlugins(plugins).withSettings(allowed))) {
             restart(master, outOfProcess);
             assertThat(master.get("/relay?metric=a%22b").body()).isEqualTo("java.xml");
             assertThat(master.get("/metrics/prometheus").body())

@@ -70,9 +70,8 @@ public final class PluginZips {
 
     /** Replaces a name with one of the same length in all classes, as if they were compiled against another API. */
     PluginZips renaming(String from, String to) {
-        entries.replaceAll((name, bytes) -> new String(bytes, StandardCharsets.ISO_8859_1)
-                .replace(from, to)
-                .getBytes(StandardCharsets.ISO_8859_1));
+        entries.replaceAll((name, bytes) ->
+                new String(bytes, StandardCharsets.ISO_8859_1).replace(from, to).getBytes(StandardCharsets.ISO_8859_1));
         return this;
     }
 

@@ -94,7 +94,11 @@ class RenewingCredentialsTest {
         assertThat(allowed(ingress))
                 .filteredOn(request -> !request.startsWith("GET /acme/challenges"))
                 .containsExactlyInAnyOrder(
-                        "GET /masters", "GET /discovery", "GET /certificates", "POST /certificates/key", "PUT /rules/ingress");
+                        "GET /masters",
+                        "GET /discovery",
+                        "GET /certificates",
+                        "POST /certificates/key",
+                        "PUT /rules/ingress");
         assertThat(allowed(monitoring))
                 .contains("GET /metrics", "GET /agents/x/metrics", "GET /discovery/prometheus")
                 .allMatch(request -> request.matches("GET (.*/metrics.*|/masters|/access|/discovery/prometheus)"));

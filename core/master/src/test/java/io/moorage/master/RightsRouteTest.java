@@ -81,14 +81,7 @@ class RightsRouteTest {
         // given
         var credentials = Credentials.parse("ops opssecret");
         var identity = new IdentityConfig(
-                false,
-                true,
-                false,
-                credentials,
-                Acls.NONE,
-                Optional.empty(),
-                LaunchPolicy.NONE,
-                List.of());
+                false, true, false, credentials, Acls.NONE, Optional.empty(), LaunchPolicy.NONE, List.of());
         try (var master =
                 RunningMaster.start(RunningMaster.config(data, Map.of()).asking(identity))) {
 

@@ -409,7 +409,10 @@ class SchedulerHostTest {
             }
             // when: another call was asked, or an answer is no answer
             for (var answer : new FromHost[] {
-                bad, new FromHost.Created(99, Optional.empty()), new FromHost.Failed(98, "x"), new FromHost.Returned(0, Batch.NOTHING)
+                bad,
+                new FromHost.Created(99, Optional.empty()),
+                new FromHost.Failed(98, "x"),
+                new FromHost.Returned(0, Batch.NOTHING)
             }) {
                 try (var host = FakeHost.hosting(master.port(), "mad", framework, "p2" + answer.hashCode())) {
                     host.await(ToHost.Create.class);

@@ -87,7 +87,9 @@ class StoreSettingsTest {
             put(bundles(master), "checkpoints/directories/engine");
             copy("a", "stale");
 
-            assertThat(set(master, "archive", home + "/stale")).startsWith("409").contains("may lack newer");
+            assertThat(set(master, "archive", home + "/stale"))
+                    .startsWith("409")
+                    .contains("may lack newer");
             assertThat(set(master, "bundles", home + "/c")).startsWith("409").contains("Stop the masters");
             assertThat(set(master, "history-days", "0")).startsWith("400");
             assertThat(set(master, "backups", home + "/d")).startsWith("200").contains("Earlier backups stay");
@@ -189,7 +191,8 @@ class StoreSettingsTest {
 
     private static Optional<RunningMaster> leader(List<RunningMaster> masters) {
         return masters.stream()
-                .filter(master -> master.master.features.context.loop().published().leads())
+                .filter(master ->
+                        master.master.features.context.loop().published().leads())
                 .findFirst();
     }
 

@@ -99,7 +99,16 @@ public record RegistryConfig(
                 .findFirst()
                 .orElse("127.0.0.1");
         return new RegistryConfig(
-                dir, name, bindHost, members, clusterId, SNAPSHOT_ENTRIES, SNAPSHOT_BYTES, Optional.empty(), false, PortAdmission.EVERYBODY);
+                dir,
+                name,
+                bindHost,
+                members,
+                clusterId,
+                SNAPSHOT_ENTRIES,
+                SNAPSHOT_BYTES,
+                Optional.empty(),
+                false,
+                PortAdmission.EVERYBODY);
     }
 
     /** The same, with other thresholds for snapshots. */
@@ -126,7 +135,16 @@ public record RegistryConfig(
 
     RegistryConfig joiningAs(Member self) {
         return new RegistryConfig(
-                dir, self.name(), self.host(), List.of(self), clusterId, snapshotEntries, snapshotBytes, tls, true, admission);
+                dir,
+                self.name(),
+                self.host(),
+                List.of(self),
+                clusterId,
+                snapshotEntries,
+                snapshotBytes,
+                tls,
+                true,
+                admission);
     }
 
     Member self() {

@@ -44,7 +44,16 @@ class RegistryConfigTest {
     @Test
     void shouldRefuseAGroupWithoutItsClusterId() {
         assertThatThrownBy(() -> new RegistryConfig(
-                        DIR, "m1", "127.0.0.1", List.of(M1, M2), Optional.empty(), 1, 1, Optional.empty(), false, PortAdmission.EVERYBODY))
+                        DIR,
+                        "m1",
+                        "127.0.0.1",
+                        List.of(M1, M2),
+                        Optional.empty(),
+                        1,
+                        1,
+                        Optional.empty(),
+                        false,
+                        PortAdmission.EVERYBODY))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("needs a configured cluster ID");
     }

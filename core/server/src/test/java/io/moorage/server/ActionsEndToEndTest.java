@@ -1,9 +1,9 @@
 package io.moorage.server;
 
-import io.moorage.testing.LocalCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.cli.Terminal;
+import io.moorage.testing.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,11 +42,15 @@ class ActionsEndToEndTest {
                      "command": "echo > %s"}""".formatted(result)));
             assertThat(moor("cron")).contains("backfill", "--arguments");
             moor("cron", "run", "nightly", "--arguments", "42");
-            up.await("the run has its argument", () -> Files.exists(result) && Files.readString(result).equals("42\n"));
+            up.await(
+                    "the run has its argument",
+                    () -> Files.exists(result) && Files.readString(result).equals("42\n"));
 
             assertThat(terminal.run("cron", "fly", "nightly").errors()).contains("has no action 'fly'", "backfill");
-            assertThat(terminal.run("cron", "run", "nightly", "--speed", "3").errors()).contains("speed");
-            assertThat(terminal.run("corn", "run", "nightly").errors()).contains("Unknown command 'corn'", "Unknown kind 'corn'");
+            assertThat(terminal.run("cron", "run", "nightly", "--speed", "3").errors())
+                    .contains("speed");
+            assertThat(terminal.run("corn", "run", "nightly").errors())
+                    .contains("Unknown command 'corn'", "Unknown kind 'corn'");
         }
     }
 
@@ -57,7 +61,8 @@ class ActionsEndToEndTest {
     }
 
     private String write(String definition) throws IOException {
-        return Files.writeString(directory.resolve("definition.json"), definition).toString();
+        return Files.writeString(directory.resolve("definition.json"), definition)
+                .toString();
     }
 
     private String moor(String... arguments) {

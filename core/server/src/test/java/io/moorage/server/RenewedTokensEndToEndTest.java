@@ -57,7 +57,12 @@ class RenewedTokensEndToEndTest {
                 "chmod 755 . && mkdir bin && cp /bin/busybox bin && bin/busybox --install bin && tar c bin | docker import - "
                         + image);
         moor(Map.of(), "cluster init");
-        up.start("--cluster-secret", home.resolve(".moor/cluster.secret").toString(), "--renewed-token-ttl", "10s", "--protect-services=false");
+        up.start(
+                "--cluster-secret",
+                home.resolve(".moor/cluster.secret").toString(),
+                "--renewed-token-ttl",
+                "10s",
+                "--protect-services=false");
         moor(Map.of(), "token create admin --admin --save");
         operator = client(home, Map.of());
         team = Map.of(

@@ -118,7 +118,7 @@ public record KeepRunning(String name, Role role, String command, Resources reso
                 case SchedulerEvent.AgentsChanged changed -> {}
                 case SchedulerEvent.VolumesChanged changed -> {}
                 case SchedulerEvent.StopRequested stop -> {}
-            case SchedulerEvent.ConnectionsCounted counted -> {}
+                case SchedulerEvent.ConnectionsCounted counted -> {}
                 case SchedulerEvent.ReleaseRequested release -> {}
                 case SchedulerEvent.Failure failure -> {}
                 case SchedulerEvent.AgentRecovered recovered -> reconcile(calls, Optional.of(recovered.agentId()));

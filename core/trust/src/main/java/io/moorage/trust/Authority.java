@@ -66,7 +66,10 @@ public final class Authority {
     private final SecureRandom random = new SecureRandom();
 
     private Authority(
-            ECPrivateKeyParameters key, SubjectPublicKeyInfo publicKey, AuthorityFormat format, Supplier<Duration> life) {
+            ECPrivateKeyParameters key,
+            SubjectPublicKeyInfo publicKey,
+            AuthorityFormat format,
+            Supplier<Duration> life) {
         this.life = life;
         this.key = key;
         keyId = keyId(publicKey).getKeyIdentifier();

@@ -29,8 +29,7 @@ class MasterTrustTest {
     })
     void shouldRenewOnceAfterAThirdOfTheLifetimeOrAClockStep(
             Duration ttl, Duration step, boolean renewed, @TempDir Path dir) throws Exception {
-        var trust = new MasterTrust(
-                ClusterSecret.create(dir.resolve("secret")), List.of(), () -> now);
+        var trust = new MasterTrust(ClusterSecret.create(dir.resolve("secret")), List.of(), () -> now);
         trust.issueFor(() -> ttl);
         var first = presented(trust);
         assertThat(first.getNotAfter().toInstant()).isEqualTo(now.plus(ttl));

@@ -120,7 +120,8 @@ final class ChildFeed {
 
     private ChildReport read(Turn turn, String id) {
         var report = reader.read(turn, id);
-        return last(id).filter(last -> last.owner().isPresent() && report.owner().isEmpty())
+        return last(id).filter(
+                        last -> last.owner().isPresent() && report.owner().isEmpty())
                 .flatMap(last -> reader.stopping(turn, last))
                 .orElse(report);
     }

@@ -29,7 +29,8 @@ record ChildReader(
     static final int INSTANCES_MAX = 2_000;
 
     String path(String id) {
-        var reporting = owned.map(scheduler -> scheduler.reportingKind(kind, id)).orElse(kind);
+        var reporting =
+                owned.map(scheduler -> scheduler.reportingKind(kind, id)).orElse(kind);
         return SchedulerDescription.WORKLOADS_PATH + "/" + reporting + "/" + id;
     }
 
@@ -58,7 +59,11 @@ record ChildReader(
             report.putArray(field).addAll(kept);
         }
         return new ChildReport(
-                id, owner.map(Owner::id), definition.orElseThrow().path("revision").asText(), instances, report);
+                id,
+                owner.map(Owner::id),
+                definition.orElseThrow().path("revision").asText(),
+                instances,
+                report);
     }
 
     /** Returns the report of a removed child whose tasks have not all terminated. */
@@ -67,7 +72,11 @@ record ChildReader(
         return instances.isEmpty() || definition(turn, last.id()).isPresent()
                 ? Optional.empty()
                 : Optional.of(new ChildReport(
-                        last.id(), last.owner(), "", instances, JsonText.object().put("state", "STOPPING")));
+                        last.id(),
+                        last.owner(),
+                        "",
+                        instances,
+                        JsonText.object().put("state", "STOPPING")));
     }
 
     private List<ChildInstance> instances(Turn turn, String id) {

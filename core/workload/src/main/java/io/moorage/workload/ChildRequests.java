@@ -79,7 +79,8 @@ final class ChildRequests {
         var id = message.children().getFirst();
         var rejection = rejection(turn, reader, message, call.flag("trusted", false));
         if (rejection.isEmpty() && message.type() != ChildMessage.Type.ALLOW_STOP) {
-            return Optional.of(forward(turn, reader, message, requested.request().caller()));
+            return Optional.of(
+                    forward(turn, reader, message, requested.request().caller()));
         }
         if (rejection.isEmpty()) {
             var task = new TaskId(
@@ -102,7 +103,8 @@ final class ChildRequests {
     private static Optional<Response> rejection(Turn turn, ChildReader reader, ChildMessage message, boolean trusted) {
         var id = message.children().getFirst();
         var source = new Owner(reader.ownerKind(), message.owner()).source();
-        var stored = reader.definition(turn, id).map(found -> found.at("/complete/source").asText());
+        var stored = reader.definition(turn, id)
+                .map(found -> found.at("/complete/source").asText());
         if (message.type() != ChildMessage.Type.SUBMIT) {
             return stored.equals(Optional.of(source))
                     ? Optional.empty()
@@ -115,7 +117,8 @@ final class ChildRequests {
         boolean takeOver = message.parameters().containsKey("takeOver");
         if (takeOver && !trusted) {
             return Optional.of(Answer.message(
-                    403, "The operator may not take over workloads. Start the masters with --trust and its plugin's ID."));
+                    403,
+                    "The operator may not take over workloads. Start the masters with --trust and its plugin's ID."));
         }
         return stored.filter(other -> !other.equals(source) && !takeOver)
                 .map(other -> Answer.message(

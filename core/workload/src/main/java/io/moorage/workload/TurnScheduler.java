@@ -74,8 +74,8 @@ public abstract class TurnScheduler implements Scheduler, IoListener {
     private final List<TurnParticipant> participants = new ArrayList<>();
 
     @SuppressWarnings("this-escape") // The routes are first called in a turn.
-    private final ChildRequests children = new ChildRequests(
-            this::answer, this instanceof OwnerAware owned ? Optional.of(owned) : Optional.empty());
+    private final ChildRequests children =
+            new ChildRequests(this::answer, this instanceof OwnerAware owned ? Optional.of(owned) : Optional.empty());
 
     /**
      * Describes a framework in role {@code *} with a failover timeout of one week.

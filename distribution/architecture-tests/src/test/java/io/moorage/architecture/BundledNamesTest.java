@@ -35,7 +35,8 @@ class BundledNamesTest {
         }
 
         assertThat(found)
-                .as("Let the plugin declare what the master must know, as with PluginLabels, so that every plugin can have it.")
+                .as(
+                        "Let the plugin declare what the master must know, as with PluginLabels, so that every plugin can have it.")
                 .isEmpty();
     }
 

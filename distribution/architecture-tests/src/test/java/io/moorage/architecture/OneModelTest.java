@@ -18,15 +18,16 @@ class OneModelTest {
     private static final Path ROOT = Path.of("../..");
     private static final Pattern COMMENT = Pattern.compile("(?s)/\\*\\*.*?\\*/|(?m:^\\s*//[^\\n]*)");
 
-    private static final Pattern QUESTION =
-            Pattern.compile("Syntax\\.of|FieldTable(\\.|::)selects|options(\\(\\))?\\s*\\.origin\\(\\)|\\b(isNative|inFormat)\\b");
+    private static final Pattern QUESTION = Pattern.compile(
+            "Syntax\\.of|FieldTable(\\.|::)selects|options(\\(\\))?\\s*\\.origin\\(\\)|\\b(isNative|inFormat)\\b");
 
     /** The classes that read or write a syntax. Chronos' {@code JobJson} and batch's {@code JobRoutes} do that for their APIs. */
     private static final Pattern READER_OR_WRITER =
             Pattern.compile(".*(Reader|Writer|Format)|StoredForm|StateCodec|ImportedEdit|JobJson|JobRoutes");
 
     /** A method through which a reader or writer would pass the answer on. */
-    private static final Pattern PASSED_ON = Pattern.compile("(?m)^ +(public )?(static )?(boolean is(Native|Imported)|boolean inFormat|Syntax \\w+)\\(");
+    private static final Pattern PASSED_ON =
+            Pattern.compile("(?m)^ +(public )?(static )?(boolean is(Native|Imported)|boolean inFormat|Syntax \\w+)\\(");
 
     private static final Pattern LABEL = Pattern.compile("\"HAPROXY_|LoadBalancerLabels\\(");
 

@@ -1,8 +1,5 @@
 package io.moorage.compatibility;
 
-import java.util.stream.Stream;
-import io.moorage.testkit.cluster.RunningTask;
-import io.moorage.testkit.SimTask;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -19,6 +16,8 @@ import io.moorage.cron.CronSchedulerFactory;
 import io.moorage.engines.EnginesSchedulerFactory;
 import io.moorage.service.ServiceSchedulerFactory;
 import io.moorage.testkit.SchedulerHost;
+import io.moorage.testkit.SimTask;
+import io.moorage.testkit.cluster.RunningTask;
 import io.moorage.testkit.cluster.SimulatedCluster;
 import java.time.Duration;
 import java.util.HashMap;
@@ -28,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The bundled schedulers, each on its own simulated master. Tasks never exit, except init containers. */
 final class BundledSchedulers {

@@ -36,7 +36,13 @@ class ImportedTasksTest {
             if (definitions.stream().noneMatch(ImportedTasksTest::isEngine)) {
                 definitions.forEach(schedulers::start);
                 schedulers.run();
-                schedulers.launched().map(task -> file + " " + text(task)).sorted().distinct().limit(4).forEach(lines::add);
+                schedulers
+                        .launched()
+                        .map(task -> file + " " + text(task))
+                        .sorted()
+                        .distinct()
+                        .limit(4)
+                        .forEach(lines::add);
             }
         }
 
@@ -85,8 +91,9 @@ class ImportedTasksTest {
     private static void removeEmpty(JsonNode json) {
         json.forEach(ImportedTasksTest::removeEmpty);
         if (json instanceof ObjectNode object) {
-            object.removeIf(value ->
-                    value.isNull() || (value.isContainerNode() && value.isEmpty()) || value.toString().equals("false"));
+            object.removeIf(value -> value.isNull()
+                    || (value.isContainerNode() && value.isEmpty())
+                    || value.toString().equals("false"));
         }
     }
 }

@@ -27,7 +27,8 @@ class TutorialPluginsTest {
         return Release.last().fixture("tutorials/%s.zip".formatted(id)).toAbsolutePath();
     }
 
-    private LoadedPlugin load(String id, ExtensionKind kind, Map<String, String> settings) throws IOException, PluginRefusedException {
+    private LoadedPlugin load(String id, ExtensionKind kind, Map<String, String> settings)
+            throws IOException, PluginRefusedException {
         var zip = PluginZip.read(zip(id));
         ApiLinkage.check(zip);
         return LoadedPlugin.load(zip, kind, settings, LoadedPlugin.Origin.TRUSTED, new UnpackedZips(unpacked));
@@ -50,10 +51,12 @@ class TutorialPluginsTest {
             """)
     void shouldRunTheSchedulers(String id, int tasks, String definition) throws Exception {
         try (var plugin = load(id, ExtensionKind.SCHEDULER, Map.of())) {
-            var host = new SchedulerHost(plugin.extensions(SchedulerFactory.class).getFirst(), 1);
+            var host =
+                    new SchedulerHost(plugin.extensions(SchedulerFactory.class).getFirst(), 1);
             host.addAgent("a", 8);
 
-            assertThat(host.request("POST", "/moorage/v1/workloads/" + id, definition).status())
+            assertThat(host.request("POST", "/moorage/v1/workloads/" + id, definition)
+                            .status())
                     .isBetween(200, 201);
             host.settle(5);
             host.restart();

@@ -36,7 +36,8 @@ class TutorialUpgradeTest {
                 cluster.send(
                         "POST",
                         KINDS + kind.getKey(),
-                        "{\"moorage\": 1, \"kind\": \"%s\", \"id\": \"a\", %s}".formatted(kind.getKey(), kind.getValue()));
+                        "{\"moorage\": 1, \"kind\": \"%s\", \"id\": \"a\", %s}"
+                                .formatted(kind.getKey(), kind.getValue()));
             }
             AWAIT.untilAsserted("all tasks run", () -> {
                 assertThat(cluster.runningTasks()).hasSize(3);
@@ -49,7 +50,9 @@ class TutorialUpgradeTest {
             for (var id : definitions.keySet()) {
                 AWAIT.untilAsserted(
                         "the workload is ready",
-                        () -> assertThat(cluster.get(KINDS + id + "/a").path("state").asText())
+                        () -> assertThat(cluster.get(KINDS + id + "/a")
+                                        .path("state")
+                                        .asText())
                                 .isEqualTo("READY"));
             }
             assertThat(cluster.runningTasks()).containsExactlyInAnyOrderElementsOf(tasks);
@@ -59,7 +62,8 @@ class TutorialUpgradeTest {
 
             cluster.kill("master");
 
-            AWAIT.untilAsserted("the processes exit", () -> assertThat(processes).noneMatch(ProcessHandle::isAlive));
+            AWAIT.untilAsserted(
+                    "the processes exit", () -> assertThat(processes).noneMatch(ProcessHandle::isAlive));
         }
     }
 

@@ -125,7 +125,8 @@ final class MultiHostCluster {
     private void startMaster(TestHost master, String flags) throws IOException {
         Files.copy(
                 operator.home().resolve(".moor/cluster.secret"), master.home().resolve("cluster.secret"));
-        Files.writeString(master.home().resolve("policy.json"), """
+        Files.writeString(
+                master.home().resolve("policy.json"), """
                 {"roles": {"%s": {"proxy_hosts": ["*.localhost", "*.test"], "host_paths": ["%s"]}}%s}""".formatted(TEAM, shared(), policyFields + openServices()));
         var command = "moor master --http %s --cluster-secret cluster.secret --launch-policy policy.json %s"
                 .formatted(endpoint(master), masterFlags + " " + flags);

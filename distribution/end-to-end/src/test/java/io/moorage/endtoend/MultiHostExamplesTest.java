@@ -153,7 +153,9 @@ class MultiHostExamplesTest {
 
     private static void checkShop() {
         team.output("echo sesame | moor secret set redis-password");
-        team.output("sed -e 's/DNS_HOST: .*/DNS_HOST: %s/' -e '/^role:/a visibleTo: \"*\"' $EXAMPLES/shop.yaml > shop.yaml".formatted(GATEWAY));
+        team.output(
+                "sed -e 's/DNS_HOST: .*/DNS_HOST: %s/' -e '/^role:/a visibleTo: \"*\"' $EXAMPLES/shop.yaml > shop.yaml"
+                        .formatted(GATEWAY));
         team.output("moor run --timeout 200 shop.yaml");
         team.await(DIG + "SRV _web-shop._tcp.marathon.mesos", "marathon");
 

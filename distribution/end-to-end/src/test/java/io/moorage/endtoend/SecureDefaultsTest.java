@@ -1,8 +1,5 @@
 package io.moorage.endtoend;
 
-import org.junit.jupiter.api.Test;
-import java.util.function.Consumer;
-import java.util.ArrayList;
 import static io.moorage.endtoend.StartedCluster.Start.BY_HAND;
 import static io.moorage.endtoend.StartedCluster.Start.SETUP;
 import static io.moorage.endtoend.StartedCluster.Start.UP;
@@ -12,10 +9,13 @@ import io.moorage.api.Role;
 import io.moorage.api.tenancy.RoleUser;
 import io.moorage.endtoend.StartedCluster.Start;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -225,9 +225,7 @@ class SecureDefaultsTest {
     private static void hidesVariables(StartedCluster cluster) {
         assertThat(cluster.host.output("""
                         token=$(moor token create reader --read-only 2>/dev/null)
-                        curl -ks -H "Authorization: Bearer $token" $MOOR_MASTER/v2/apps/web"""))
-                .contains("PASSWORD")
-                .doesNotContain(StartedCluster.PASSWORD);
+                        curl -ks -H "Authorization: Bearer $token" $MOOR_MASTER/v2/apps/web""")).contains("PASSWORD").doesNotContain(StartedCluster.PASSWORD);
     }
 
     private static void encryptsBackups(StartedCluster cluster) {

@@ -147,7 +147,8 @@ class ShortFileTest {
         operator.output("cluster init");
         start(
                 "master",
-                "master --http %s --cluster-secret %s/.moor/cluster.secret --data %2$s/master --protect-services=false".formatted(master, home));
+                "master --http %s --cluster-secret %s/.moor/cluster.secret --data %2$s/master --protect-services=false"
+                        .formatted(master, home));
         operator.outputOnceReady("token create admin --admin --ttl 1h --save");
         operator.output("rules apply --launch-policy "
                 + Files.writeString(

@@ -63,8 +63,8 @@ final class StartedCluster implements AutoCloseable {
         try {
             TestHost.install(directory);
             outside = hosts.shell("outside", "outside", CabledHosts.address(0), directory);
-            var root = hosts.shell("root", "master", CabledHosts.MASTER, directory)
-                    .with("MOOR_WATCH", "0s");
+            var root =
+                    hosts.shell("root", "master", CabledHosts.MASTER, directory).with("MOOR_WATCH", "0s");
             // Like /root, which has the data of a server that is started by hand.
             Files.setPosixFilePermissions(root.home(), PosixFilePermissions.fromString("rwx------"));
             root.output("ip addr add %s/32 dev lo; mkdir www; touch www/index.html".formatted(LINK_LOCAL));
@@ -74,7 +74,8 @@ final class StartedCluster implements AutoCloseable {
             var shell = root.with("MOOR_MASTER", master());
             printed = startServers(root);
             shell.await(status("/moorage/v1/ready"), "200");
-            host = shell.with("MOOR_TOKEN", token(shell, "admin --admin " + secretFlag.replace("cluster-secret ", "secret ")));
+            host = shell.with(
+                    "MOOR_TOKEN", token(shell, "admin --admin " + secretFlag.replace("cluster-secret ", "secret ")));
             if (start == Start.SETUP) {
                 startSetUp(root, "ingress");
             } else {
@@ -116,9 +117,11 @@ final class StartedCluster implements AutoCloseable {
 
     /** Without systemd, the setup prints the commands of its services. */
     private String startSetUp(TestHost root, String services) throws IOException {
-        var output = root.output("moor setup %s --ip %s --root root --output json 2>/dev/null".formatted(services, root.address()));
+        var output = root.output(
+                "moor setup %s --ip %s --root root --output json 2>/dev/null".formatted(services, root.address()));
         for (var service : Json.read(output).required("services")) {
-            started.add(root.start("service-" + started.size(), service.required("command").asText()));
+            started.add(root.start(
+                    "service-" + started.size(), service.required("command").asText()));
         }
         return output;
     }
@@ -146,7 +149,8 @@ final class StartedCluster implements AutoCloseable {
                         service.formatted(
                                 "web",
                                 SERVE.formatted("web", "$MOORAGE_HOST_IP", "$PORT"),
-                                "ports: {metrics: 9100}\nroutes: [web.localhost]\nenv: {PASSWORD: %s}".formatted(PASSWORD)),
+                                "ports: {metrics: 9100}\nroutes: [web.localhost]\nenv: {PASSWORD: %s}"
+                                        .formatted(PASSWORD)),
                         service.formatted("root", SERVE.formatted("root", "$MOORAGE_HOST_IP", "$PORT"), "user: root"),
                         """
                         moorage: 1
@@ -171,7 +175,8 @@ final class StartedCluster implements AutoCloseable {
                         """.formatted(SERVE.formatted("engine", "$IP", "$PORT_HTTP"))));
         Files.writeString(
                 host.home().resolve("shop.yaml"),
-                service.formatted("shop", SERVE.formatted("shop", "$MOORAGE_HOST_IP", "$PORT"), "routes: [shop.localhost]"));
+                service.formatted(
+                        "shop", SERVE.formatted("shop", "$MOORAGE_HOST_IP", "$PORT"), "routes: [shop.localhost]"));
         host.output("moor run --detach own.yaml");
         team.output("moor run shop.yaml");
     }

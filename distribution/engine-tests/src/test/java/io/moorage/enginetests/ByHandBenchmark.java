@@ -35,7 +35,9 @@ class ByHandBenchmark {
     @Test
     void ray() throws Exception {
         compare(new Work(
-                Example.of("ray").with("{'env': {'RAY_AUTH_MODE': 'disabled'}}").with("{'components': {'worker': {'scale': {'min': 1, 'max': 1}}}}"),
+                Example.of("ray")
+                        .with("{'env': {'RAY_AUTH_MODE': 'disabled'}}")
+                        .with("{'components': {'worker': {'scale': {'min': 1, 'max': 1}}}}"),
                 "head",
                 RayTest.SQUARES + " 1000 .",
                 "sum=332833500"));

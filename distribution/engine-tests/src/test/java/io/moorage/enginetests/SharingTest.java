@@ -27,7 +27,8 @@ class SharingTest {
             // then
             assertThat(product.expect(0).lines()).contains("42");
             assertThat(sum.expect(0)).contains("sum=5000050000");
-            assertThat(host.shell.run("curl -s --noproxy '*' -w ' %{http_code}' " + ray.endpoint("dashboard") + "/api/jobs/"))
+            assertThat(host.shell.run(
+                            "curl -s --noproxy '*' -w ' %{http_code}' " + ray.endpoint("dashboard") + "/api/jobs/"))
                     .endsWith(" 401");
             assertThat(ray.tasks("worker")).hasSize(1);
             assertThat(flink.tasks("taskmanager")).hasSize(1);

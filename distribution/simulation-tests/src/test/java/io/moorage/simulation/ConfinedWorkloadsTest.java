@@ -155,6 +155,8 @@ class ConfinedWorkloadsTest {
     private Response put(Requester caller, String fields) {
         host.actAs(caller);
         return host.request(
-                "PUT", "/moorage/v1/workloads/%s?force=true".formatted(route), "{'moorage':1,'id':'a',%s}".formatted(fields));
+                "PUT",
+                "/moorage/v1/workloads/%s?force=true".formatted(route),
+                "{'moorage':1,'id':'a',%s}".formatted(fields));
     }
 }

@@ -4,10 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.service.ServiceSchedulerFactory;
-import javax.tools.ToolProvider;
-import io.moorage.testkit.cluster.SimulatedResponse;
 import io.moorage.testkit.cluster.CommandResult;
 import io.moorage.testkit.cluster.SimulatedCluster;
+import io.moorage.testkit.cluster.SimulatedResponse;
 import io.moorage.testkit.kind.KindContract;
 import java.io.IOException;
 import java.net.URL;
@@ -17,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,7 +30,8 @@ class RedisExampleTest extends KindContract {
     private static URLClassLoader loader;
     private static SchedulerFactory operator;
 
-    private final SimulatedCluster cluster = SimulatedCluster.hosting(operator, List.of(new ServiceSchedulerFactory()), 1);
+    private final SimulatedCluster cluster =
+            SimulatedCluster.hosting(operator, List.of(new ServiceSchedulerFactory()), 1);
 
     @BeforeAll
     static void compile(@TempDir Path directory) throws Exception {
@@ -39,7 +40,10 @@ class RedisExampleTest extends KindContract {
                         .run(null, null, null, "-proc:none", "-cp", classPath, "-d", directory.toString(), SOURCE))
                 .isZero();
         loader = new URLClassLoader(new URL[] {directory.toUri().toURL()}, RedisExampleTest.class.getClassLoader());
-        operator = loader.loadClass("demo.RedisOperator").asSubclass(SchedulerFactory.class).getConstructor().newInstance();
+        operator = loader.loadClass("demo.RedisOperator")
+                .asSubclass(SchedulerFactory.class)
+                .getConstructor()
+                .newInstance();
     }
 
     @AfterAll
@@ -58,7 +62,9 @@ class RedisExampleTest extends KindContract {
         var lines = Files.readAllLines(Path.of(SOURCE));
 
         assertThat(lines).hasSizeLessThanOrEqualTo(150);
-        assertThat(lines).filteredOn(line -> line.matches("import (io|org|com)\\..*")).hasSizeLessThanOrEqualTo(9);
+        assertThat(lines)
+                .filteredOn(line -> line.matches("import (io|org|com)\\..*"))
+                .hasSizeLessThanOrEqualTo(9);
     }
 
     @Test
@@ -85,7 +91,11 @@ class RedisExampleTest extends KindContract {
         act("switchover", "");
         cluster.settle();
 
-        assertThat(cluster.get(CACHE + "?view=actions").json().at("/runs/0/state").asText()).isEqualTo("FAILED");
+        assertThat(cluster.get(CACHE + "?view=actions")
+                        .json()
+                        .at("/runs/0/state")
+                        .asText())
+                .isEqualTo("FAILED");
         assertThat(cluster.get(CACHE).json().at("/status/primary").asInt()).isZero();
     }
 

@@ -1,7 +1,5 @@
 package io.moorage.simulation;
 
-import io.moorage.api.tenancy.UserAcl;
-import io.moorage.api.tenancy.RoleUser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -19,6 +17,8 @@ import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.Requester;
+import io.moorage.api.tenancy.RoleUser;
+import io.moorage.api.tenancy.UserAcl;
 import io.moorage.batch.BatchSchedulerFactory;
 import io.moorage.cron.CronSchedulerFactory;
 import io.moorage.testkit.SchedulerHost;

@@ -1,7 +1,5 @@
 package io.moorage.batch;
 
-import io.moorage.workload.kind.StoredVersions;
-import io.moorage.workload.kind.WorkloadHistory;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.VolumeUse;
@@ -23,6 +21,8 @@ import io.moorage.framework.BundledScheduler;
 import io.moorage.workload.Turn;
 import io.moorage.workload.kind.KindRoutes;
 import io.moorage.workload.kind.ListEntry;
+import io.moorage.workload.kind.StoredVersions;
+import io.moorage.workload.kind.WorkloadHistory;
 import io.moorage.workload.offer.Packing;
 import io.moorage.workload.offer.WaitingWork;
 import io.moorage.workload.spec.HomeRegion;
@@ -55,7 +55,11 @@ final class BatchScheduler extends BundledScheduler {
         history = new WorkloadHistory(
                 start,
                 (turn, id) -> !engine.state().members(id).isEmpty()
-                        || engine.state().stored().get(Requester.UNRESTRICTED, id).toOptional().isPresent());
+                        || engine.state()
+                                .stored()
+                                .get(Requester.UNRESTRICTED, id)
+                                .toOptional()
+                                .isPresent());
         addParticipant(history);
         engine.state().onErase(history::mayHaveEnded);
         kind = new BatchKind(engine, history);

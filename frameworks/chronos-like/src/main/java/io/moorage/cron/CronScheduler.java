@@ -1,7 +1,5 @@
 package io.moorage.cron;
 
-import io.moorage.workload.kind.StoredVersions;
-import io.moorage.workload.kind.WorkloadHistory;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.ClusterLineage;
 import io.moorage.api.FrameworkInfo;
@@ -25,6 +23,8 @@ import io.moorage.framework.BundledScheduler;
 import io.moorage.workload.Turn;
 import io.moorage.workload.kind.KindRoutes;
 import io.moorage.workload.kind.ListEntry;
+import io.moorage.workload.kind.StoredVersions;
+import io.moorage.workload.kind.WorkloadHistory;
 import io.moorage.workload.mount.VolumeUses;
 import io.moorage.workload.offer.Packing;
 import io.moorage.workload.spec.HomeRegion;
@@ -59,7 +59,11 @@ final class CronScheduler extends BundledScheduler {
                 rerunPreempted);
         routes = new Api(engine, start.config());
         history = new WorkloadHistory(
-                start, (turn, id) -> JobName.parse(id).toOptional().flatMap(engine.state()::job).isPresent());
+                start,
+                (turn, id) -> JobName.parse(id)
+                        .toOptional()
+                        .flatMap(engine.state()::job)
+                        .isPresent());
         addParticipant(history);
         kind = new CronKind(engine, checks, retryAfter, history);
         engine.state().use(Packing.of(start));

@@ -1,10 +1,10 @@
 package io.moorage.cron;
 
-import io.moorage.api.scheduler.PluginLabels;
 import io.moorage.api.Devices;
 import io.moorage.api.FrameworkCapability;
 import io.moorage.api.demand.SharingLabels;
 import io.moorage.api.machine.MachineLabels;
+import io.moorage.api.scheduler.PluginLabels;
 import io.moorage.api.scheduler.Scheduler;
 import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.api.scheduler.SchedulerFactory;

@@ -52,9 +52,11 @@ class CronContractTest extends SimulatedKindContract {
         cluster.advance(Duration.ofSeconds(5));
         assertThat(cluster.tasks()).isEmpty();
 
-        assertThat(act("backfill", "{\"from\": \"yesterday\", \"to\": \"2020-01-01\"}").body())
+        assertThat(act("backfill", "{\"from\": \"yesterday\", \"to\": \"2020-01-01\"}")
+                        .body())
                 .contains("must be a date");
-        assertThat(act("backfill", "{\"from\": \"2020-01-01\", \"to\": \"2020-01-02\"}").body())
+        assertThat(act("backfill", "{\"from\": \"2020-01-01\", \"to\": \"2020-01-02\"}")
+                        .body())
                 .contains("Running 48 of the past slots");
     }
 

@@ -101,7 +101,8 @@ record ClusterReport(Clusters clusters, Controller controller, Cluster cluster, 
     }
 
     private void addNotes(Workload report, List<Instance> instances) {
-        if (instances.stream().anyMatch(task -> PortProtection.reliesOnLoopback(cluster, clusters.spec(cluster), task))) {
+        if (instances.stream()
+                .anyMatch(task -> PortProtection.reliesOnLoopback(cluster, clusters.spec(cluster), task))) {
             report.note("It listens on loopback without authentication, so the other users of its host can connect.");
         }
         clusters.volumes().adoptions().explain(cluster.id()).ifPresent(report::note);

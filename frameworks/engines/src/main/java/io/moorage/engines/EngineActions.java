@@ -20,11 +20,13 @@ record EngineActions(Clusters clusters, Controller controller) {
                             return Result.done("Restarting %s.".formatted(change.id()));
                         })
                         .describedAs("Replace all tasks, as in an update. Running jobs can be lost.")
-                        .unavailableWhen((turn, id) -> obstacle(id, clusters.isPaused(id), "it is paused. Resume it first")),
+                        .unavailableWhen(
+                                (turn, id) -> obstacle(id, clusters.isPaused(id), "it is paused. Resume it first")),
                 Action.kill((change, arguments) -> {
                             controller.stopAll(change.turn(), cluster(change));
-                            return Result.done("Stopping the tasks of %1$s; they are replaced. To remove it: moor rm %1$s"
-                                    .formatted(change.id()));
+                            return Result.done(
+                                    "Stopping the tasks of %1$s; they are replaced. To remove it: moor rm %1$s"
+                                            .formatted(change.id()));
                         })
                         .describedAs("Stop all tasks without draining them. They are replaced.")
                         .unavailableWhen((turn, id) -> obstacle(id, false, "")),
@@ -32,7 +34,8 @@ record EngineActions(Clusters clusters, Controller controller) {
                             clusters.setPaused(change.id(), true);
                             return Result.done("Paused %s. %s".formatted(change.id(), PAUSED));
                         })
-                        .describedAs("Replace no task for an update. Scaling and the replacement of failed tasks continue.")
+                        .describedAs(
+                                "Replace no task for an update. Scaling and the replacement of failed tasks continue.")
                         .unavailableWhen((turn, id) -> obstacle(id, clusters.isPaused(id), "it is already paused")),
                 Action.resume((change, arguments) -> {
                             clusters.setPaused(change.id(), false);

@@ -1,12 +1,12 @@
 package io.moorage.engines;
 
-import io.moorage.engines.cluster.PortProtection;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
 import io.moorage.api.VolumeClaim;
 import io.moorage.engines.cluster.Cluster;
 import io.moorage.engines.cluster.Clusters;
+import io.moorage.engines.cluster.PortProtection;
 import io.moorage.engines.model.ClusterReader;
 import io.moorage.engines.model.FormatConversion;
 import io.moorage.engines.model.FormatTemplates;
@@ -156,7 +156,8 @@ record EngineFormat(EngineKind kind, Clusters clusters) implements KindFormat {
 
     /** Returns the cluster's copy of the template, unless the change restarts all components anyway or needs a newer one. */
     private Optional<JsonNode> templateToKeep(Cluster cluster, JsonNode definition) {
-        if (cluster.source().keepsOlderRecord() || !cluster.definition().path(TEMPLATE).equals(definition.get(TEMPLATE))) {
+        if (cluster.source().keepsOlderRecord()
+                || !cluster.definition().path(TEMPLATE).equals(definition.get(TEMPLATE))) {
             return Optional.empty();
         }
         var template = cluster.template();
@@ -172,7 +173,8 @@ record EngineFormat(EngineKind kind, Clusters clusters) implements KindFormat {
             var described = cluster.source().keepsOlderRecord()
                     ? FormatConversion.convert(
                             FormatConversion.start(id, cluster.role()), cluster.template(), cluster.definition())
-                    : new Described(cluster.definition().deepCopy(), cluster.source().imported(), List.of());
+                    : new Described(
+                            cluster.definition().deepCopy(), cluster.source().imported(), List.of());
             if (cluster.source().imported() && cluster.protect()) {
                 described.definition().put("protected", true);
             }

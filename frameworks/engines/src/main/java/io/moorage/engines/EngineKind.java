@@ -1,12 +1,5 @@
 package io.moorage.engines;
 
-import io.moorage.workload.spec.TaskSpec;
-import io.moorage.workload.spec.Confinement;
-import io.moorage.engines.model.Component;
-import io.moorage.api.tenancy.RoleUser;
-import io.moorage.workload.kind.WorkloadHistory;
-import io.moorage.workload.kind.Action;
-import io.moorage.engines.model.FormatTemplates;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.DataLoss;
@@ -14,6 +7,7 @@ import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.tenancy.Requester;
+import io.moorage.api.tenancy.RoleUser;
 import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.engines.cluster.Cluster;
 import io.moorage.engines.cluster.Clusters;
@@ -21,6 +15,8 @@ import io.moorage.engines.cluster.Controller;
 import io.moorage.engines.cluster.PortProtection;
 import io.moorage.engines.model.ClusterReader;
 import io.moorage.engines.model.ClusterSpec;
+import io.moorage.engines.model.Component;
+import io.moorage.engines.model.FormatTemplates;
 import io.moorage.engines.model.Variables;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Answer;
@@ -29,17 +25,21 @@ import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Parsed;
 import io.moorage.workload.json.Problems;
+import io.moorage.workload.kind.Action;
 import io.moorage.workload.kind.Change;
 import io.moorage.workload.kind.KindFormat;
 import io.moorage.workload.kind.ListEntry;
 import io.moorage.workload.kind.RejectedException;
 import io.moorage.workload.kind.Workload;
+import io.moorage.workload.kind.WorkloadHistory;
 import io.moorage.workload.kind.WorkloadKind;
 import io.moorage.workload.launch.RoleUse;
 import io.moorage.workload.notify.Notifier;
 import io.moorage.workload.notify.Observation;
 import io.moorage.workload.spec.Admission;
+import io.moorage.workload.spec.Confinement;
 import io.moorage.workload.spec.ParameterProblem;
+import io.moorage.workload.spec.TaskSpec;
 import io.moorage.workload.volume.PersistentVolumes;
 import io.moorage.workload.volume.VolumeBinding;
 import java.util.ArrayList;
@@ -54,7 +54,8 @@ import java.util.Optional;
  *
  * @param warnings those of the current request
  */
-record EngineKind(Clusters clusters, Controller controller, Notifier notifier, WorkloadHistory history, List<String> warnings)
+record EngineKind(
+        Clusters clusters, Controller controller, Notifier notifier, WorkloadHistory history, List<String> warnings)
         implements WorkloadKind {
     static final int CLUSTERS_MAX = 1000;
     private static final int DEFINITION_CHARS_MAX = 128 * 1024;
@@ -88,7 +89,8 @@ record EngineKind(Clusters clusters, Controller controller, Notifier notifier, W
     public Optional<Workload> find(Turn turn, String id) {
         return clusters.find(id)
                 .map(cluster -> new ClusterReport(clusters, controller, cluster, turn.now()).build())
-                .map(report -> clusters.isPaused(id) ? report.paused().note("Paused. " + EngineActions.PAUSED) : report);
+                .map(report ->
+                        clusters.isPaused(id) ? report.paused().note("Paused. " + EngineActions.PAUSED) : report);
     }
 
     @Override
@@ -203,8 +205,16 @@ record EngineKind(Clusters clusters, Controller controller, Notifier notifier, W
                 .filter(any -> spec.components().values().stream()
                         .anyMatch(
                                 component -> component.task().options().token().isPresent()));
-        var cluster =
-                new Cluster(change.id(), role, template, definition, users, Cluster.Phase.ACTIVE, protection.firewall(), protection.closed(), submitter);
+        var cluster = new Cluster(
+                change.id(),
+                role,
+                template,
+                definition,
+                users,
+                Cluster.Phase.ACTIVE,
+                protection.firewall(),
+                protection.closed(),
+                submitter);
         conflict(change.turn().caller(), cluster, spec).ifPresent(message -> {
             throw new RejectedException(409, message);
         });
@@ -312,7 +322,8 @@ record EngineKind(Clusters clusters, Controller controller, Notifier notifier, W
             throw new RejectedException(
                     409, "Cluster '%s' was removed. Start it with 'moor run'.".formatted(change.id()));
         }
-        var scaled = cluster.with(cluster.source().withCount(clusters.spec(cluster).component(component), count));
+        var scaled =
+                cluster.with(cluster.source().withCount(clusters.spec(cluster).component(component), count));
         var problems = new Problems(Dialect.NATIVE);
         var spec = ClusterReader.read(scaled.template(), scaled.definition(), problems);
         if (!problems.all().isEmpty()) {

@@ -1,6 +1,5 @@
 package io.moorage.engines;
 
-import io.moorage.workload.kind.WorkloadHistory;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.VolumeUse;
 import io.moorage.api.scheduler.Batch;
@@ -15,6 +14,7 @@ import io.moorage.framework.BundledScheduler;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.kind.KindRoutes;
+import io.moorage.workload.kind.WorkloadHistory;
 import io.moorage.workload.notify.Notifier;
 import io.moorage.workload.spec.HomeRegion;
 import io.moorage.workload.spec.TaskSpec;

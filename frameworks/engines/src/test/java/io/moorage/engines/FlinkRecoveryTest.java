@@ -1,7 +1,5 @@
 package io.moorage.engines;
 
-import java.util.Optional;
-import io.moorage.api.tenancy.UserAcl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -12,11 +10,13 @@ import io.moorage.api.TokenScope;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.Requester;
+import io.moorage.api.tenancy.UserAcl;
 import io.moorage.testkit.SchedulerHost;
 import io.moorage.workload.json.JsonText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -95,7 +95,8 @@ class FlinkRecoveryTest {
 
         assertThat(host.live())
                 .hasSizeGreaterThan(1)
-                .allSatisfy(task -> assertThat(TaskToken.submitterOf(task.info())).contains("ann#0"));
+                .allSatisfy(
+                        task -> assertThat(TaskToken.submitterOf(task.info())).contains("ann#0"));
     }
 
     @Test

@@ -1,27 +1,27 @@
 package io.moorage.engines;
 
-import io.moorage.api.tenancy.UserAcl;
-import io.moorage.api.tenancy.RoleUser;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.api.io.TempDir;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import io.moorage.engines.cluster.PortProtection;
-import io.moorage.api.SecretReference;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Blob;
 import io.moorage.api.Role;
+import io.moorage.api.SecretReference;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.Requester;
+import io.moorage.api.tenancy.RoleUser;
+import io.moorage.api.tenancy.UserAcl;
 import io.moorage.engines.cluster.Clusters;
+import io.moorage.engines.cluster.PortProtection;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ProtectionTest {
@@ -138,7 +138,8 @@ class ProtectionTest {
             Files.writeString(hooks.resolve("authenticates"), authenticates);
         }
 
-        int code = new ProcessBuilder("sh", "-c", "exec env -i PATH=$PATH %s sh .engine/supervisor".formatted(variables))
+        int code = new ProcessBuilder(
+                        "sh", "-c", "exec env -i PATH=$PATH %s sh .engine/supervisor".formatted(variables))
                 .directory(sandbox.toFile())
                 .start()
                 .waitFor();

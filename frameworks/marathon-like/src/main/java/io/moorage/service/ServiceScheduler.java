@@ -1,6 +1,5 @@
 package io.moorage.service;
 
-import io.moorage.workload.kind.WorkloadHistory;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
 import io.moorage.api.FrameworkInfo;
@@ -42,6 +41,7 @@ import io.moorage.workload.child.ChildInstance;
 import io.moorage.workload.http.Call;
 import io.moorage.workload.json.Parsed;
 import io.moorage.workload.kind.KindRoutes;
+import io.moorage.workload.kind.WorkloadHistory;
 import io.moorage.workload.spec.TaskSpec;
 import java.time.Duration;
 import java.time.Instant;

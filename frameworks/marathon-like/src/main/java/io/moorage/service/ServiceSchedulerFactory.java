@@ -1,6 +1,5 @@
 package io.moorage.service;
 
-import io.moorage.api.scheduler.PluginLabels;
 import io.moorage.api.Blob;
 import io.moorage.api.Devices;
 import io.moorage.api.FrameworkCapability;
@@ -10,6 +9,7 @@ import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.machine.MachineLabels;
 import io.moorage.api.scheduler.ClusterAgent;
 import io.moorage.api.scheduler.Delivery;
+import io.moorage.api.scheduler.PluginLabels;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.RequestId;
 import io.moorage.api.scheduler.Scheduler;

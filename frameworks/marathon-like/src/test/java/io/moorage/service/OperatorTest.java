@@ -7,7 +7,6 @@ import io.moorage.api.Role;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.api.tenancy.RoleUser;
-import io.moorage.testkit.cluster.SimulatedResponse;
 import io.moorage.testkit.cluster.CommandResult;
 import io.moorage.testkit.cluster.RunningTask;
 import io.moorage.testkit.cluster.SchedulerTest;
@@ -31,7 +30,8 @@ class OperatorTest {
     private static final String STACKS = "/moorage/v1/workloads/stack";
     private static final String SERVICES = "/moorage/v1/workloads/service";
     private static final String WEB = "{'kind': 'service', 'id': 'shop/web', 'command': 'web', 'port': 80}";
-    private static final String DB = "{'kind': 'service', 'id': 'shop/db', 'command': 'db', 'volumes': {'data': '1GiB'}}";
+    private static final String DB =
+            "{'kind': 'service', 'id': 'shop/db', 'command': 'db', 'volumes': {'data': '1GiB'}}";
 
     private SimulatedCluster cluster;
     private boolean prepared = true;
@@ -53,8 +53,12 @@ class OperatorTest {
         assertThat(report("shop").path("state").asText()).isEqualTo("READY");
         assertThat(report("shop").path("children").findValuesAsText("id")).containsExactly("/shop/db", "/shop/web");
         assertThat(report("shop").path("tasks").findValuesAsText("component")).containsExactly("db", "web");
-        assertThat(cluster.get(SERVICES + "/shop/web").json().path("owner").asText()).isEqualTo("stack:shop");
-        assertThat(cluster.get(SERVICES + "?view=rows&id=/shop/web").json().at("/workloads/0/details/owner").asText())
+        assertThat(cluster.get(SERVICES + "/shop/web").json().path("owner").asText())
+                .isEqualTo("stack:shop");
+        assertThat(cluster.get(SERVICES + "?view=rows&id=/shop/web")
+                        .json()
+                        .at("/workloads/0/details/owner")
+                        .asText())
                 .isEqualTo("stack:shop");
     }
 
@@ -99,7 +103,8 @@ class OperatorTest {
         // Without a size, the volume must exist.
         cluster.put(
                 SERVICES,
-                json("{'moorage': 1, 'role': 'stateful', " + DB.substring(1).replace("'1GiB'", "{'name': 'shop.db--data-0'}")));
+                json("{'moorage': 1, 'role': 'stateful', "
+                        + DB.substring(1).replace("'1GiB'", "{'name': 'shop.db--data-0'}")));
         settle();
         assertThat(task("db").agent()).isEqualTo(holder);
     }
@@ -124,7 +129,9 @@ class OperatorTest {
         run("shop", "'padding': %d,".formatted(padding), WEB.replace("'web'", "'web 2'"), child);
 
         assertThat(report("shop").path("state").asText()).isEqualTo("FAILED");
-        assertThat(report("shop").path("message").asText()).startsWith("Cannot update stack 'shop': ").contains(cause);
+        assertThat(report("shop").path("message").asText())
+                .startsWith("Cannot update stack 'shop': ")
+                .contains(cause);
         assertThat(taskIds()).isEqualTo(before);
         run("shop", "", DB, WEB);
         assertThat(report("shop").path("state").asText()).isEqualTo("READY");
@@ -185,7 +192,8 @@ class OperatorTest {
     void shouldRunChildrenWithTheRoleAndRightsOfTheSubmitter() {
         cluster.actAs(Requester.of(List.of(new Role("team")), LaunchPolicy.NONE));
         run("shop", "'mode': 'publish',", WEB);
-        assertThat(cluster.get(SERVICES + "/shop/web").json().path("role").asText()).isEqualTo("team");
+        assertThat(cluster.get(SERVICES + "/shop/web").json().path("role").asText())
+                .isEqualTo("team");
         assertThat(task("web").info().command().user()).contains(RoleUser.of(new Role("team")));
         assertThat(report("shop").at("/endpoints/0/address").asText()).startsWith("10.0.0.");
 
@@ -221,11 +229,16 @@ class OperatorTest {
         run("shop", "'probeEvery': '5s',", WEB);
         assertThat(status("probe").asText()).isEqualTo("probe");
 
-        assertThat(cluster.post(STACKS + "/shop?action=greet", "{\"name\": \"ada\"}").status()).isEqualTo(202);
+        assertThat(cluster.post(STACKS + "/shop?action=greet", "{\"name\": \"ada\"}")
+                        .status())
+                .isEqualTo(202);
         cluster.restartMaster();
         settle();
 
-        assertThat(cluster.get(STACKS + "/shop?view=actions").json().at("/runs/0").toString())
+        assertThat(cluster.get(STACKS + "/shop?view=actions")
+                        .json()
+                        .at("/runs/0")
+                        .toString())
                 .contains("SUCCEEDED", "echo ada");
     }
 
@@ -277,7 +290,8 @@ class OperatorTest {
         assertThat(status("stops").asText()).isEqualTo("MOVE");
         prepared = true;
         cluster.advance(Duration.ofMinutes(3));
-        assertThat(cluster.agents()).allSatisfy(agent -> assertThat(agent.tasks()).hasSize(1));
+        assertThat(cluster.agents())
+                .allSatisfy(agent -> assertThat(agent.tasks()).hasSize(1));
     }
 
     @ParameterizedTest

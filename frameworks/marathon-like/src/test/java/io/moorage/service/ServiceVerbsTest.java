@@ -48,7 +48,8 @@ class ServiceVerbsTest {
 
     @Test
     void shouldPromoteCanariesAndReplaceOneTask() {
-        var definition = "{'moorage': 1, 'kind': 'service', 'id': 'web', 'command': '%s', 'instances': 2, 'update': {'canaries': 1}}";
+        var definition =
+                "{'moorage': 1, 'kind': 'service', 'id': 'web', 'command': '%s', 'instances': 2, 'update': {'canaries': 1}}";
         send("ann", "PUT", KIND, definition.formatted("one"));
         assertThat(host.request("POST", WEB + "?action=promote", "").status()).isEqualTo(409);
         send("ann", "PUT", KIND, definition.formatted("two"));

@@ -20,9 +20,14 @@ public final class StackOperator extends Operator<StackOperator.Stack, StackOper
     /** @param children each with {@code kind} and {@code id} */
     public record Stack(
             @FieldInfo("The children.") List<JsonNode> children,
-            @FieldInfo(value = "Further empty children.", byDefault = "0") int padding,
+
+            @FieldInfo(value = "Further empty children.", byDefault = "0")
+            int padding,
+
             @FieldInfo("How the operator behaves.") Optional<Mode> mode,
-            @FieldInfo(value = "The time between probes, or 0s for none.", byDefault = "0s") Duration probeEvery) {
+
+            @FieldInfo(value = "The time between probes, or 0s for none.", byDefault = "0s")
+            Duration probeEvery) {
         public Stack {
             if (padding == 13) {
                 throw new IllegalArgumentException("13 is not allowed.");
@@ -54,7 +59,8 @@ public final class StackOperator extends Operator<StackOperator.Stack, StackOper
     @Override
     protected Status reconcile(Stack stack, Status status, Context context) {
         for (var json : stack.children()) {
-            var child = context.child(json.path("kind").asText(), json.path("id").asText(), json);
+            var child =
+                    context.child(json.path("kind").asText(), json.path("id").asText(), json);
             stack.mode().ifPresent(mode -> {
                 switch (mode) {
                     case REVERT -> context.revert(child);
@@ -76,13 +82,19 @@ public final class StackOperator extends Operator<StackOperator.Stack, StackOper
                 .toList();
         var first = instances.stream().filter(ChildInstance::ready).findFirst();
         context.requested("greet")
-                .flatMap(arguments -> first.flatMap(one -> context.run(one, "echo", arguments.path("name").asText())))
+                .flatMap(arguments -> first.flatMap(
+                        one -> context.run(one, "echo", arguments.path("name").asText())))
                 .ifPresent(outcome -> context.report("greet", Action.Result.done(outcome.output())));
         var tasks = instances.stream().map(one -> one.task().value()).toList();
         return new Status(
                 tasks,
-                tasks.equals(status.instances()) ? status.changedAt() : context.now().toString(),
-                context.children().stream().filter(Child::modified).map(Child::id).toList(),
+                tasks.equals(status.instances())
+                        ? status.changedAt()
+                        : context.now().toString(),
+                context.children().stream()
+                        .filter(Child::modified)
+                        .map(Child::id)
+                        .toList(),
                 first.filter(any -> stack.probeEvery().isPositive())
                         .flatMap(one -> context.probe(one, stack.probeEvery(), "probe"))
                         .map(Outcome::output)

@@ -1,6 +1,5 @@
 package io.moorage.driver;
 
-import java.util.Optional;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -8,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.apache.mesos.Protos.Credential;
 import org.apache.mesos.Protos.ExecutorID;
 import org.apache.mesos.Protos.Filters;
@@ -101,7 +101,8 @@ public class HttpSchedulerDriver implements InverseOfferDriver {
     @Override
     public Status launchTasks(Collection<OfferID> offers, Collection<TaskInfo> tasks, Filters filters) {
         Offer.Operation.Launch.Builder launch = Offer.Operation.Launch.newBuilder();
-        tasks.forEach(task -> launch.addTaskInfos(SparkCommands.applyTo(task, System.getProperty("java.home"), sparkSecret)));
+        tasks.forEach(
+                task -> launch.addTaskInfos(SparkCommands.applyTo(task, System.getProperty("java.home"), sparkSecret)));
         Offer.Operation operation = Offer.Operation.newBuilder()
                 .setType(Offer.Operation.Type.LAUNCH)
                 .setLaunch(launch)

@@ -118,8 +118,8 @@ public final class SparkProtection {
     /** A connection keeps the handlers with which it was accepted. No executor exists yet, so any connection is a stranger's. */
     private void requireSecret(SparkObject security, List<?> guards) throws ReflectiveOperationException {
         conf.call("setIfMissing", "spark.network.auth.requireAuthForStreamRequests", "true");
-        Object settings =
-                env.create(NETWORK + "util.TransportConf", "rpc", env.create(NETWORK + "util.MapConfigProvider", properties()));
+        Object settings = env.create(
+                NETWORK + "util.TransportConf", "rpc", env.create(NETWORK + "util.MapConfigProvider", properties()));
         List<Object> bootstraps = new ArrayList<>();
         bootstraps.add(env.create(NETWORK + "crypto.AuthServerBootstrap", settings, security.value));
         bootstraps.addAll(guards);
@@ -128,7 +128,8 @@ public final class SparkProtection {
         if ((Long) server.call("getRegisteredConnections").call("getCount").value > 0) {
             throw new IllegalStateException(
                     "Cannot start the application: another process connected to the driver's port "
-                            + server.call("getPort").value + " before it was protected. Find that process, and submit again.");
+                            + server.call("getPort").value
+                            + " before it was protected. Find that process, and submit again.");
         }
     }
 

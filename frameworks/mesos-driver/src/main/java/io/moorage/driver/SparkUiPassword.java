@@ -16,7 +16,8 @@ public final class SparkUiPassword {
     public static final String PARAMETER = "password";
 
     public static final String CHALLENGE = "Basic realm=\"Spark\", charset=\"UTF-8\"";
-    public static final String ADVICE = "Sign in with any user name and the password in the file that the driver logged.";
+    public static final String ADVICE =
+            "Sign in with any user name and the password in the file that the driver logged.";
 
     private static final String SCHEME = "Basic ";
 

@@ -1,13 +1,13 @@
 package io.moorage.driver;
 
-import org.apache.mesos.Protos.Environment;
-import java.util.Optional;
 import static io.moorage.driver.FakeMaster.parse;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import java.util.Optional;
+import org.apache.mesos.Protos.Environment;
 import org.apache.mesos.Protos.ExecutorID;
 import org.apache.mesos.Protos.Filters;
 import org.apache.mesos.Protos.FrameworkID;
@@ -166,7 +166,8 @@ class CallsTest extends DriverFixture {
         var own = parse(executor.toBuilder(), "command {environment {variables {name: '_SPARK_AUTH_SECRET'}}}")
                 .build();
 
-        var command = SparkCommands.applyTo(executor, "/j", Optional.of("hidden")).getCommand();
+        var command =
+                SparkCommands.applyTo(executor, "/j", Optional.of("hidden")).getCommand();
 
         assertThat(command.getValue()).contains("-Dspark.authenticate=true").doesNotContain("hidden");
         assertThat(command.getEnvironment().getVariablesList())
@@ -174,7 +175,9 @@ class CallsTest extends DriverFixture {
                                 Environment.Variable.newBuilder(),
                                 "name: '_SPARK_AUTH_SECRET' type: SECRET secret {type: VALUE value {data: 'hidden'}}")
                         .build());
-        assertThat(SparkCommands.applyTo(own, "/j", Optional.of("hidden")).getCommand().getEnvironment())
+        assertThat(SparkCommands.applyTo(own, "/j", Optional.of("hidden"))
+                        .getCommand()
+                        .getEnvironment())
                 .isEqualTo(own.getCommand().getEnvironment());
         assertThat(SparkCommands.applyTo(TASK, "/j", Optional.of("hidden"))).isEqualTo(TASK);
     }

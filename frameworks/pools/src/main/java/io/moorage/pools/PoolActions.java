@@ -27,7 +27,8 @@ record PoolActions(Fleet fleet, Controller controller) {
                                 "Terminate the machines with the pool's tags whose agents have not connected to this cluster.",
                                 (change, arguments) -> terminateUnknown(change))
                         .withConfirmation("Their volumes are lost, and another cluster may be using them.")
-                        .unavailableWhen((turn, id) -> when(fleet.unknown(pool(id)).isEmpty(), "it has no such machine")));
+                        .unavailableWhen(
+                                (turn, id) -> when(fleet.unknown(pool(id)).isEmpty(), "it has no such machine")));
     }
 
     private Result pause(Change change, boolean paused) {

@@ -1,8 +1,5 @@
 package io.moorage.pools;
 
-import io.moorage.workload.notify.Notifier;
-import io.moorage.workload.kind.WorkloadHistory;
-import io.moorage.workload.kind.Action;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.DataLoss;
 import io.moorage.pools.fleet.Controller;
@@ -13,12 +10,15 @@ import io.moorage.pools.model.PoolSpec;
 import io.moorage.workload.Turn;
 import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.json.Cursor;
+import io.moorage.workload.kind.Action;
 import io.moorage.workload.kind.Change;
 import io.moorage.workload.kind.KindFormat;
 import io.moorage.workload.kind.ListEntry;
 import io.moorage.workload.kind.RejectedException;
 import io.moorage.workload.kind.Workload;
+import io.moorage.workload.kind.WorkloadHistory;
 import io.moorage.workload.kind.WorkloadKind;
+import io.moorage.workload.notify.Notifier;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -29,7 +29,8 @@ import java.util.Optional;
  *
  * @param mastersHaveDomain whether the masters have a fault domain, without which no agent may have one
  */
-record PoolKind(Fleet fleet, Controller controller, WorkloadHistory history, Notifier notifier, boolean mastersHaveDomain)
+record PoolKind(
+        Fleet fleet, Controller controller, WorkloadHistory history, Notifier notifier, boolean mastersHaveDomain)
         implements WorkloadKind {
     static final int POOLS_MAX = 32;
     static final int DEFINITION_CHARS_MAX = 64 * 1024;

@@ -1,6 +1,5 @@
 package io.moorage.pools;
 
-import io.moorage.workload.notify.Observation;
 import io.moorage.pools.fleet.Fleet;
 import io.moorage.pools.fleet.MachineState;
 import io.moorage.pools.fleet.Pool;
@@ -8,6 +7,7 @@ import io.moorage.pools.fleet.PoolWatch;
 import io.moorage.pools.fleet.Rental;
 import io.moorage.workload.kind.ListEntry;
 import io.moorage.workload.kind.Workload;
+import io.moorage.workload.notify.Observation;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,7 +1,5 @@
 package io.moorage.pools;
 
-import io.moorage.workload.notify.Notifier;
-import io.moorage.workload.kind.WorkloadHistory;
 import io.moorage.api.Filters;
 import io.moorage.api.machine.MachineLabels;
 import io.moorage.api.machine.ProviderException;
@@ -21,6 +19,8 @@ import io.moorage.workload.Turn;
 import io.moorage.workload.TurnScheduler;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.kind.KindRoutes;
+import io.moorage.workload.kind.WorkloadHistory;
+import io.moorage.workload.notify.Notifier;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -50,7 +50,8 @@ final class PoolsScheduler extends TurnScheduler {
                 history,
                 new Notifier(),
                 !start.config().getOrDefault("master_region", "").isEmpty());
-        addParticipant(kind.notifier().start(start, (turn, id) -> kind.report(id).map(PoolReport::observation)));
+        addParticipant(
+                kind.notifier().start(start, (turn, id) -> kind.report(id).map(PoolReport::observation)));
     }
 
     @Override

@@ -1,9 +1,9 @@
 package io.moorage.pools;
 
-import io.moorage.api.machine.ProviderException;
-import io.moorage.api.machine.ProviderCall;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.api.machine.ProviderCall;
+import io.moorage.api.machine.ProviderException;
 import io.moorage.testkit.cluster.SimulatedResponse;
 import io.moorage.testkit.kind.KindContract;
 import java.util.Set;

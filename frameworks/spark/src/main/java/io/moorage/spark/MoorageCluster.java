@@ -1,9 +1,9 @@
 package io.moorage.spark;
 
-import org.apache.spark.network.server.TransportServerBootstrap;
-import java.util.List;
 import io.moorage.driver.SparkProtection;
+import java.util.List;
 import org.apache.spark.SparkContext;
+import org.apache.spark.network.server.TransportServerBootstrap;
 import org.apache.spark.scheduler.ExternalClusterManager;
 import org.apache.spark.scheduler.SchedulerBackend;
 import org.apache.spark.scheduler.TaskScheduler;

@@ -3,11 +3,11 @@ package io.moorage.everywhere;
 import static io.moorage.testkit.cluster.ClusterAssert.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.testkit.cluster.SimulatedResponse;
 import io.moorage.testkit.cluster.SchedulerTest;
 import io.moorage.testkit.cluster.Seeds;
 import io.moorage.testkit.cluster.SimulatedAgent;
 import io.moorage.testkit.cluster.SimulatedCluster;
+import io.moorage.testkit.cluster.SimulatedResponse;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;

@@ -166,10 +166,7 @@ class ActionsAndVersionsTest {
 
     private void put(String id, String fields, String text) {
         var response = host.request(
-                "PUT",
-                KIND,
-                "{'moorage': 1, 'kind': 'note', 'id': '%s', %s 'text': '%s'}"
-                        .formatted(id, fields, text));
+                "PUT", KIND, "{'moorage': 1, 'kind': 'note', 'id': '%s', %s 'text': '%s'}".formatted(id, fields, text));
         assertThat(response.status()).as(response.body().toUtf8()).isBetween(200, 201);
     }
 
@@ -202,10 +199,10 @@ class ActionsAndVersionsTest {
                     Action.of(
                                     "print",
                                     "Print it.",
-                                    (change, arguments) ->
-                                            Action.Result.running("Printing %d.".formatted(arguments.integer("copies"))))
-                            .withParameters(Field.integer("copies", 1, 9, "The copies.")
-                                    .byDefault(1))
+                                    (change, arguments) -> Action.Result.running(
+                                            "Printing %d.".formatted(arguments.integer("copies"))))
+                            .withParameters(
+                                    Field.integer("copies", 1, 9, "The copies.").byDefault(1))
                             .withConfirmation("It uses paper."),
                     Action.of("collect", "Collect the print.", (change, arguments) -> {
                         reportAction(change.turn(), change.id(), "print", Action.Result.done("Printed."));

@@ -42,7 +42,9 @@ final class DiskQuotas {
         if (!Files.exists(file)) {
             var next = Files.write(
                     file.resolveSibling(file.getFileName() + ".new"),
-                    live.stream().map(container -> container.containerId().value()).toList());
+                    live.stream()
+                            .map(container -> container.containerId().value())
+                            .toList());
             DiskFiles.replaceWith(next, file);
         }
         return new DiskQuotas(host, true, Set.copyOf(Files.readAllLines(file)));

@@ -1,8 +1,8 @@
 package io.moorage.agent.daemon;
 
-import io.moorage.trust.files.TaskFile;
 import io.moorage.agent.engine.AgentOutput.KeepVolumes;
 import io.moorage.api.Role;
+import io.moorage.trust.files.TaskFile;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;

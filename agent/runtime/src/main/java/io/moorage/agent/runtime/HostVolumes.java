@@ -1,10 +1,10 @@
 package io.moorage.agent.runtime;
 
-import io.moorage.trust.files.TaskFile;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.Mount;
+import io.moorage.trust.files.TaskFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

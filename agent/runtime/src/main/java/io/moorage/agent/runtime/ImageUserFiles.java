@@ -1,7 +1,7 @@
 package io.moorage.agent.runtime;
 
-import io.moorage.trust.files.TaskFile;
 import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.trust.files.TaskFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

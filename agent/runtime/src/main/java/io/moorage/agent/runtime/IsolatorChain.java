@@ -1,11 +1,9 @@
 package io.moorage.agent.runtime;
 
-import java.util.Map;
-import java.util.OptionalInt;
-import io.moorage.api.isolation.Launch;
 import io.moorage.api.ContainerId;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.Isolator;
+import io.moorage.api.isolation.Launch;
 import io.moorage.api.isolation.Limitation;
 import io.moorage.api.isolation.Limits;
 import io.moorage.api.isolation.Mount;
@@ -14,7 +12,9 @@ import io.moorage.api.isolation.Preparation.Isolation;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

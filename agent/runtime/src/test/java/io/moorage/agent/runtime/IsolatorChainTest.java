@@ -1,6 +1,5 @@
 package io.moorage.agent.runtime;
 
-import io.moorage.api.isolation.Launch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.AgentId;
@@ -13,6 +12,7 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.Isolator;
+import io.moorage.api.isolation.Launch;
 import io.moorage.api.isolation.Limitation;
 import io.moorage.api.isolation.Limits;
 import io.moorage.api.isolation.Preparation;

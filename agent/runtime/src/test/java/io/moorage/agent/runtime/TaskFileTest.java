@@ -53,14 +53,13 @@ class TaskFileTest {
     @Test
     void shouldReadTheCheckedFileIfAPipeTakesItsName() throws IOException {
         var file = sandbox.resolve("file");
-        var swapping = new TaskFile.Opener(
-                (function, arguments) -> {
-                    // This is the call that opens the file, after its type was checked.
-                    if (arguments[0].toString().matches("/proc/self/fd/\\d+")) {
-                        assertThat(pipe.toFile().renameTo(file.toFile())).isTrue();
-                    }
-                    return OPENER.libc().invoke(function, arguments);
-                });
+        var swapping = new TaskFile.Opener((function, arguments) -> {
+            // This is the call that opens the file, after its type was checked.
+            if (arguments[0].toString().matches("/proc/self/fd/\\d+")) {
+                assertThat(pipe.toFile().renameTo(file.toFile())).isTrue();
+            }
+            return OPENER.libc().invoke(function, arguments);
+        });
 
         try (var channel = swapping.read(sandbox, List.of("file"))) {
             assertThat(channel.size()).isEqualTo(4);

@@ -1,11 +1,11 @@
 package io.moorage.api.isolation;
 
-import java.nio.charset.StandardCharsets;
-import java.util.UUID;
 import io.moorage.api.Experimental;
 import io.moorage.api.containerizer.ContainerConfig;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * An isolator that enforces the launch policy's {@link io.moorage.api.tenancy.ServiceProtection}. While that is set,

@@ -1,8 +1,8 @@
 package io.moorage.api.tenancy;
 
-import io.moorage.api.TaskInfo;
 import io.moorage.api.Experimental;
 import io.moorage.api.Role;
+import io.moorage.api.TaskInfo;
 import java.util.List;
 import java.util.Optional;
 

@@ -62,7 +62,9 @@ public record UserAcl(
                     "--no-root-submissions forbids tasks that run as root or name no user. Specify another user.");
         }
         // The default role's user takes the place of root, so it needs no grant of its own.
-        boolean unnamed = RoleUser.DEFAULT.startsWith(account + ":") ? named.getOrDefault(ProcessAccess.ROOT, false) || others : others;
+        boolean unnamed = RoleUser.DEFAULT.startsWith(account + ":")
+                ? named.getOrDefault(ProcessAccess.ROOT, false) || others
+                : others;
         return named.getOrDefault(account, unnamed)
                 ? Optional.empty()
                 : Optional.of("The 'run_tasks' ACLs do not allow user '%s'. Specify another user.".formatted(account));

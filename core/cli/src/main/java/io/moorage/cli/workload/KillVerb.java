@@ -1,13 +1,13 @@
 package io.moorage.cli.workload;
 
-import io.moorage.cli.client.Json;
-import picocli.CommandLine.Option;
-import io.moorage.cli.workload.kind.ChangeOptions;
-import io.moorage.cli.workload.kind.Actions;
 import io.moorage.cli.client.ExitCode;
+import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
+import io.moorage.cli.workload.kind.Actions;
+import io.moorage.cli.workload.kind.ChangeOptions;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(

@@ -1,17 +1,17 @@
 package io.moorage.discovery.traefik;
 
-import java.util.stream.Stream;
-import java.net.UnknownHostException;
 import io.moorage.discovery.catalog.Scale;
 import io.moorage.discovery.catalog.Service;
 import io.moorage.discovery.proxy.QueueRelay;
 import io.moorage.discovery.traefik.RouteTable.Target;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Sends Traefik's traffic for services that follow their requests through the relay. Their instances then come and go

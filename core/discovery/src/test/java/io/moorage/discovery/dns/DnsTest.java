@@ -1,6 +1,5 @@
 package io.moorage.discovery.dns;
 
-import io.moorage.discovery.catalog.Scale;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +7,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.discovery.catalog.Catalog;
 import io.moorage.discovery.catalog.FakeMasters;
+import io.moorage.discovery.catalog.Scale;
 import io.moorage.discovery.catalog.Service;
 import io.moorage.protocol.api.DiscoveryApi.DiscoveredPort;
 import io.moorage.protocol.api.DiscoveryApi.DiscoveredTask;
@@ -50,7 +50,8 @@ class DnsTest {
         masters.serve(new Service("/shop/web", List.of(), tasks, 0, List.of(), Scale.NONE, true));
         source.poll();
 
-        assertThat(resolve("web-shop.marathon.mesos.", Type.A, false).getRcode()).isEqualTo(Rcode.NXDOMAIN);
+        assertThat(resolve("web-shop.marathon.mesos.", Type.A, false).getRcode())
+                .isEqualTo(Rcode.NXDOMAIN);
     }
 
     @ParameterizedTest

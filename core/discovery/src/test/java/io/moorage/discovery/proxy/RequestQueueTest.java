@@ -166,7 +166,8 @@ class RequestQueueTest {
         try (var impatient =
                 new ProxyFixture(TrustedClients.NONE, new ProxyConfig.Timeouts(SHORT, ProxyFixture.LONG, SHORT))) {
             var port = new Service.Port(0, false, List.of("web.test"), List.of(), List.of(), List.of(), List.of());
-            impatient.masters.serve(new Service("/web", List.of(port), List.of(), 0, List.of(), scale(1, 3, 2, 0), false));
+            impatient.masters.serve(
+                    new Service("/web", List.of(port), List.of(), 0, List.of(), scale(1, 3, 2, 0), false));
             impatient.proxy.poll();
 
             assertThat(impatient.http(GET).head()).startsWith("HTTP/1.1 503");

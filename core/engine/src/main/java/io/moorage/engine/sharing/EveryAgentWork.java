@@ -52,7 +52,8 @@ final class EveryAgentWork {
                 && Optional.ofNullable(
                                 view.decided().frameworks().get(task.key().frameworkId()))
                         .filter(framework -> framework.plugin().isPresent())
-                        .map(framework -> WorkloadName.of(framework.traits(), task.info()).id())
+                        .map(framework ->
+                                WorkloadName.of(framework.traits(), task.info()).id())
                         .filter(id -> own.stream()
                                 .anyMatch(workload -> workload.key.id().equals(id)))
                         .isPresent();

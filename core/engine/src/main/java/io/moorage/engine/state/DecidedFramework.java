@@ -1,11 +1,11 @@
 package io.moorage.engine.state;
 
-import io.moorage.link.PluginTraits;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.OperationId;
 import io.moorage.api.PluginId;
 import io.moorage.api.tenancy.Tenancy;
+import io.moorage.link.PluginTraits;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -351,7 +351,13 @@ public final class PageAppliers {
     private static ClusterState withPlugin(ClusterState state, StatePage.Plugin page) {
         var entries = state.decided().plugin(page.id()).entries();
         var plugin = new PluginState(
-                page.frameworkId(), entries, page.wanted(), page.outOfProcess(), page.settings(), page.exemption(), page.removed().orElse(false));
+                page.frameworkId(),
+                entries,
+                page.wanted(),
+                page.outOfProcess(),
+                page.settings(),
+                page.exemption(),
+                page.removed().orElse(false));
         return new ClusterState(state.decided().with(page.id(), plugin), state.live());
     }
 

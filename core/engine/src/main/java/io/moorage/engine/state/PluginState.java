@@ -22,8 +22,8 @@ public record PluginState(
         Map<String, String> settings,
         Optional<PolicyExemption> exemption,
         boolean removed) {
-    public static final PluginState EMPTY =
-            new PluginState(Optional.empty(), PluginEntries.EMPTY, Optional.empty(), false, Map.of(), Optional.empty(), false);
+    public static final PluginState EMPTY = new PluginState(
+            Optional.empty(), PluginEntries.EMPTY, Optional.empty(), false, Map.of(), Optional.empty(), false);
 
     PluginState with(Optional<FrameworkId> framework) {
         return new PluginState(framework, entries, wanted, outOfProcess, settings, exemption, removed);

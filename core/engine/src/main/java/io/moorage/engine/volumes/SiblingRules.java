@@ -30,7 +30,11 @@ final class SiblingRules {
     /** Returns the attributes that the rules compare. */
     static Stream<String> attributes(VolumeMount.Placement placement) {
         var rules = placement.rules();
-        return Stream.of(placement.distinct(), rules.perValueMax().keySet(), rules.same(), rules.balanced().keySet())
+        return Stream.of(
+                        placement.distinct(),
+                        rules.perValueMax().keySet(),
+                        rules.same(),
+                        rules.balanced().keySet())
                 .flatMap(Collection::stream)
                 .distinct();
     }

@@ -71,7 +71,8 @@ public final class VolumeController {
                 touch(before, c.agentId());
                 c.volumes().copies().forEach(copy -> touched.add(copy.volume().id()));
             }
-            case DurableChange.KillIntended c when stops.anyAsked() -> c.agentId().ifPresent(agent -> touch(before, agent));
+            case DurableChange.KillIntended c
+            when stops.anyAsked() -> c.agentId().ifPresent(agent -> touch(before, agent));
             case DurableChange.AgentDrainStarted c -> touch(before, c.agentId());
             case DurableChange.AgentMarkedGone c -> {
                 recovery.forgetUnknownAgents(before.decided());

@@ -226,8 +226,8 @@ public final class VolumePlacement {
                         VolumeFacts.generations(agent, volume).anyMatch(found -> found >= volume.generation()))) {
             return Optional.of("has a copy that the masters do not know");
         }
-        var unsuited = users().filter(user -> user.running() && !suits(user, agent))
-                .findFirst();
+        var unsuited =
+                users().filter(user -> user.running() && !suits(user, agent)).findFirst();
         if (unsuited.isPresent()) {
             return Optional.of("does not meet the constraints of '%s'"
                     .formatted(unsuited.get().placement().workload()));

@@ -103,7 +103,9 @@ record WaitingUsers(View view, Map<FrameworkId, ? extends Map<String, Demand>> d
                                 user.placement().workload(),
                                 shape.agents().constraints(),
                                 user.placement().distinct(),
- Optional.of(user.placement().rules().excluding(shape.agents().except()))),
+                                Optional.of(user.placement()
+                                        .rules()
+                                        .excluding(shape.agents().except()))),
                         shape.resources().scalars(),
                         shape.agents().runtimes().stream().findFirst().orElse(user.runtime()),
                         user.mounted(),

@@ -1,6 +1,5 @@
 package io.moorage.engine.sharing;
 
-import io.moorage.api.scheduler.PluginLabels;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.DrainConfig;
@@ -19,6 +18,7 @@ import io.moorage.api.Value.Scalar;
 import io.moorage.api.demand.AgentChoice;
 import io.moorage.api.demand.Demand;
 import io.moorage.api.demand.Shape;
+import io.moorage.api.scheduler.PluginLabels;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.engine.EngineConfig;
 import io.moorage.engine.allocation.DrfAllocator;
@@ -203,7 +203,10 @@ class PreemptionTest {
         var task = "logs_shipper.instance-925d02aa-ff6d-48c8-a860-3ad8fa4792af._app.1";
         priority(BATCH, -10, true);
         priority(new Role("logs"), -20, true);
-        var logs = new FakeFramework(scene, "service").in("logs").labelled(PluginLabels.NAMING, "instances").subscribe();
+        var logs = new FakeFramework(scene, "service")
+                .in("logs")
+                .labelled(PluginLabels.NAMING, "instances")
+                .subscribe();
         fill(NewTask.named("t1"), NewTask.named("t2"), NewTask.named("t3"));
         scene.advance(Duration.ofSeconds(1));
         batch = logs;

@@ -1,6 +1,5 @@
 package io.moorage.engine.volumes;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.AgentInfo;
@@ -34,6 +33,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class VolumeMovesTest extends VolumeScene {
@@ -141,7 +141,8 @@ class VolumeMovesTest extends VolumeScene {
 
     /** The siblings are in the racks r1, r1 and r2. Each rack has a free agent, and one agent has no rack. */
     @ParameterizedTest
-    @CsvSource({"perValueMax, 2, r2 r3", "perValueMax, 3, r1 r2 r3", "balanced, 0, r3", "balanced, 2, r2", "same, 0, ''"})
+    @CsvSource({"perValueMax, 2, r2 r3", "perValueMax, 3, r1 r2 r3", "balanced, 0, r3", "balanced, 2, r2", "same, 0, ''"
+    })
     void shouldObeyTheRulesThatDependOnOtherInstances(String rule, int number, String racks) {
         var limit = new TreeMap<>(Map.of("rack", number));
         var rules = new VolumeMount.Rules(

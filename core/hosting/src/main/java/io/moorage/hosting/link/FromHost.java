@@ -1,11 +1,11 @@
 package io.moorage.hosting.link;
 
-import java.util.Optional;
-import io.moorage.api.format.Compatible;
 import io.moorage.api.PluginId;
+import io.moorage.api.format.Compatible;
 import io.moorage.api.format.TypeName;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.SchedulerDescription;
+import java.util.Optional;
 
 /** What a host tells the master. */
 public sealed interface FromHost {
@@ -46,7 +46,9 @@ public sealed interface FromHost {
     @TypeName("Created")
     record Created(
             long call,
-            @Compatible("An older master ignores it, and an older host is never asked.") Optional<Boolean> listensToStateLimit)
+
+            @Compatible("An older master ignores it, and an older host is never asked.")
+            Optional<Boolean> listensToStateLimit)
             implements FromHost {
         public Created {
             listensToStateLimit = listensToStateLimit == null ? Optional.empty() : listensToStateLimit;

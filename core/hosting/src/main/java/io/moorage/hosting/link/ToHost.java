@@ -1,13 +1,13 @@
 package io.moorage.hosting.link;
 
-import io.moorage.api.scheduler.Request;
-import java.time.Instant;
-import io.moorage.api.format.Compatible;
 import io.moorage.api.Blob;
+import io.moorage.api.format.Compatible;
 import io.moorage.api.format.TypeName;
 import io.moorage.api.scheduler.Delivery;
 import io.moorage.api.scheduler.IoDelivery;
+import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Start;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -1,12 +1,11 @@
 package io.moorage.hosting.process;
 
-import io.moorage.api.scheduler.StateLimitListener;
-import java.util.Optional;
 import io.moorage.api.Blob;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.Scheduler;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.api.scheduler.Start;
+import io.moorage.api.scheduler.StateLimitListener;
 import io.moorage.hosting.PluginFailure;
 import io.moorage.hosting.SettingChanges;
 import io.moorage.hosting.link.FromHost;
@@ -14,6 +13,7 @@ import io.moorage.hosting.link.HostProtocol;
 import io.moorage.hosting.link.ToHost;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;

@@ -1,16 +1,16 @@
 package io.moorage.hosting.process;
 
-import io.moorage.hosting.PluginRefusedException;
-import java.util.List;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.moorage.hosting.HostTimeZones;
 import io.moorage.hosting.PluginFailure;
+import io.moorage.hosting.PluginRefusedException;
 import io.moorage.trust.HostCertificates;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 

@@ -1,12 +1,12 @@
 package io.moorage.master.agents;
 
-import io.moorage.master.identity.JoinRecord;
 import io.moorage.engine.command.tokens.EndedTokens;
 import io.moorage.engine.command.tokens.JoinHandler;
 import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.CertificateName;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.Decided;
+import io.moorage.master.identity.JoinRecord;
 import io.moorage.trust.JoinToken;
 import io.moorage.trust.MasterTrust;
 import io.moorage.trust.Peer;

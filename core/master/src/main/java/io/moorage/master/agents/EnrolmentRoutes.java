@@ -1,9 +1,9 @@
 package io.moorage.master.agents;
 
-import io.moorage.master.identity.JoinRecord;
 import io.moorage.endpoints.BoundedBody;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.Ticket;
+import io.moorage.master.identity.JoinRecord;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.peers.Peers;
 import io.moorage.master.server.Answers;

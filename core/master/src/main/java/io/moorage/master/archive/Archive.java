@@ -78,14 +78,11 @@ public final class Archive implements StoreArea, AutoCloseable {
         reader = new ArchiveReader(master.vertx(), store);
         var checkpoints = new LogCheckpoints(uploads, checkpointThreads, System::nanoTime);
         workers = List.of(
-                new PeriodicWork(
-                        "archive the logs of running tasks",
-                        LogCheckpoints.CHECK_INTERVAL,
-                        () -> {
-                            if (enabled.getAsBoolean()) {
-                                checkpoints.check(loop.published().state().agents());
-                            }
-                        }),
+                new PeriodicWork("archive the logs of running tasks", LogCheckpoints.CHECK_INTERVAL, () -> {
+                    if (enabled.getAsBoolean()) {
+                        checkpoints.check(loop.published().state().agents());
+                    }
+                }),
                 new PeriodicWork("start uploads to the archive", CHECK_INTERVAL, this::check),
                 new PeriodicWork("delete old tasks from the archive", DELETE_INTERVAL, this::deleteExpired));
     }

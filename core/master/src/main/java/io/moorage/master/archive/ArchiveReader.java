@@ -1,10 +1,10 @@
 package io.moorage.master.archive;
 
 import io.moorage.api.Role;
-import io.moorage.api.tenancy.SharedLimit;
-import io.moorage.master.server.SharedSlots;
 import io.moorage.api.store.ObjectStore;
+import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.link.ToMaster;
+import io.moorage.master.server.SharedSlots;
 import io.moorage.protocol.api.HistoryApi.TaskRun;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

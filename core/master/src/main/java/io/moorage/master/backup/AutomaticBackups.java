@@ -150,9 +150,11 @@ public final class AutomaticBackups implements StoreArea, AutoCloseable {
         var warnings = new ArrayList<String>();
         beingWritten = Optional.of(state);
         try {
-            warnings.addAll(
-                    catalog.add(sources.commit().getAsLong(), now, writer -> sources.addTo(writer, config.get(), state, now))
-                            .warnings());
+            warnings.addAll(catalog.add(
+                            sources.commit().getAsLong(),
+                            now,
+                            writer -> sources.addTo(writer, config.get(), state, now))
+                    .warnings());
         } finally {
             beingWritten = Optional.empty();
         }

@@ -25,7 +25,12 @@ import java.util.function.LongSupplier;
  * @param commit the index of the registry's last commit
  */
 public record BackupSources(
-        Path data, BackupKeys keys, TaskHistory history, Bundles bundles, BooleanSupplier bundlesInStore, LongSupplier commit) {
+        Path data,
+        BackupKeys keys,
+        TaskHistory history,
+        Bundles bundles,
+        BooleanSupplier bundlesInStore,
+        LongSupplier commit) {
     private static final List<String> ZIP_DIRECTORIES = List.of("stores", "node-providers", "secret-stores");
 
     /** Files that a repeated attempt can reuse come first. */

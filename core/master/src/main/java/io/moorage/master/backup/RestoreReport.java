@@ -1,12 +1,11 @@
 package io.moorage.master.backup;
 
-import io.moorage.engine.change.IssuedToken;
-import java.util.Optional;
-import io.moorage.engine.command.tokens.RestoredTokens;
 import io.moorage.api.AgentId;
 import io.moorage.api.ClusterLineage;
 import io.moorage.api.PluginId;
 import io.moorage.api.TaskKey;
+import io.moorage.engine.change.IssuedToken;
+import io.moorage.engine.command.tokens.RestoredTokens;
 import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.LiveAgent;
@@ -26,6 +25,7 @@ import io.moorage.protocol.api.BackupApi.RestoredTask;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -60,7 +60,8 @@ public final class RestoreReport {
     /** Services keep running and schedules skip their past slots. Finite work repeats whatever it started after the backup. */
     private static List<RepeatedWork> repeatedWork(List<WorkloadRow> workloads) {
         return workloads.stream()
-                .filter(row -> row.traits().finite() && row.traits().runsIn().isEmpty() && !FINISHED.contains(row.status()))
+                .filter(row ->
+                        row.traits().finite() && row.traits().runsIn().isEmpty() && !FINISHED.contains(row.status()))
                 .map(row -> new RepeatedWork(
                         row.kind(),
                         row.id(),

@@ -1,9 +1,9 @@
 package io.moorage.master.backup;
 
-import io.moorage.engine.command.tokens.RestoredTokens;
 import io.moorage.api.Epoch;
 import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.command.Command;
+import io.moorage.engine.command.tokens.RestoredTokens;
 import io.moorage.engine.effect.Ticket;
 import io.moorage.engine.state.Decided;
 import io.moorage.master.loop.MasterLoop;

@@ -37,8 +37,8 @@ public record StoreBackupRoutes(Optional<AutomaticBackups> backups, StoreThreads
             }
         });
         routes.handle(BackupApi.STORE_BACKUP, call -> {
-            var target = backups.orElseThrow(
-                    () -> new HttpException(409, "The masters have no store for backups. Install a store's plugin on them, and restart them."));
+            var target = backups.orElseThrow(() -> new HttpException(
+                    409, "The masters have no store for backups. Install a store's plugin on them, and restart them."));
             threads.submit(target, target::writeNow)
                     .onSuccess(call::respond)
                     .onFailure(error -> StoreThreads.fail(call.context(), error));

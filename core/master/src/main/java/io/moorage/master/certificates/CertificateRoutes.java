@@ -123,9 +123,7 @@ public final class CertificateRoutes implements Feature, ValueCheck {
 
     private List<Use> uses(Caller caller) throws IOException {
         var authority = master.authority();
-        return named.isOpenTo(caller, authority)
-                ? named.list(authority.requester(caller))
-                : List.of();
+        return named.isOpenTo(caller, authority) ? named.list(authority.requester(caller)) : List.of();
     }
 
     private CertificateApi.CertificateList list(Caller caller, Optional<String> app) throws IOException {

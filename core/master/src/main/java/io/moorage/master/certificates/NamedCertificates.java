@@ -1,10 +1,5 @@
 package io.moorage.master.certificates;
 
-import io.moorage.master.identity.Authority;
-import io.moorage.master.identity.Caller;
-import io.moorage.master.loop.MasterLoop;
-import java.util.Optional;
-import io.moorage.master.identity.PluginDeclarations;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
 import io.moorage.api.Role;
@@ -14,6 +9,10 @@ import io.moorage.api.scheduler.Response;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.engine.change.SecretId;
+import io.moorage.master.identity.Authority;
+import io.moorage.master.identity.Caller;
+import io.moorage.master.identity.PluginDeclarations;
+import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.plugins.PluginHost;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Parsed;
@@ -21,6 +20,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -28,7 +28,9 @@ import java.util.function.BiFunction;
 
 /** Reads from the catalog of services which secrets workloads name as certificates, and which host names have none. */
 public record NamedCertificates(
-        MasterLoop loop, PluginHost plugins, BiFunction<PluginHost.Answerer, Request, CompletableFuture<Response>> send) {
+        MasterLoop loop,
+        PluginHost plugins,
+        BiFunction<PluginHost.Answerer, Request, CompletableFuture<Response>> send) {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /** @param granted whether the launch policy still allows the host name for the app's role */

@@ -1,11 +1,10 @@
 package io.moorage.master.checkpoints;
 
-import io.moorage.api.tenancy.SharedLimit;
-import io.moorage.master.server.SharedSlots;
-import io.moorage.master.identity.PluginDeclarations;
 import io.moorage.api.Role;
 import io.moorage.api.TokenScope;
+import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.master.identity.Caller;
+import io.moorage.master.identity.PluginDeclarations;
 import io.moorage.master.server.Answers;
 import io.moorage.master.server.AuditLog;
 import io.moorage.master.server.Call;
@@ -13,6 +12,7 @@ import io.moorage.master.server.Feature;
 import io.moorage.master.server.HttpException;
 import io.moorage.master.server.MasterContext;
 import io.moorage.master.server.Routes;
+import io.moorage.master.server.SharedSlots;
 import io.moorage.master.stores.StoreThreads;
 import io.moorage.master.transfers.RequestBytes;
 import io.moorage.master.transfers.ResponseBytes;
@@ -68,8 +68,12 @@ public final class CheckpointRoutes implements Feature {
                 ? caller.roles().contains(role)
                 : authority.requester(caller).owns(role)
                         && authority.sight(caller).role(role)
-                        && PluginDeclarations.of(master.loop().published().state().decided()).plugins().stream()
-                                .filter(declared -> !declared.traits().taskRoutes().isEmpty())
+                        && PluginDeclarations.of(
+                                        master.loop().published().state().decided())
+                                .plugins()
+                                .stream()
+                                .filter(declared ->
+                                        !declared.traits().taskRoutes().isEmpty())
                                 .allMatch(declared -> authority.mayUse(caller, declared.plugin(), false));
         if (!allowed || !master.gate().mayChange(caller)) {
             throw new HttpException(

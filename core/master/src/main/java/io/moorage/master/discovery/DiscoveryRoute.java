@@ -1,13 +1,13 @@
 package io.moorage.master.discovery;
 
-import io.moorage.api.TaskInfo;
-import io.moorage.api.Role;
-import io.moorage.api.tenancy.LaunchPolicy;
-import io.moorage.api.tenancy.TenantWorkloads;
 import io.moorage.api.ContainerStatus;
 import io.moorage.api.DiscoveryInfo;
+import io.moorage.api.Role;
+import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
+import io.moorage.api.tenancy.LaunchPolicy;
+import io.moorage.api.tenancy.TenantWorkloads;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.LiveTask;
 import io.moorage.master.loop.Published;

@@ -27,6 +27,8 @@ public record EventRoutes(MasterContext master, EventRing events, MasterGrid gri
 
     /** A plugin's state is opaque, so the values of variables in it cannot be hidden. Its settings may hold passwords. */
     private static boolean holdsDefinitions(Change change) {
-        return change instanceof DurableChange.PluginEntriesChanged || change instanceof DurableChange.PluginEntryPut || change instanceof DurableChange.PluginConfigured;
+        return change instanceof DurableChange.PluginEntriesChanged
+                || change instanceof DurableChange.PluginEntryPut
+                || change instanceof DurableChange.PluginConfigured;
     }
 }

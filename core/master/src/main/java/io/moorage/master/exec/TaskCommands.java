@@ -58,7 +58,8 @@ public final class TaskCommands {
                 .framework(key.frameworkId())
                 .map(framework -> framework.tasks().get(key.taskId()))
                 .flatMap(state::agent);
-        var task = agent.map(live -> live.tasks().get(key)).filter(live -> !live.latest().terminal());
+        var task = agent.map(live -> live.tasks().get(key))
+                .filter(live -> !live.latest().terminal());
         var framework = state.decided().framework(key.frameworkId());
         if (!published.leads() || task.isEmpty() || framework.isEmpty()) {
             result.complete(Answer.message(503, "The task is not running, or its agent is not connected."));
@@ -106,7 +107,8 @@ public final class TaskCommands {
     private static void collect(WebSocketBase socket, CompletableFuture<Response> result) {
         var output = new ByteArrayOutputStream();
         var error = new ByteArrayOutputStream();
-        Consumer<ExecFrame.Type> send = type -> socket.writeBinaryMessage(Buffer.buffer(ExecFrame.of(type).encode()));
+        Consumer<ExecFrame.Type> send = type ->
+                socket.writeBinaryMessage(Buffer.buffer(ExecFrame.of(type).encode()));
         socket.exceptionHandler(failure -> socket.close());
         socket.closeHandler(nothing -> result.complete(Answer.message(503, "The agent closed the connection.")));
         socket.binaryMessageHandler(message -> {
@@ -117,17 +119,23 @@ public final class TaskCommands {
                 case STDOUT, STDERR -> {
                     var kept = frame.type() == ExecFrame.Type.STDOUT ? output : error;
                     int room = IoCall.RunInChild.TEXT_BYTES_MAX - kept.size();
-                    kept.write(frame.payload().toBytes(), 0, Math.min(room, frame.payload().length()));
+                    kept.write(
+                            frame.payload().toBytes(),
+                            0,
+                            Math.min(room, frame.payload().length()));
                     send.accept(ExecFrame.Type.ACK);
                 }
                 case EXIT ->
                     result.complete(Answer.json(
                             200,
                             JsonText.object()
-                                    .put("exitCode", Byte.toUnsignedInt(frame.payload().toBytes()[0]))
+                                    .put(
+                                            "exitCode",
+                                            Byte.toUnsignedInt(frame.payload().toBytes()[0]))
                                     .put("output", output.toString(StandardCharsets.UTF_8))
                                     .put("error", error.toString(StandardCharsets.UTF_8))));
-                case ERROR -> result.complete(Answer.message(502, frame.payload().toUtf8()));
+                case ERROR ->
+                    result.complete(Answer.message(502, frame.payload().toUtf8()));
                 case ACK, STDIN, RESIZE -> {}
             }
         });

@@ -1,12 +1,12 @@
 package io.moorage.master.files;
 
-import io.moorage.master.identity.PluginDeclarations;
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskKey;
 import io.moorage.link.ToMaster;
 import io.moorage.master.identity.Caller;
+import io.moorage.master.identity.PluginDeclarations;
 import io.moorage.master.server.Answers;
 import io.moorage.master.server.Call;
 import io.moorage.master.server.Feature;
@@ -72,7 +72,10 @@ public final class LogSearchRoutes implements Feature {
         var runs = tasks(call, plugins, query.since());
         var response = call.context().response();
         var search = new LogSearch(
-                query, plugins.withSteps(), new CallerFiles(call.caller()), () -> System.nanoTime() - deadline > 0 || response.closed());
+                query,
+                plugins.withSteps(),
+                new CallerFiles(call.caller()),
+                () -> System.nanoTime() - deadline > 0 || response.closed());
         if (runs.isEmpty()) {
             search.warn("The task history has no task to search.");
         } else if (runs.size() > TASKS_MAX) {

@@ -214,9 +214,7 @@ public final class TaskFileSource {
     }
 
     private String notArchived() {
-        return archive.isPresent()
-                ? "the task's files are not in the archive"
-                : "the cluster has no archive";
+        return archive.isPresent() ? "the task's files are not in the archive" : "the cluster has no archive";
     }
 
     private <T> Future<Optional<T>> archived(

@@ -74,7 +74,8 @@ public final class ActiveRules {
                 || (loop.registryCaughtUp()
                         && Stream.of(RuleKind.values())
                                 .map(RuleKind::key)
-                                .flatMap(key -> Stream.ofNullable(current().stored().files().get(key)))
+                                .flatMap(key -> Stream.ofNullable(
+                                        current().stored().files().get(key)))
                                 .allMatch(file -> file.author().equals(FIRST_FLAG)));
     }
 

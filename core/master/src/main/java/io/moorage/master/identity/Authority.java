@@ -1,6 +1,5 @@
 package io.moorage.master.identity;
 
-import java.util.function.BooleanSupplier;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.PluginId;
@@ -19,6 +18,7 @@ import io.moorage.protocol.api.MetricsApi;
 import io.moorage.wire.scheduler.Permissions;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
 

@@ -1,11 +1,11 @@
 package io.moorage.master.identity;
 
-import io.moorage.protocol.api.RulesApi;
 import io.moorage.endpoints.LocalOwner;
 import io.moorage.engine.state.Sight;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.protocol.Operation;
 import io.moorage.protocol.Permission;
+import io.moorage.protocol.api.RulesApi;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.JsonObject;
@@ -165,7 +165,9 @@ public final class Gate {
                 && permission != Permission.PLUGIN
                 && permission != Permission.OWN_TOKEN
                 && (permission.scheme() == Permission.Scheme.NATIVE || permission == Permission.MESOS_FRAMEWORK);
-        var outOfScope = caller.scope().flatMap(scope -> ScopedRequests.denial(scope, context.request(), loop.published().state().decided()));
+        var outOfScope = caller.scope()
+                .flatMap(scope -> ScopedRequests.denial(
+                        scope, context.request(), loop.published().state().decided()));
         if (outOfScope.isPresent()) {
             json(context, 403, outOfScope.get());
         } else if (!allowedByMesos) {
@@ -210,7 +212,8 @@ public final class Gate {
             case MANAGE_RULES ->
                 unless(
                         authority.managesBackups(caller)
-                                || (Authority.isIngress(caller) && context.request().path().endsWith(RulesApi.ADMIT_INGRESS.path())),
+                                || (Authority.isIngress(caller)
+                                        && context.request().path().endsWith(RulesApi.ADMIT_INGRESS.path())),
                         "The rules require an administrator, who may view everything and manage all plugins and tokens."
                                 + advice);
             // No default, so that a new permission does not compile until it is checked.
@@ -266,7 +269,8 @@ public final class Gate {
 
     /** Whether somebody who came in where one only looks may change something as well. */
     public boolean mayChange(Caller caller) {
-        return !caller.readOnly() && (!authentication.get().readwrite() || caller.principal().isPresent());
+        return !caller.readOnly()
+                && (!authentication.get().readwrite() || caller.principal().isPresent());
     }
 
     /**

@@ -34,19 +34,11 @@ public record IdentityConfig(
 
     /** The local owner needs no token. */
     public static final IdentityConfig OPEN = new IdentityConfig(
-            false,
-            false,
-            false,
-            Credentials.NONE,
-            Acls.NONE,
-            Optional.empty(),
-            LaunchPolicy.NONE,
-            List.of());
+            false, false, false, Credentials.NONE, Acls.NONE, Optional.empty(), LaunchPolicy.NONE, List.of());
 
     /** Everybody is asked. */
     public static IdentityConfig asking(Credentials credentials, Acls acls) {
-        return new IdentityConfig(
-                true, true, true, credentials, acls, Optional.empty(), LaunchPolicy.NONE, List.of());
+        return new IdentityConfig(true, true, true, credentials, acls, Optional.empty(), LaunchPolicy.NONE, List.of());
     }
 
     /** The same with the secret of a cluster. */

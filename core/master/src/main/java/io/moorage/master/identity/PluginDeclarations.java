@@ -1,14 +1,14 @@
 package io.moorage.master.identity;
 
-import java.util.stream.Collectors;
-import java.util.Set;
 import io.moorage.api.PluginId;
 import io.moorage.engine.state.Decided;
 import io.moorage.link.PluginTraits;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** What plugins have declared about their routes and workloads. It comes from the registry, so a standby knows it too. */
 public record PluginDeclarations(List<Declared> plugins) {

@@ -1,8 +1,8 @@
 package io.moorage.master.identity;
 
-import io.moorage.engine.command.tokens.RestoredTokens;
 import io.moorage.api.TokenScope;
 import io.moorage.engine.change.IssuedToken;
+import io.moorage.engine.command.tokens.RestoredTokens;
 import io.moorage.engine.state.Decided;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.loop.Published;

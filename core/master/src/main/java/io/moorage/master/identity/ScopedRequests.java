@@ -1,10 +1,10 @@
 package io.moorage.master.identity;
 
-import io.moorage.engine.state.Decided;
-import java.util.function.Supplier;
 import io.moorage.api.TokenScope;
+import io.moorage.engine.state.Decided;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** The only requests that tokens for an ingress, monitoring or an engine may send. A new route is closed to them until it is listed here. */
@@ -29,8 +29,7 @@ final class ScopedRequests {
             "GET /moorage/v1/agents" + SEGMENT + "/metrics",
             "GET /moorage/v1/discovery/prometheus");
 
-    private static final Pattern ENGINE = anyOf(
-            "(GET|PUT|DELETE) /moorage/v1/store/checkpoints(" + SEGMENT + "){1,2}");
+    private static final Pattern ENGINE = anyOf("(GET|PUT|DELETE) /moorage/v1/store/checkpoints(" + SEGMENT + "){1,2}");
 
     private ScopedRequests() {}
 
@@ -44,9 +43,13 @@ final class ScopedRequests {
                 .orElse("");
         boolean allowed = switch (scope) {
             case READ, WRITE -> true;
-            case INGRESS -> INGRESS.matcher(line).matches() || INGRESS_AT_CATALOG.matcher(atCatalog.get()).matches();
-            case MONITORING -> MONITORING.matcher(line).matches() || atCatalog.get().equals("GET /prometheus");
-            case ENGINE -> ENGINE.matcher(line).matches() || PluginDeclarations.of(decided).isOfTasks(request.path());
+            case INGRESS ->
+                INGRESS.matcher(line).matches()
+                        || INGRESS_AT_CATALOG.matcher(atCatalog.get()).matches();
+            case MONITORING ->
+                MONITORING.matcher(line).matches() || atCatalog.get().equals("GET /prometheus");
+            case ENGINE ->
+                ENGINE.matcher(line).matches() || PluginDeclarations.of(decided).isOfTasks(request.path());
         };
         return allowed
                 ? Optional.empty()

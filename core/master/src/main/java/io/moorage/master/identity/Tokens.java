@@ -1,8 +1,7 @@
 package io.moorage.master.identity;
 
-import java.util.stream.Stream;
-import io.moorage.trust.Keyring;
 import io.moorage.trust.ClusterSecret;
+import io.moorage.trust.Keyring;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -11,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 

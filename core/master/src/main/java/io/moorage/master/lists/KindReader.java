@@ -1,11 +1,11 @@
 package io.moorage.master.lists;
 
-import io.moorage.link.PluginTraits;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerDescription;
+import io.moorage.link.PluginTraits;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Parsed;
 import java.io.IOException;

@@ -1,7 +1,5 @@
 package io.moorage.master.lists;
 
-import io.moorage.link.PluginTraits.Naming;
-import io.moorage.link.PluginTraits;
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.PluginId;
@@ -12,6 +10,8 @@ import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.LiveTask;
+import io.moorage.link.PluginTraits;
+import io.moorage.link.PluginTraits.Naming;
 import io.moorage.link.WorkloadName;
 import io.moorage.master.history.Chronicle;
 import io.moorage.master.history.TaskStory;
@@ -52,7 +52,14 @@ final class TaskSource {
         this.history = history;
         var kinds = new HashMap<PluginId, List<String>>();
         plugins.forEach(plugin -> kinds.put(plugin.id(), plugin.description().kinds()));
-        state.decided().frameworks().forEach((id, framework) -> owners.put(id, new Owner(framework.info().name(), framework.plugin().map(kinds::get).orElse(List.of()), framework.traits())));
+        state.decided()
+                .frameworks()
+                .forEach((id, framework) -> owners.put(
+                        id,
+                        new Owner(
+                                framework.info().name(),
+                                framework.plugin().map(kinds::get).orElse(List.of()),
+                                framework.traits())));
     }
 
     ClusterState state() {

@@ -1,11 +1,11 @@
 package io.moorage.master.lists;
 
-import io.moorage.link.PluginTraits;
 import io.moorage.api.PluginId;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.api.tenancy.Requester;
+import io.moorage.link.PluginTraits;
 import io.moorage.master.identity.Authority;
 import io.moorage.master.identity.Caller;
 import io.moorage.master.plugins.PluginHost;
@@ -71,8 +71,7 @@ public final class WorkloadIndex {
     /** Reads the rows that alerts need. Only troubled jobs are kept, because there can be very many. The future never fails. */
     Future<Result> readForAlerts(Caller caller) {
         var all = load(
-                kinds(caller).filter(this::alertsOnEveryRow),
-                kind -> byKind.computeIfAbsent(kind, this::newCache));
+                kinds(caller).filter(this::alertsOnEveryRow), kind -> byKind.computeIfAbsent(kind, this::newCache));
         var troubled = load(
                 kinds(caller).filter(kind -> !alertsOnEveryRow(kind)),
                 kind -> alertedByKind.computeIfAbsent(kind, this::newAlertCache));
@@ -166,11 +165,13 @@ public final class WorkloadIndex {
     }
 
     private SnapshotCache<List<WorkloadRow>> newCache(String kind) {
-        return new SnapshotCache<>(vertx, () -> reader(kind).read(), rows -> LIFETIME_PER_ROW.multipliedBy(rows.size()));
+        return new SnapshotCache<>(
+                vertx, () -> reader(kind).read(), rows -> LIFETIME_PER_ROW.multipliedBy(rows.size()));
     }
 
     private SnapshotCache<WorkloadCensus> newCensusCache(String kind) {
-        return new SnapshotCache<>(vertx, () -> reader(kind).count(), census -> LIFETIME_PER_ROW.multipliedBy(census.size()));
+        return new SnapshotCache<>(
+                vertx, () -> reader(kind).count(), census -> LIFETIME_PER_ROW.multipliedBy(census.size()));
     }
 
     private SnapshotCache<KindReader.Selection> newAlertCache(String kind) {

@@ -1,10 +1,10 @@
 package io.moorage.master.lists;
 
-import io.moorage.link.PluginTraits;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
 import io.moorage.engine.notice.Subject;
+import io.moorage.link.PluginTraits;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.kind.ListEntry;
 import io.moorage.workload.list.Listing;
@@ -95,7 +95,8 @@ public record WorkloadRow(
     }
 
     WorkloadRow withMessage(String text) {
-        return new WorkloadRow(kind, traits, id, role, status, text, ready, desired, resources, details, events, obstacles);
+        return new WorkloadRow(
+                kind, traits, id, role, status, text, ready, desired, resources, details, events, obstacles);
     }
 
     private static JsonNode objectOrEmpty(JsonNode json) {

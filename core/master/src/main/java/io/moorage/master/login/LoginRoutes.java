@@ -62,7 +62,8 @@ public final class LoginRoutes implements Feature {
     @Override
     public void mount(Routes routes) {
         routes.handle(
-                LoginApi.GET_LOGIN_METHODS, call -> call.respond(new LoginApi.LoginMethods(provider().isPresent())));
+                LoginApi.GET_LOGIN_METHODS,
+                call -> call.respond(new LoginApi.LoginMethods(provider().isPresent())));
         routes.handle(LoginApi.START_LOGIN, this::start);
         routes.add(
                 LoginApi.FINISH_LOGIN,
@@ -177,8 +178,9 @@ public final class LoginRoutes implements Feature {
 
     /** Completes on the event loop of the request. */
     private <T> Future<T> ask(ProviderCalls.Use<T> use) {
-        var calls = provider().orElseThrow(
-                () -> new HttpException(404, "The cluster has no single sign-on; it needs the setting 'oidc-issuer'."));
+        var calls = provider()
+                .orElseThrow(() -> new HttpException(
+                        404, "The cluster has no single sign-on; it needs the setting 'oidc-issuer'."));
         return Future.fromCompletionStage(calls.run(use), master.vertx().getOrCreateContext());
     }
 

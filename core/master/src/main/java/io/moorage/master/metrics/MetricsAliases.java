@@ -1,7 +1,7 @@
 package io.moorage.master.metrics;
 
-import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.identity.PluginDeclarations;
+import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.plugins.PluginHost;
 import io.moorage.master.server.Feature;
 import io.moorage.master.server.Routes;

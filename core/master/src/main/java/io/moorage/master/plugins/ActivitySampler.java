@@ -43,9 +43,8 @@ final class ActivitySampler {
                 .orElseGet(() -> ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.threadId()));
         long loaded = ManagementFactory.getClassLoadingMXBean().getTotalLoadedClassCount();
         // The thread also works for a process: it encodes the calls and decodes the responses.
-        boolean runnable = childPid.filter(pid -> cpu > cpuNanos || hasRunnableThread(pid))
-                        .isPresent()
-                || isRunnable();
+        boolean runnable =
+                childPid.filter(pid -> cpu > cpuNanos || hasRunnableThread(pid)).isPresent() || isRunnable();
         boolean loading = childPid.isPresent() ? starting && cpu < START_CPU_NANOS : loaded > classes;
         var sample = new PluginClock.Sample(now - sampledAt, cpu - cpuNanos, runnable, loading);
         sampledAt = now;

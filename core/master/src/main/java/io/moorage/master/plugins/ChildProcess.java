@@ -30,8 +30,8 @@ final class ChildProcess {
     private static final String FLAGS_VARIABLE = "MOOR_PLUGIN_JAVA_OPTS";
 
     /** The master's start-up cache, and the flags without which a JVM cannot map it. */
-    private static final Pattern INHERITED_FLAGS = Pattern.compile(
-            "-XX:(AOTCache=.*|SharedArchiveFile=.*|ArchiveRelocationMode=.*|[+]UseCompactObjectHeaders"
+    private static final Pattern INHERITED_FLAGS =
+            Pattern.compile("-XX:(AOTCache=.*|SharedArchiveFile=.*|ArchiveRelocationMode=.*|[+]UseCompactObjectHeaders"
                     + "|[+]UnlockDiagnosticVMOptions|-AOTAdapterCaching)|-Xlog:(aot|cds)[*]=off|--sun-misc-unsafe-.*");
 
     private static final Logger LOG = LoggerFactory.getLogger(ChildProcess.class);

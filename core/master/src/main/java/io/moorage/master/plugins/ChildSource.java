@@ -132,7 +132,10 @@ final class ChildSource implements PluginSource {
     private long heapMib() throws PluginRefusedException {
         var given = settings.get(ExtensionKind.MAX_HEAP);
         if (given == null) {
-            return HEAP_MIB + (StateLimit.HEAP_PER_STORED_BYTE * host.led().entries(id()).bytes() >> 20);
+            return HEAP_MIB
+                    + (StateLimit.HEAP_PER_STORED_BYTE
+                                    * host.led().entries(id()).bytes()
+                            >> 20);
         }
         return Units.mib(given)
                 .filter(mib -> mib >= HEAP_MIB_MIN && mib <= HEAP_MIB_MAX)
@@ -140,9 +143,8 @@ final class ChildSource implements PluginSource {
                 .orElseThrow(() -> new PluginRefusedException(
                         "Setting '%s' is invalid: expected a size from %s to %s, such as 512MiB."
                                 .formatted(
-                                        ExtensionKind.MAX_HEAP,
-                                        Units.size((double) HEAP_MIB_MIN),
-                                        Units.size((double) HEAP_MIB_MAX))));
+                                        ExtensionKind.MAX_HEAP, Units.size((double) HEAP_MIB_MIN), Units.size((double)
+                                                HEAP_MIB_MAX))));
     }
 
     private ChildProcess start(HostPlace place, long heapMib) throws IOException {

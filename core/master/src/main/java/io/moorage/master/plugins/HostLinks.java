@@ -1,6 +1,5 @@
 package io.moorage.master.plugins;
 
-import java.util.UUID;
 import io.moorage.api.PluginId;
 import io.moorage.hosting.SpiVersions;
 import io.moorage.hosting.link.FromHost;
@@ -14,6 +13,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;

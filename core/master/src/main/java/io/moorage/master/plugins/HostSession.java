@@ -1,7 +1,5 @@
 package io.moorage.master.plugins;
 
-import java.io.IOException;
-import java.util.function.Function;
 import io.moorage.codec.CodecException;
 import io.moorage.hosting.RemoteFailureException;
 import io.moorage.hosting.link.FromHost;
@@ -11,6 +9,7 @@ import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClosedException;
 import io.vertx.core.http.ServerWebSocket;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -18,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -57,9 +57,13 @@ final class PluginIo {
                 case IoCall.CallProvider provider -> callProvider(incarnation, provider);
                 case IoCall.CallKind kind -> callKind(incarnation, kind);
                 case IoCall.CallChild child ->
-                    callChild(incarnation, child.id(), trusted -> host.childAccess().call(plugin.id(), trusted, child));
+                    callChild(
+                            incarnation,
+                            child.id(),
+                            trusted -> host.childAccess().call(plugin.id(), trusted, child));
                 case IoCall.RunInChild run ->
-                    callChild(incarnation, run.id(), trusted -> host.childAccess().run(plugin.id(), trusted, run));
+                    callChild(
+                            incarnation, run.id(), trusted -> host.childAccess().run(plugin.id(), trusted, run));
                 case IoCall.ReadUsage read -> deliver(incarnation, new IoEvent.UsageRead(usage(read)));
                 case IoCall.AwaitWithdrawal await ->
                     host.awaitWithdrawal(await, event -> {
@@ -124,9 +128,8 @@ final class PluginIo {
 
     private void callProvider(Incarnation incarnation, IoCall.CallProvider call) {
         if (!host.isTrusted(plugin.source())) {
-            var message =
-                    "Plugin '%s' may not call node providers. Install it, and start the masters with --trust %s."
-                            .formatted(plugin.id().value(), plugin.id().value());
+            var message = "Plugin '%s' may not call node providers. Install it, and start the masters with --trust %s."
+                    .formatted(plugin.id().value(), plugin.id().value());
             deliver(incarnation, new IoEvent.ProviderFailed(call.id(), ProviderException.Kind.REJECTED, message));
         } else if (providerCalls.size() >= IoCall.CallProvider.IN_FLIGHT_MAX) {
             var message = "The plugin already has %d provider calls in flight.".formatted(providerCalls.size());
@@ -138,9 +141,8 @@ final class PluginIo {
 
     private void callKind(Incarnation incarnation, IoCall.CallKind call) {
         if (!host.isTrusted(plugin.source())) {
-            var message =
-                    "Plugin '%s' may not submit workloads. Install it, and start the masters with --trust %s."
-                            .formatted(plugin.id().value(), plugin.id().value());
+            var message = "Plugin '%s' may not submit workloads. Install it, and start the masters with --trust %s."
+                    .formatted(plugin.id().value(), plugin.id().value());
             deliver(incarnation, new IoEvent.HttpFailed(call.id(), IoEvent.FailureCause.NOT_ALLOWED, message));
         } else if (kindCalls.size() >= IoCall.SendHttp.IN_FLIGHT_MAX) {
             var message = "The plugin already has %d requests in flight.".formatted(kindCalls.size());

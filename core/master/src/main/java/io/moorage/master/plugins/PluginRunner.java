@@ -1,6 +1,5 @@
 package io.moorage.master.plugins;
 
-import io.moorage.api.scheduler.SchedulerCall;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.moorage.api.Blob;
 import io.moorage.api.scheduler.Batch;
@@ -9,6 +8,7 @@ import io.moorage.api.scheduler.Incarnation;
 import io.moorage.api.scheduler.IoDelivery;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Scheduler;
+import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.Start;
@@ -265,7 +265,8 @@ final class PluginRunner {
     /** A scheduler that catches an exception in a request responds with status 500. */
     private void countFailedRequests(Batch batch) {
         for (var call : batch.calls()) {
-            if (call instanceof SchedulerCall.Respond respond && respond.response().status() == 500) {
+            if (call instanceof SchedulerCall.Respond respond
+                    && respond.response().status() == 500) {
                 owner.failed(this, "Requested", "it responded with status 500. Its log has the cause.");
             }
         }
@@ -389,7 +390,9 @@ final class PluginRunner {
         if (!guard.becameLate(timeout)) {
             return false;
         }
-        LOG.warn("Plugin '{}' is stuck in a callback:{}", source.id().value(),
+        LOG.warn(
+                "Plugin '{}' is stuck in a callback:{}",
+                source.id().value(),
                 source instanceof ChildSource ? " its own log has the stack." : guard.stack());
         return true;
     }

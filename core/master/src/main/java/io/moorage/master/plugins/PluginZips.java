@@ -1,9 +1,8 @@
 package io.moorage.master.plugins;
 
-import java.util.HashMap;
-import io.moorage.hosting.ApiLinkage;
 import io.moorage.api.PluginId;
 import io.moorage.engine.effect.RefusalCode;
+import io.moorage.hosting.ApiLinkage;
 import io.moorage.hosting.PluginFolder;
 import io.moorage.hosting.PluginRefusedException;
 import io.moorage.hosting.PluginZip;
@@ -19,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

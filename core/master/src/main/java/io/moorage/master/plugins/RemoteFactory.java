@@ -1,31 +1,31 @@
 package io.moorage.master.plugins;
 
-import io.moorage.api.scheduler.StateLimitListener;
-import io.moorage.api.scheduler.Request;
-import java.time.Instant;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.Objects;
-import java.util.function.Consumer;
-import io.moorage.master.plugins.status.PluginSource;
 import io.moorage.api.Blob;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.Delivery;
 import io.moorage.api.scheduler.IoDelivery;
 import io.moorage.api.scheduler.IoListener;
+import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Scheduler;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.api.scheduler.Start;
+import io.moorage.api.scheduler.StateLimitListener;
 import io.moorage.hosting.RemoteFailureException;
 import io.moorage.hosting.link.FromHost;
 import io.moorage.hosting.link.HostProtocol;
 import io.moorage.hosting.link.ToHost;
+import io.moorage.master.plugins.status.PluginSource;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 
 /** A scheduler in another process, as one of this: each call is asked over the link and waited for on the plugin's thread. */
 final class RemoteFactory implements SchedulerFactory {

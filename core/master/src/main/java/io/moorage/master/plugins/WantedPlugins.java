@@ -70,14 +70,16 @@ final class WantedPlugins implements AutoCloseable {
         return host.led().wanted(id).isPresent()
                 || zips.operators().stream()
                         .filter(zip -> zip.id().equals(id))
-                        .anyMatch(zip -> !host.led().leads() || zips.rejection(zip).isEmpty());
+                        .anyMatch(zip ->
+                                !host.led().leads() || zips.rejection(zip).isEmpty());
     }
 
     /** Returns to the state after {@link #load}, because another leader may replace or remove any plugin. */
     private void standBy() {
         for (var plugin : host.hosted()) {
             var source = plugin.source();
-            boolean leaves = source instanceof ChildSource || (source instanceof ZipSource && isOverridden(plugin.id()));
+            boolean leaves =
+                    source instanceof ChildSource || (source instanceof ZipSource && isOverridden(plugin.id()));
             if (leaves && !isClaimed(plugin.id())) {
                 host.drop(plugin.id());
             }
@@ -190,7 +192,8 @@ final class WantedPlugins implements AutoCloseable {
                 var zip = found.getFirst();
                 var rejection = zips.rejection(zip);
                 if (rejection.isPresent()) {
-                    return Optional.of(PluginStatus.notHosted(id, zip.version(), zip.sha256(), zip.file(), rejection.get()));
+                    return Optional.of(
+                            PluginStatus.notHosted(id, zip.version(), zip.sha256(), zip.file(), rejection.get()));
                 }
                 LOG.info("Found plugin '{}' in '{}' and pinned its SHA-256.", id.value(), zip.file());
                 submit(new Command.InstallPlugin(id, zip.version(), zip.sha256()));

@@ -1,10 +1,9 @@
 package io.moorage.master.providers;
 
-import io.moorage.master.identity.JoinRecord;
-import io.moorage.engine.command.tokens.JoinHandler;
 import io.moorage.engine.command.tokens.EndedTokens;
+import io.moorage.engine.command.tokens.JoinHandler;
 import io.moorage.engine.state.Decided;
-import java.util.function.Supplier;
+import io.moorage.master.identity.JoinRecord;
 import io.moorage.master.server.Answers;
 import io.moorage.master.server.Feature;
 import io.moorage.master.server.Routes;
@@ -25,6 +24,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

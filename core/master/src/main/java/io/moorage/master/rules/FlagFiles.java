@@ -71,7 +71,11 @@ public final class FlagFiles {
      * @param newAtFirstStart the settings whose flags count as edits even without a previous start
      */
     public static FlagFiles open(
-            Path record, List<RuleContent> contents, Map<String, String> settings, Set<String> newAtFirstStart, Instant now)
+            Path record,
+            List<RuleContent> contents,
+            Map<String, String> settings,
+            Set<String> newAtFirstStart,
+            Instant now)
             throws IOException {
         var previous = read(record);
         // The entry of a flag that is left out stays, so that the flag's return is no edit.
@@ -87,7 +91,8 @@ public final class FlagFiles {
             flags.add(new Flag(content, Instant.parse(next.getJsonObject(key).getString("editedAt"))));
         }
         var edits = edits(
-                next.getJsonObject(SETTINGS, new JsonObject()), settings,
+                next.getJsonObject(SETTINGS, new JsonObject()),
+                settings,
                 name -> previous.isEmpty() && !newAtFirstStart.contains(name) ? Instant.EPOCH : now);
         next.put(SETTINGS, edits);
         if (!previous.equals(Optional.of(next))) {
@@ -111,7 +116,11 @@ public final class FlagFiles {
                     name,
                     digest.equals(old.getString("content"))
                             ? old
-                            : JsonObject.of("content", digest, "editedAt", time.apply(name).toString()));
+                            : JsonObject.of(
+                                    "content",
+                                    digest,
+                                    "editedAt",
+                                    time.apply(name).toString()));
         });
         return edits;
     }

@@ -1,8 +1,8 @@
 package io.moorage.master.rules;
 
-import io.moorage.engine.change.ClusterRules;
 import io.moorage.api.Blob;
 import io.moorage.codec.text.UserText;
+import io.moorage.engine.change.ClusterRules;
 import io.moorage.engine.change.RuleFile;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.Ticket;
@@ -69,7 +69,9 @@ public final class RuleRoutes implements Feature {
                     },
                     kept);
         });
-        routes.handle(RulesApi.ADMIT_INGRESS, call -> admitIngress(call, call.body().address(), () -> call.respond(call.body())));
+        routes.handle(
+                RulesApi.ADMIT_INGRESS,
+                call -> admitIngress(call, call.body().address(), () -> call.respond(call.body())));
         routes.handle(RulesApi.RELOAD_RULES, call -> {
             var kinds = Stream.of(RuleKind.values())
                     .filter(kind -> flag(kind).flatMap(RuleContent::file).isPresent())

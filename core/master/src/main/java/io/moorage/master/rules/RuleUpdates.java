@@ -1,6 +1,5 @@
 package io.moorage.master.rules;
 
-import io.moorage.master.identity.RuleKind;
 import io.moorage.api.Blob;
 import io.moorage.api.Epoch;
 import io.moorage.api.PluginId;
@@ -10,6 +9,7 @@ import io.moorage.engine.change.ClusterRules;
 import io.moorage.engine.effect.Ticket;
 import io.moorage.engine.state.Decided;
 import io.moorage.master.identity.ActiveRules;
+import io.moorage.master.identity.RuleKind;
 import io.moorage.master.plugins.PluginHost;
 import io.moorage.master.server.MasterContext;
 import io.moorage.workload.TurnScheduler;

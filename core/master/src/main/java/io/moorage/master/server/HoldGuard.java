@@ -1,7 +1,7 @@
 package io.moorage.master.server;
 
-import io.moorage.master.identity.PluginDeclarations;
 import io.moorage.engine.state.RestoreHold;
+import io.moorage.master.identity.PluginDeclarations;
 import io.moorage.master.loop.MasterLoop;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.RoutingContext;

@@ -61,8 +61,7 @@ final class ServerTls {
                 .setTrustOptions(
                         TrustOptions.wrap(new AnyCertificate(trust.authority().certificate())))
                 .setClientAuth(ClientAuth.REQUEST)
-                .setEnabledSecureTransportProtocols(
-                        protocols(false));
+                .setEnabledSecureTransportProtocols(protocols(false));
         CIPHER_SUITES.forEach(options::addEnabledCipherSuite);
     }
 

@@ -1,15 +1,15 @@
 package io.moorage.master.server;
 
-import io.vertx.core.Future;
-import java.util.function.Supplier;
-import java.util.List;
 import io.moorage.api.Role;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.master.identity.Caller;
+import io.vertx.core.Future;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Counts long-lived requests, such as streams, against a {@link SharedLimit}. Thread-safe. */
 public final class SharedSlots {
@@ -33,9 +33,8 @@ public final class SharedSlots {
     /** Runs work in a slot of the tenant, or fails with status 503 at the limit. */
     public <T> Future<T> run(String tenant, Supplier<Future<T>> work) {
         return acquire(tenant)
-                .map(release -> Future.succeededFuture()
-                        .compose(start -> work.get())
-                        .andThen(done -> release.run()))
+                .map(release ->
+                        Future.succeededFuture().compose(start -> work.get()).andThen(done -> release.run()))
                 .orElseGet(() -> Future.failedFuture(new HttpException(
                         503, "Too many %s at once (limit %d).".formatted(limit.things(), limit.max()))));
     }

@@ -175,7 +175,8 @@ public record Setting<T>(String name, SettingType<T> type, String defaultText, S
             "oidc-ca", SettingType.CERTIFICATES, "those of the host", "PEM certificates of the provider's CA");
     static final Setting<List<String>> OIDC_SCOPES = new Setting<>(
             "oidc-scopes",
-            SettingType.list("SCOPE", "scope names", SettingType.text("", "", "[!-~]+").parser()),
+            SettingType.list(
+                    "SCOPE", "scope names", SettingType.text("", "", "[!-~]+").parser()),
             "email,profile",
             "scopes to request besides openid");
     static final Setting<String> OIDC_NAME_CLAIM = new Setting<>(
@@ -187,8 +188,8 @@ public record Setting<T>(String name, SettingType<T> type, String defaultText, S
             "accept an email address from a provider that sends no email_verified");
     static final Setting<String> OIDC_GROUPS_CLAIM =
             new Setting<>("oidc-groups-claim", SettingType.line("CLAIM"), "groups", "the claim with the user's groups");
-    static final Setting<Duration> OIDC_TOKEN_TTL = new Setting<>(
-            "oidc-token-ttl", SettingType.time(TokenIssuer.LIFE_MAX), "12h", "how long a sign-in lasts");
+    static final Setting<Duration> OIDC_TOKEN_TTL =
+            new Setting<>("oidc-token-ttl", SettingType.time(TokenIssuer.LIFE_MAX), "12h", "how long a sign-in lasts");
     static final Setting<List<PluginId>> TRUST = new Setting<>(
             "trust",
             SettingType.list("PLUGIN", "plugin IDs", id -> Optional.of(new PluginId(id))),

@@ -246,7 +246,8 @@ public final class Settings {
     @SuppressWarnings("unchecked") // Each entry comes from the type of its setting.
     private <T> T get(Setting<T> setting) {
         return (T) parsed.computeIfAbsent(
-                        setting.name(), name -> setting.type().parse(text(setting).orElse(setting.defaultText())))
+                        setting.name(),
+                        name -> setting.type().parse(text(setting).orElse(setting.defaultText())))
                 .orElseThrow();
     }
 }

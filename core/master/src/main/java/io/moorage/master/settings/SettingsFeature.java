@@ -141,7 +141,8 @@ public final class SettingsFeature implements Feature {
         var changed = List.copyOf(names.keySet());
         AuditLog.asked(call.context(), JsonObject.of("settings", changed));
         // The check of the stores holds only for the version that it has seen.
-        var version = Optional.of(rules.version()).filter(any -> !before.stores().equals(after.stores()));
+        var version =
+                Optional.of(rules.version()).filter(any -> !before.stores().equals(after.stores()));
         master.vertx()
                 .executeBlocking(() -> stores.check(before.stores(), after.stores()), false)
                 .onSuccess(ofStores -> call.submit(

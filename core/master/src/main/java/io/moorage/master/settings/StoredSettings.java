@@ -78,7 +78,9 @@ public final class StoredSettings {
             return Optional.of(
                     "The leader cannot decrypt or read the stored '%s'. Set it again.".formatted(setting.name()));
         }
-        if (setting.equals(Setting.HISTORY_DAYS) && in(rules).archivesLogs() && in(rules).history(false).ageMax().isZero()) {
+        if (setting.equals(Setting.HISTORY_DAYS)
+                && in(rules).archivesLogs()
+                && in(rules).history(false).ageMax().isZero()) {
             return Optional.of("The history lasts one day despite 'history-days', because the archive needs it.");
         }
         return flag(setting)

@@ -1,6 +1,5 @@
 package io.moorage.master.setup;
 
-import io.moorage.master.identity.JoinRecord;
 import io.moorage.api.TokenScope;
 import io.moorage.codec.Sha256;
 import io.moorage.codec.text.UserText;
@@ -10,6 +9,7 @@ import io.moorage.engine.command.tokens.EndedTokens;
 import io.moorage.engine.command.tokens.JoinHandler;
 import io.moorage.master.backup.BackupConfig;
 import io.moorage.master.identity.Caller;
+import io.moorage.master.identity.JoinRecord;
 import io.moorage.master.rules.RuleRoutes;
 import io.moorage.master.server.Answers;
 import io.moorage.master.server.Call;
@@ -108,8 +108,9 @@ public record SetupRoutes(
 
     private void master(Call<SetupApi.MasterJoin, SetupApi.MasterSetup> call) {
         admit(call, call.body().token(), SetupToken.Kind.master).ifPresent(token -> {
-            var shared = backups.get().orElseThrow(() -> new IllegalArgumentException(
-                    "The leader has no store. Run 'moor setup --store' on every master's host first."));
+            var shared = backups.get()
+                    .orElseThrow(() -> new IllegalArgumentException(
+                            "The leader has no store. Run 'moor setup --store' on every master's host first."));
             var host = HexFormat.of()
                     .formatHex(Sha256.newDigest().digest(call.body().hostKey().getBytes(StandardCharsets.UTF_8)));
             store(call, token.usedBy(host), () -> respondWithSecret(call, shared));

@@ -105,9 +105,7 @@ public final class SnapshotArea implements StoreArea, AutoCloseable {
 
     RepositoryGrants grants() {
         if (store.isEmpty()) {
-            throw new HttpException(
-                    409,
-                    "The masters lack the plugin of their store. Ask an operator to install it.");
+            throw new HttpException(409, "The masters lack the plugin of their store. Ask an operator to install it.");
         }
         return term().orElseThrow(LeaderRegistry::notLeader).grants();
     }

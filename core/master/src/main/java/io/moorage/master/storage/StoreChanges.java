@@ -1,10 +1,10 @@
 package io.moorage.master.storage;
 
+import io.moorage.master.server.HttpException;
 import io.moorage.master.stores.StoreConfig;
 import io.moorage.master.stores.StorePurpose;
 import io.moorage.master.stores.StoreRecord;
 import io.moorage.master.stores.StoreSite;
-import io.moorage.master.server.HttpException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileSystemException;
@@ -32,7 +32,8 @@ public record StoreChanges(ClusterStores stores) {
                 continue;
             }
             try {
-                boolean same = hasOwn && probe(to, from, hadOwn || before.archive().isPresent());
+                boolean same =
+                        hasOwn && probe(to, from, hadOwn || before.archive().isPresent());
                 if (purpose != StorePurpose.MAIN && hadOwn != hasOwn && !same) {
                     separateOrJoin(purpose, from, to).ifPresent(notes::add);
                 }
@@ -42,7 +43,8 @@ public record StoreChanges(ClusterStores stores) {
                     requireDefaultStore(to);
                 }
             } catch (IOException e) {
-                throw rejection(purpose, e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage()));
+                throw rejection(
+                        purpose, e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage()));
             }
         }
         if (before.backsUpToArchive() && before.backups().equals(after.backups()) && !after.backsUpToArchive()) {
@@ -67,8 +69,8 @@ public record StoreChanges(ClusterStores stores) {
 
     private Optional<String> separateOrJoin(StorePurpose purpose, StoreSite from, StoreSite to) throws IOException {
         if (purpose == StorePurpose.BACKUPS) {
-            return Optional.of("Earlier backups stay in '%s', where 'moor restore --from' reads them."
-                    .formatted(from.location()));
+            return Optional.of(
+                    "Earlier backups stay in '%s', where 'moor restore --from' reads them.".formatted(from.location()));
         }
         if (!stores.bundles().neverHeld("bundles") || !stores.bundles().neverHeld("checkpoints")) {
             var current = stores.inUse(purpose);
@@ -126,7 +128,8 @@ public record StoreChanges(ClusterStores stores) {
         var record = stores.main.record();
         if (record.isPresent() && site.find(record.get()).isEmpty()) {
             throw rejection(
-                    StorePurpose.MAIN, "The store cannot move back into a master's data. Set another location instead.");
+                    StorePurpose.MAIN,
+                    "The store cannot move back into a master's data. Set another location instead.");
         }
     }
 

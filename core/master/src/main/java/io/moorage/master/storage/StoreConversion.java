@@ -61,7 +61,10 @@ public final class StoreConversion implements AutoCloseable {
         }
         // The IDs of stores are secrets.
         var current = since.get() + " "
-                + records.stream().map(record -> record.orElseThrow().id()).toList().hashCode();
+                + records.stream()
+                        .map(record -> record.orElseThrow().id())
+                        .toList()
+                        .hashCode();
         var done = stores.data.resolve(DONE_FILE);
         if (Files.exists(done) && Files.readString(done).equals(current)) {
             return;
@@ -81,7 +84,8 @@ public final class StoreConversion implements AutoCloseable {
                 !tasks.isEmpty();
                 tasks = history.launchedBefore(limit, lastTask, BATCH_SIZE)) {
             for (var task : tasks) {
-                if (!stores.encryptedMain.convert(Archive.directory(task.getValue().run()), this::mayWrite)) {
+                if (!stores.encryptedMain.convert(
+                        Archive.directory(task.getValue().run()), this::mayWrite)) {
                     return false;
                 }
                 lastTask = task.getKey();

@@ -37,7 +37,11 @@ public final class StorePlugins implements AutoCloseable {
 
     /** Reads the zips, but loads none. {@code unpacked} returns a directory for a name. */
     public StorePlugins(
-            Path data, Path installed, List<Path> shipped, Function<String, Path> unpacked, Set<StorePurpose> usedEarlier) {
+            Path data,
+            Path installed,
+            List<Path> shipped,
+            Function<String, Path> unpacked,
+            Set<StorePurpose> usedEarlier) {
         this.data = data;
         this.installed = installed;
         this.shipped = List.copyOf(shipped);
@@ -73,8 +77,9 @@ public final class StorePlugins implements AutoCloseable {
     synchronized ObjectStore open(StorePurpose purpose, StoreConfig config) throws IOException {
         // Without its settings, a plugin could turn to another server or account.
         var settings = config.plugins()
-                .orElseThrow(() -> new UnusableStoreException(
-                        "This master cannot decrypt the setting 'store-settings' yet. If that lasts, ask an operator to set it again."));
+                .orElseThrow(
+                        () -> new UnusableStoreException(
+                                "This master cannot decrypt the setting 'store-settings' yet. If that lasts, ask an operator to set it again."));
         var opening = new Opening(purpose, config.location(purpose).orElseThrow(), settings);
         var zips = opened.get(opening);
         if (zips == null) {
@@ -86,7 +91,11 @@ public final class StorePlugins implements AutoCloseable {
 
     StoreZips openDefault(String directory, StoreConfig config) throws IOException {
         return StoreZips.open(
-                directory, installed, shipped, unpacked.apply("default"), config.plugins().orElse(Map.of()));
+                directory,
+                installed,
+                shipped,
+                unpacked.apply("default"),
+                config.plugins().orElse(Map.of()));
     }
 
     @Override

@@ -29,7 +29,9 @@ public record StoreConfig(
     }
 
     public boolean backsUpToBundleStore() {
-        return bundles.isPresent() ? bundles.equals(backups) : location(StorePurpose.BACKUPS).isEmpty();
+        return bundles.isPresent()
+                ? bundles.equals(backups)
+                : location(StorePurpose.BACKUPS).isEmpty();
     }
 
     /** Omits the plugins' settings, which can hold credentials. */

@@ -52,7 +52,9 @@ public record StoreDirectory(Path root) {
             public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
                 var key = start.relativize(directory).toString();
                 return key.isEmpty()
-                                || (ObjectKeys.isValid(key) && (logs || !key.equals(ARCHIVE)) && !key.equals(StoreRecord.MARKERS))
+                                || (ObjectKeys.isValid(key)
+                                        && (logs || !key.equals(ARCHIVE))
+                                        && !key.equals(StoreRecord.MARKERS))
                         ? FileVisitResult.CONTINUE
                         : FileVisitResult.SKIP_SUBTREE;
             }

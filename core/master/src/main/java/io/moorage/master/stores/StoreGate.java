@@ -1,8 +1,7 @@
 package io.moorage.master.stores;
 
-import io.moorage.api.tenancy.SharedLimit;
-import io.moorage.master.server.SharedSlots;
 import io.moorage.api.Role;
+import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.master.server.Answers;
 import io.moorage.master.server.AuditLog;
 import io.moorage.master.server.Call;
@@ -10,6 +9,7 @@ import io.moorage.master.server.Feature;
 import io.moorage.master.server.HttpException;
 import io.moorage.master.server.MasterContext;
 import io.moorage.master.server.Routes;
+import io.moorage.master.server.SharedSlots;
 import io.moorage.master.transfers.RequestBytes;
 import io.moorage.master.transfers.ResponseBytes;
 import io.moorage.protocol.Empty;
@@ -94,7 +94,9 @@ public final class StoreGate implements Feature {
         var area = area(grant.area());
         var tenant = grant.tenant().orElse(grant.role());
         var body = new RequestBytes(context.request());
-        Future<Empty> written = uploads.run(tenant.value(), () -> threads.submit(area, () -> {
+        Future<Empty> written = uploads.run(
+                tenant.value(),
+                () -> threads.submit(area, () -> {
                     area.write(grant, name, body.length(), body);
                     return new Empty();
                 }));

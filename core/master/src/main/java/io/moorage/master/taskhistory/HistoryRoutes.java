@@ -1,8 +1,8 @@
 package io.moorage.master.taskhistory;
 
-import io.moorage.master.identity.PluginDeclarations;
 import io.moorage.api.Role;
 import io.moorage.engine.state.Sight;
+import io.moorage.master.identity.PluginDeclarations;
 import io.moorage.master.server.Call;
 import io.moorage.master.server.Csv;
 import io.moorage.master.server.Feature;

@@ -1,12 +1,12 @@
 package io.moorage.master.taskhistory;
 
-import java.util.Set;
 import io.moorage.master.usage.UsageKey;
 import io.moorage.master.usage.UsageOwner;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 

@@ -313,7 +313,8 @@ public final class TaskHistory implements AutoCloseable {
             synchronized (writing) {
                 try {
                     database.write(db -> {
-                        new HistoryWriter(db, database.id()).endMissing(recorder::isMissing, clock.instant(), archived.getAsBoolean());
+                        new HistoryWriter(db, database.id())
+                                .endMissing(recorder::isMissing, clock.instant(), archived.getAsBoolean());
                         return db;
                     });
                 } catch (IOException e) {

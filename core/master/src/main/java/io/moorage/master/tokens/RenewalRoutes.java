@@ -1,8 +1,8 @@
 package io.moorage.master.tokens;
 
-import io.moorage.engine.command.tokens.RestoredTokens;
 import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.command.Command;
+import io.moorage.engine.command.tokens.RestoredTokens;
 import io.moorage.master.identity.Caller;
 import io.moorage.master.identity.Tokens;
 import io.moorage.master.server.AuditLog;

@@ -1,11 +1,11 @@
 package io.moorage.master.usage;
 
-import io.moorage.link.PluginTraits;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.PluginId;
 import io.moorage.api.Role;
 import io.moorage.api.TaskInfo;
 import io.moorage.engine.state.ClusterState;
+import io.moorage.link.PluginTraits;
 import io.moorage.link.RunningExecutor;
 import io.moorage.link.WorkloadName;
 import io.moorage.link.volume.NamedVolume;
@@ -27,7 +27,8 @@ public record UsageKey(UsageOwner owner, String kind, String workload, String pa
 
     /** Returns the account of an executor's own resources. */
     public static UsageKey of(ClusterState state, RunningExecutor executor) {
-        return named(state, executor.frameworkId(), executor.role(), traits -> WorkloadName.of(traits, executor.info()));
+        return named(
+                state, executor.frameworkId(), executor.role(), traits -> WorkloadName.of(traits, executor.info()));
     }
 
     /** Returns the account of a named volume, which has the kind {@code volume}. */

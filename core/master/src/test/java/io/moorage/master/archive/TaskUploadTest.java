@@ -1,8 +1,5 @@
 package io.moorage.master.archive;
 
-import io.vertx.core.Vertx;
-import java.util.concurrent.CompletableFuture;
-import java.lang.reflect.Proxy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -15,9 +12,11 @@ import io.moorage.link.ToMaster;
 import io.moorage.master.taskhistory.UploadState;
 import io.moorage.protocol.api.HistoryApi;
 import io.moorage.protocol.api.HistoryApi.TaskRun;
+import io.vertx.core.Vertx;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.reflect.Proxy;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -25,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;

@@ -1,6 +1,5 @@
 package io.moorage.master.files;
 
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -200,7 +200,7 @@ class LogSearchTest {
     private LogApi.LogMatches search(String regex, int matches, long bytes, boolean late, LogCursor from) {
         return new LogSearch(
                         new LogSearch.Query(new LinePattern(regex, false), "", since, matches, bytes),
- Set.of("batch"),
+                        Set.of("batch"),
                         new FakeSource(),
                         () -> late)
                 .run(runs, from);

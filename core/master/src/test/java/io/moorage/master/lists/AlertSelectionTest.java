@@ -103,11 +103,9 @@ class AlertSelectionTest {
         assertThat(select(new WorkloadIndex.Result(List.of(), List.of("service")), true)
                         .unknown())
                 .accepts(OPEN);
-        assertThat(select(new WorkloadIndex.Result(List.of(), List.of()), false)
-                        .unknown())
+        assertThat(select(new WorkloadIndex.Result(List.of(), List.of()), false).unknown())
                 .accepts(OPEN);
-        assertThat(select(new WorkloadIndex.Result(List.of(), List.of()), true)
-                        .unknown())
+        assertThat(select(new WorkloadIndex.Result(List.of(), List.of()), true).unknown())
                 .rejects(OPEN);
     }
 

@@ -1,12 +1,12 @@
 package io.moorage.master.lists;
 
-import io.moorage.link.PluginTraits;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.api.Blob;
 import io.moorage.api.Role;
 import io.moorage.api.scheduler.Response;
+import io.moorage.link.PluginTraits;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.json.JsonText;
 import java.io.IOException;
@@ -74,7 +74,8 @@ class KindReaderTest {
         assertThat(new KindReader("crew", PluginTraits.NONE, request -> new Response(200, Map.of(), body)).read())
                 .extracting(WorkloadRow::status)
                 .containsExactly("failed");
-        assertThatThrownBy(new KindReader("crew", PluginTraits.NONE, request -> new Response(500, Map.of(), body))::read)
+        assertThatThrownBy(
+                        new KindReader("crew", PluginTraits.NONE, request -> new Response(500, Map.of(), body))::read)
                 .hasMessageContaining("status 500");
     }
 }

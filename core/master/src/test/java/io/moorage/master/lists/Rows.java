@@ -14,7 +14,8 @@ final class Rows {
     static WorkloadRow read(String kind, JsonNode json) {
         Map<String, String> labels = switch (kind) {
             case "service", "pod" -> Map.of(PluginLabels.ALWAYS_ON, "true");
-            case "batch" -> Map.of(SharingLabels.FINITE, "true", PluginLabels.NAMING, "steps", PluginLabels.NOUN, "Batch job");
+            case "batch" ->
+                Map.of(SharingLabels.FINITE, "true", PluginLabels.NAMING, "steps", PluginLabels.NOUN, "Batch job");
             case "cron" -> Map.of(SharingLabels.FINITE, "true", PluginLabels.NOUN, "Cron job");
             case "pool" -> Map.of(Tenancy.PRIVILEGED_LABEL, "true");
             default -> Map.of();

@@ -77,12 +77,18 @@ public final class FakeProvider implements AutoCloseable {
     /** Returns the cluster's settings for this provider. */
     public Map<String, String> settings() {
         return Map.of(
-                "oidc-issuer", issuer(),
-                "oidc-client-id", CLIENT,
-                "oidc-client-secret", SECRET,
-                "oidc-scopes", "email",
-                "oidc-trust-email", "true",
-                "oidc-token-ttl", "1h");
+                "oidc-issuer",
+                issuer(),
+                "oidc-client-id",
+                CLIENT,
+                "oidc-client-secret",
+                SECRET,
+                "oidc-scopes",
+                "email",
+                "oidc-trust-email",
+                "true",
+                "oidc-token-ttl",
+                "1h");
     }
 
     OidcConfig config() {

@@ -1,10 +1,10 @@
 package io.moorage.master.metrics;
 
-import io.moorage.link.PluginTraits;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Role;
 import io.moorage.endpoints.metrics.Scrape;
+import io.moorage.link.PluginTraits;
 import io.moorage.master.lists.WorkloadCensus;
 import io.moorage.master.lists.WorkloadRow;
 import io.moorage.workload.json.JsonText;
@@ -34,6 +34,17 @@ class WorkloadMetricsTest {
     private static WorkloadRow row(String id, String status, String lastResult) {
         var details = JsonText.object().put("lastResult", lastResult);
         return new WorkloadRow(
-                "cron", PluginTraits.NONE, id, Role.DEFAULT, status, "", 0, 0, JsonText.object(), details, List.of(), JsonText.object());
+                "cron",
+                PluginTraits.NONE,
+                id,
+                Role.DEFAULT,
+                status,
+                "",
+                0,
+                0,
+                JsonText.object(),
+                details,
+                List.of(),
+                JsonText.object());
     }
 }

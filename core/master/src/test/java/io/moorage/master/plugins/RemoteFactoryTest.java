@@ -14,7 +14,11 @@ class RemoteFactoryTest {
     /** The master would silently skip, for a plugin in its own process, an interface that the proxy lacks. */
     @Test
     void shouldImplementEveryInterfaceOfAScheduler() throws Exception {
-        var api = Path.of(URI.create(Scheduler.class.getProtectionDomain().getCodeSource().getLocation().toString()));
+        var api = Path.of(URI.create(Scheduler.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toString()));
         var interfaces = new ArrayList<Class<?>>();
         try (var jar = Files.isDirectory(api) ? null : FileSystems.newFileSystem(api);
                 var files = Files.newDirectoryStream(

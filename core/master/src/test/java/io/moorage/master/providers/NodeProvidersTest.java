@@ -231,7 +231,8 @@ class NodeProvidersTest {
             }
             return Blob.utf8(KEY);
         };
-        return new NodeProviders(find, secrets, new AgentArguments(http, () -> members, trust, () -> false, mesh), timeout);
+        return new NodeProviders(
+                find, secrets, new AgentArguments(http, () -> members, trust, () -> false, mesh), timeout);
     }
 
     private final class Recording implements NodeProvider {

@@ -72,7 +72,8 @@ class RuleMergeTest {
 
     @Test
     void shouldDecideTheProtectionOnlyOnce() {
-        var decided = RuleMerge.decidingProtection(json("{'roles':{'a':{}}}"), true).orElseThrow();
+        var decided =
+                RuleMerge.decidingProtection(json("{'roles':{'a':{}}}"), true).orElseThrow();
 
         assertThat(new JsonObject(decided.text()))
                 .isEqualTo(new JsonObject(json("{'roles':{'a':{}},'protect_services':{},'image_users':['*']}")));

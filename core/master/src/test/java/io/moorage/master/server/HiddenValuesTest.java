@@ -41,6 +41,7 @@ class HiddenValuesTest {
         var json = body.replace('\'', '"');
         var sent = json.replace("URL", "https://chat.example.org/hooks/123").getBytes(UTF_8);
 
-        assertThat(new String(HiddenValues.in(sent), UTF_8)).isEqualTo(json.replace("URL", HiddenVariables.PLACEHOLDER));
+        assertThat(new String(HiddenValues.in(sent), UTF_8))
+                .isEqualTo(json.replace("URL", HiddenVariables.PLACEHOLDER));
     }
 }

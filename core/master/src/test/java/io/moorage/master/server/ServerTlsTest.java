@@ -37,13 +37,13 @@ class ServerTlsTest {
 
     @Test
     void shouldRejectTls12ByDefault() {
-        assertThatThrownBy(() -> serverName(HttpsConfig.DEFAULT, false, "TLSv1.2")).isInstanceOf(SSLException.class);
+        assertThatThrownBy(() -> serverName(HttpsConfig.DEFAULT, false, "TLSv1.2"))
+                .isInstanceOf(SSLException.class);
     }
 
     @Test
     void shouldAcceptTls12IfAllowed() throws Exception {
-        assertThat(serverName(HttpsConfig.DEFAULT, true, "TLSv1.2"))
-                .isEqualTo("CN=Moorage master");
+        assertThat(serverName(HttpsConfig.DEFAULT, true, "TLSv1.2")).isEqualTo("CN=Moorage master");
     }
 
     @ParameterizedTest

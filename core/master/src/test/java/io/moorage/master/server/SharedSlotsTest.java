@@ -1,12 +1,12 @@
 package io.moorage.master.server;
 
-import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Role;
 import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.master.identity.Caller;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;

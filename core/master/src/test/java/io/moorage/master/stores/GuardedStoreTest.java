@@ -27,7 +27,9 @@ class GuardedStoreTest implements StoreRegistry {
     /** Each call stands for a master that has just started. */
     private GuardedStore start() {
         return new GuardedStore(
-                () -> site, this, store -> mustHaveContent && store.list("volumes").isEmpty());
+                () -> site,
+                this,
+                store -> mustHaveContent && store.list("volumes").isEmpty());
     }
 
     @Override

@@ -60,7 +60,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The history of a production engine's turns. */
 class TaskHistoryTest {
     private static final TaskFilter ALL = new TaskFilter(
-            Optional.empty(), Optional.empty(), Optional.empty(), owner -> true, false, true, Optional.empty(), Set.of());
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            owner -> true,
+            false,
+            true,
+            Optional.empty(),
+            Set.of());
 
     @TempDir
     private Path directory;
@@ -237,7 +244,9 @@ class TaskHistoryTest {
                         Optional.empty(),
                         owner -> true,
                         false,
-                        false, Optional.empty(), Set.of())))
+                        false,
+                        Optional.empty(),
+                        Set.of())))
                 .map(TaskRun::id)
                 .isEqualTo(Stream.ofNullable(expected).toList());
     }
@@ -257,21 +266,26 @@ class TaskHistoryTest {
                 owner -> true,
                 false,
                 false,
-                Optional.of(Scene.BEGIN.plusSeconds(1)), Set.of("batch"));
+                Optional.of(Scene.BEGIN.plusSeconds(1)),
+                Set.of("batch"));
         var failedStep = new TaskFilter(
                 Optional.of("ci--test"),
                 Optional.empty(),
                 Optional.empty(),
                 owner -> true,
                 true,
-                false, Optional.empty(), Set.of("batch"));
+                false,
+                Optional.empty(),
+                Set.of("batch"));
         var otherRole = new TaskFilter(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 owner -> owner.role().equals("other"),
                 false,
-                true, Optional.empty(), Set.of());
+                true,
+                Optional.empty(),
+                Set.of());
 
         assertThat(list(workflow))
                 .map(TaskRun::id)
@@ -345,7 +359,8 @@ class TaskHistoryTest {
         history.prune();
         assertThat(history.archivedBytes()).containsExactly(Map.entry("ml", 800L), Map.entry("web", 200L));
         var page = history.launchedBefore(scene.now().plusSeconds(1), 0, 1);
-        assertThat(history.launchedBefore(scene.now().plusSeconds(1), page.getFirst().getKey(), 100))
+        assertThat(history.launchedBefore(
+                        scene.now().plusSeconds(1), page.getFirst().getKey(), 100))
                 .isNotEmpty()
                 .doesNotContainAnyElementsOf(page);
         assertThat(history.launchedBefore(Instant.EPOCH, 0, 100)).isEmpty();

@@ -33,7 +33,9 @@ public final class RulesApi {
             .commits(RulesChange.class);
 
     public static final Operation<Ingress, Ingress> ADMIT_INGRESS = Operation.put(
-                    "/rules/ingress", MANAGE_RULES, "Add a proxy's address to `ingress_addresses`; a credential for an ingress may too")
+                    "/rules/ingress",
+                    MANAGE_RULES,
+                    "Add a proxy's address to `ingress_addresses`; a credential for an ingress may too")
             .accepts(Ingress.class)
             .commits(Ingress.class);
 

@@ -1,12 +1,5 @@
 package io.moorage.server.agent;
 
-import io.moorage.agent.runtime.extension.ReclaimExtensions;
-import io.moorage.api.isolation.PortFilter;
-import io.moorage.hosting.PluginRefusedException;
-import io.moorage.server.process.BundledPlugins;
-import java.nio.file.Files;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import io.moorage.agent.daemon.Agent;
 import io.moorage.agent.daemon.AgentSettings;
 import io.moorage.agent.daemon.Host;
@@ -22,6 +15,7 @@ import io.moorage.agent.runtime.build.LayerCaches;
 import io.moorage.agent.runtime.discovery.AddressBook;
 import io.moorage.agent.runtime.extension.AgentExtensions;
 import io.moorage.agent.runtime.extension.PluginIsolation;
+import io.moorage.agent.runtime.extension.ReclaimExtensions;
 import io.moorage.agent.runtime.fetch.Fetcher;
 import io.moorage.agent.runtime.fetch.FetchingContainerizer;
 import io.moorage.agent.runtime.files.FileUpdates;
@@ -41,6 +35,7 @@ import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.Value;
 import io.moorage.api.containerizer.Containerizer;
+import io.moorage.api.isolation.PortFilter;
 import io.moorage.api.tenancy.HostGrants;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterAddress;
@@ -48,10 +43,13 @@ import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.HostVersion;
 import io.moorage.codec.ResourceText;
 import io.moorage.endpoints.ProcessLog;
+import io.moorage.hosting.PluginRefusedException;
 import io.moorage.hosting.PluginZip;
 import io.moorage.link.LaunchTerms;
 import io.moorage.link.Withdrawal;
+import io.moorage.server.process.BundledPlugins;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -63,6 +61,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** An agent in this process, with the runtimes that it was asked to have. */
 public final class AgentPart {
@@ -202,7 +202,9 @@ public final class AgentPart {
         var extensions = host.extensions();
         var plugins = host.plugins();
         var names = host.names();
-        var shipped = flags.reclaim() ? shippedPlugin(surroundings, ReclaimExtensions.DEFAULT_PLUGIN) : Optional.<PluginZip>empty();
+        var shipped = flags.reclaim()
+                ? shippedPlugin(surroundings, ReclaimExtensions.DEFAULT_PLUGIN)
+                : Optional.<PluginZip>empty();
         var builtIn = new ArrayList<>(shipped.stream().toList());
         if (flags.firewall() && identity.isPresent() && users.switches() && AgentFirewall.isPossible()) {
             shippedPlugin(surroundings, PortFilter.PLUGIN).ifPresent(builtIn::add);

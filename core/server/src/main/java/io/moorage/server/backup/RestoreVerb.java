@@ -145,7 +145,8 @@ public final class RestoreVerb extends AskingVerb {
                         .formatted(Files.exists(secret) ? ", with --cluster-secret " + secret : ""));
             }
             say("3. Start one master on this directory, without --masters, at an address that the agents know.");
-            say("   Without the old store, the backup's tokens do not work. Run 'moor token create NAME --admin --save' there.");
+            say(
+                    "   Without the old store, the backup's tokens do not work. Run 'moor token create NAME --admin --save' there.");
             say("4. Run 'moor restore --status'. Nothing is killed, launched or deleted until you confirm.");
         } catch (IOException e) {
             throw BackupVerb.failed("Cannot restore '%s'.".formatted(backup), e);
@@ -205,9 +206,11 @@ public final class RestoreVerb extends AskingVerb {
         say("");
         say("Apps and jobs are as in the backup, including those deleted since.");
         if (report.has("suspendedTokens")) {
-            say("Later revocations are unknown, so tokens are suspended, and confirming will REVOKE those of tasks and of: "
-                    + report.path("suspendedTokens"));
-            say("To keep them, restart the master with its old store. Otherwise, create new tokens, and after confirming run and restart the workloads with 'token'.");
+            say(
+                    "Later revocations are unknown, so tokens are suspended, and confirming will REVOKE those of tasks and of: "
+                            + report.path("suspendedTokens"));
+            say(
+                    "To keep them, restart the master with its old store. Otherwise, create new tokens, and after confirming run and restart the workloads with 'token'.");
         }
         say(
                 report.path("editsAllowed").asBoolean()

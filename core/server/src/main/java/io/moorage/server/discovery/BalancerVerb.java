@@ -1,29 +1,29 @@
 package io.moorage.server.discovery;
 
 import io.moorage.api.tenancy.ServiceProtection;
-import io.moorage.server.options.HostAddress;
-import io.moorage.protocol.api.RulesApi;
 import io.moorage.cli.client.ApiRequest;
-import io.moorage.cli.client.MasterAddress;
-import io.moorage.cli.client.MasterClient;
-import java.util.stream.Stream;
-import java.util.List;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.LearnedMasters;
+import io.moorage.cli.client.MasterAddress;
+import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.RotatingMasters;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.client.TokenSession;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.command.FlagSources;
+import io.moorage.protocol.api.RulesApi;
 import io.moorage.server.options.ConfigFile;
+import io.moorage.server.options.HostAddress;
 import io.moorage.server.options.HostVerb;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 

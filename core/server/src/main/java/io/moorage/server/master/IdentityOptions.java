@@ -44,7 +44,8 @@ final class IdentityOptions {
             arity = "0..1",
             fallbackValue = "true",
             paramLabel = "true|false",
-            description = "the value of 'protect_services' until the cluster has a launch policy (default: true with TLS)")
+            description =
+                    "the value of 'protect_services' until the cluster has a launch policy (default: true with TLS)")
     private Optional<Boolean> protectServices = Optional.empty();
 
     @Option(

@@ -193,10 +193,8 @@ public final class MasterOptions {
                     names,
                     Shown.NOTHING,
                     tls.config(asking.secret().isPresent()));
-            var plugins = new MasterConfig.Plugins(
-                    BundledPlugins.directories(verb.surroundings()),
-                    Map.of(),
-                    pluginSettings);
+            var plugins =
+                    new MasterConfig.Plugins(BundledPlugins.directories(verb.surroundings()), Map.of(), pluginSettings);
             var config = MasterConfig.in(data)
                     .listeningOn(listening)
                     .withGridPort(gridPort)

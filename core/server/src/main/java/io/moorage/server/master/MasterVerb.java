@@ -183,13 +183,12 @@ public final class MasterVerb extends HostVerb {
         var master = running.master();
         var address = running.address();
         master.weighFirst(first);
-        names.ifPresent(
-                server -> server.follow(OwnerToken.access(
-                        List.of(address),
-                        flags.identity(),
-                        () -> master.authentication().isRequiredAnywhere(),
-                        data(),
-                        surroundings())));
+        names.ifPresent(server -> server.follow(OwnerToken.access(
+                List.of(address),
+                flags.identity(),
+                () -> master.authentication().isRequiredAnywhere(),
+                data(),
+                surroundings())));
         answerLine(Json.object().put("url", address.url()).put("data", data().toString()));
         var peers = master.peers();
         int count = peers.members().size();

@@ -30,8 +30,7 @@ final class TlsOptions {
                     "The master uses TLS only with a cluster secret.",
                     "Run 'moor cluster init' and add --cluster-secret FILE.");
         }
-        return new HttpsConfig(
-                certificate.map(file -> new CertificateFiles(file, key.orElseThrow())));
+        return new HttpsConfig(certificate.map(file -> new CertificateFiles(file, key.orElseThrow())));
     }
 
     private static FailedException invalid(String cause, String fix) {

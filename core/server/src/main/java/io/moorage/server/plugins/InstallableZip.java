@@ -1,8 +1,8 @@
 package io.moorage.server.plugins;
 
-import io.moorage.hosting.ApiLinkage;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.hosting.ApiLinkage;
 import io.moorage.hosting.ExtensionKind;
 import io.moorage.hosting.PluginFolder;
 import io.moorage.hosting.PluginRefusedException;

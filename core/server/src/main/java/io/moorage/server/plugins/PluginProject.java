@@ -1,8 +1,8 @@
 package io.moorage.server.plugins;
 
-import io.moorage.hosting.SpiVersions;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.command.HostVersion;
+import io.moorage.hosting.SpiVersions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -76,7 +76,8 @@ final class AgentSetup extends ServiceSetup {
         if (options.noFirewall) {
             config.set(FIREWALL, "false");
             if (master.isEmpty()) {
-                warnings.add("Without the firewall, this agent gets no work of teams if the cluster protects services.");
+                warnings.add(
+                        "Without the firewall, this agent gets no work of teams if the cluster protects services.");
             }
         } else if (!wasSetUp()
                 && master.filter(local -> local.config.get("protect-services").equals(Optional.of("false")))

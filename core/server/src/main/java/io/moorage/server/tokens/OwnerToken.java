@@ -39,7 +39,11 @@ public final class OwnerToken {
 
     /** Returns access to masters that this process started, with a fresh token for each request if they need one. */
     public static MasterApi access(
-            List<MasterAddress> masters, IdentityConfig identity, BooleanSupplier needsToken, Path masterData, Surroundings surroundings) {
+            List<MasterAddress> masters,
+            IdentityConfig identity,
+            BooleanSupplier needsToken,
+            Path masterData,
+            Surroundings surroundings) {
         var clients = masters.stream()
                 .map(address -> new MasterClient(address, "--http").believing(new Authorities(surroundings)))
                 .toList();

@@ -136,7 +136,8 @@ public final class Up implements AutoCloseable {
     }
 
     public MasterApi masterApi() {
-        return OwnerToken.access(masters.addresses(), flags.master().identity(), () -> true, files.masterData(), surroundings);
+        return OwnerToken.access(
+                masters.addresses(), flags.master().identity(), () -> true, files.masterData(), surroundings);
     }
 
     private UpFiles.Record record(boolean ready, String found) {

@@ -32,10 +32,7 @@ class ProtectionCheckTest {
     @Test
     void shouldNameEachMissingProtectionWithItsCommand() throws IOException {
         assertThat(doctor(false, false))
-                .contains(
-                        "moor cluster init",
-                        "moor settings set alert-webhook=URL",
-                        "acme-directory=URL");
+                .contains("moor cluster init", "moor settings set alert-webhook=URL", "acme-directory=URL");
     }
 
     @Test

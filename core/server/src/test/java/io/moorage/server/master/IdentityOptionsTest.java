@@ -110,7 +110,8 @@ class IdentityOptionsTest {
         assertThat(asked(parsed("--authenticate-http-frameworks", "--no-authenticate-http-readonly")))
                 .isEqualTo("false false true");
         assertThat(asked(parsed("--authenticate-http-frameworks=false"))).isEqualTo("false false false");
-        assertThat(parsed("--acls={\"permissive\":false}").identity().acls().permissive()).isFalse();
+        assertThat(parsed("--acls={\"permissive\":false}").identity().acls().permissive())
+                .isFalse();
 
         // given
         var credentials = Files.writeString(dir.resolve("credentials"), "ann secret");

@@ -1,8 +1,5 @@
 package io.moorage.server.setup;
 
-import io.moorage.testing.OtherUser;
-import java.net.URI;
-import java.util.concurrent.Callable;
 import static io.moorage.server.setup.TrialHost.ok;
 import static io.moorage.server.setup.TrialHost.token;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,12 +15,14 @@ import io.moorage.protocol.api.SetupApi;
 import io.moorage.server.setup.host.HostService;
 import io.moorage.testing.Await;
 import io.moorage.testing.MoorProcess;
+import io.moorage.testing.OtherUser;
 import io.moorage.testing.Ports;
 import io.moorage.trust.ClusterSecret;
 import io.moorage.trust.JoinToken;
 import io.moorage.trust.RecoveryKey;
 import io.moorage.trust.SetupToken;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -32,6 +31,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -313,7 +313,8 @@ class SetupEndToEndTest {
         // given
         var join = Invitation.parse(invite("agent"));
         Callable<String> download = () -> OtherUser.curl(
-                URI.create("%s/moorage/v1/cluster/program?cpu=none".formatted(join.cluster().masters().getFirst())),
+                URI.create("%s/moorage/v1/cluster/program?cpu=none"
+                        .formatted(join.cluster().masters().getFirst())),
                 "-k",
                 "-H",
                 "x-moor-join-token: " + join.token());

@@ -1,7 +1,7 @@
 package io.moorage.trust.files;
 
-import com.sun.jna.NativeLibrary;
 import com.sun.jna.Native;
+import com.sun.jna.NativeLibrary;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;

@@ -1,10 +1,10 @@
 package io.moorage.workload.format;
 
-import java.util.LinkedHashSet;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Internal;
 import io.moorage.workload.json.JsonText;
+import java.util.LinkedHashSet;
 import java.util.List;
 
 /** Writes field tables as a JSON Schema of draft 7, with which editors complete and check definitions. */

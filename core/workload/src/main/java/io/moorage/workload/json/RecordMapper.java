@@ -1,6 +1,5 @@
 package io.moorage.workload.json;
 
-import io.moorage.api.Internal;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
@@ -22,6 +21,7 @@ import com.fasterxml.jackson.databind.util.LookupCache;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.moorage.api.Id;
+import io.moorage.api.Internal;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -23,13 +23,18 @@ final class ActionRoutes {
     /** The kind's own actions replace those of the same name that the library or a report provides. */
     ActionRoutes(WorkloadKind kind, List<Action> reported) {
         this.kind = kind;
-        Stream.of(kind.actions().stream(), reported.stream(), VersionRoutes.of(kind).map(VersionRoutes::rollback).stream())
+        Stream.of(
+                        kind.actions().stream(),
+                        reported.stream(),
+                        VersionRoutes.of(kind).map(VersionRoutes::rollback).stream())
                 .flatMap(some -> some)
                 .forEach(action -> actions.putIfAbsent(action.name(), action));
     }
 
     Response declaration(String name) {
-        var json = JsonText.object().put("kind", name).put("versions", VersionRoutes.of(kind).isPresent());
+        var json = JsonText.object()
+                .put("kind", name)
+                .put("versions", VersionRoutes.of(kind).isPresent());
         json.putArray("actions")
                 .addAll(actions.values().stream().map(ActionRoutes::toJson).toList());
         return Answer.json(200, json);
@@ -72,15 +77,15 @@ final class ActionRoutes {
             throw new RejectedException(
                     428,
                     "%sit needs confirmation. %s Pass --yes, or 'confirm=true' in the API."
-                            .formatted(cannot(change, name), action.confirmation().get()));
+                            .formatted(
+                                    cannot(change, name), action.confirmation().get()));
         }
         if (change.call().flag("dryRun", false)) {
             throw new RejectedException(400, cannot(change, name) + "actions have no dry run. Remove 'dryRun'.");
         }
         var result = action.handler().run(change, arguments);
         long number = runs(change).stream().mapToLong(Run::number).findFirst().orElse(0) + 1;
-        var run = new Run(
-                        number, name, change.role(), turn.caller().principal(), turn.now(), Optional.empty(), result)
+        var run = new Run(number, name, change.role(), turn.caller().principal(), turn.now(), Optional.empty(), result)
                 .with(result, turn.now());
         kind.workloadHistory().ifPresent(history -> {
             history.report(turn, change.id(), name, Action.Result.failed("Run %d replaced it.".formatted(number)));

@@ -34,7 +34,8 @@ public record Change(
             throw new RejectedException(422, problem.message());
         });
         // Without the stored specification, an update would count as a new workload and change its user.
-        var admission = Admission.of(turn.caller().keepingConfinement(), spec.withIdentity(role, spec.user()), Optional.empty());
+        var admission = Admission.of(
+                turn.caller().keepingConfinement(), spec.withIdentity(role, spec.user()), Optional.empty());
         if (admission.rejection().isPresent()) {
             throw new RejectedException(403, admission.rejection().get());
         }

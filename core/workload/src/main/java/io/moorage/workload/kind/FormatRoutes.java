@@ -217,8 +217,9 @@ record FormatRoutes(WorkloadKind kind, KindFormat format, Optional<Notifier> not
     /** The older syntax may allow a value that the table rejects. */
     private static KindFormat.Described completed(KindFormat format, KindFormat.Described found) {
         var problems = new Problems(Dialect.NATIVE);
-        var definition =
-                table(format, found.definition()).read(found.definition(), problems).json();
+        var definition = table(format, found.definition())
+                .read(found.definition(), problems)
+                .json();
         var lost = Stream.concat(
                 found.lost().stream(),
                 problems.all().stream()
@@ -236,7 +237,9 @@ record FormatRoutes(WorkloadKind kind, KindFormat format, Optional<Notifier> not
         var described = completed(format, given);
         var json = JsonText.object().put("converted", described.converted());
         described.lost().forEach(json.putArray("lost")::add);
-        json.set("definition", table(format, described.definition()).shorten(format.withoutDerived(described.definition())));
+        json.set(
+                "definition",
+                table(format, described.definition()).shorten(format.withoutDerived(described.definition())));
         return json.set("complete", described.definition());
     }
 

@@ -78,7 +78,11 @@ public final class KindRoutes {
     static List<String> submit(WorkloadKind kind, Change change, ObjectNode definition) {
         var response = new KindRoutes(kind, change.turn(), change.call().request()).submit(definition);
         var result = (Parsed.Document) JsonText.parse(response.body().toUtf8());
-        return result.node().path("warnings").valueStream().map(JsonNode::asText).toList();
+        return result.node()
+                .path("warnings")
+                .valueStream()
+                .map(JsonNode::asText)
+                .toList();
     }
 
     static void track(WorkloadKind kind, Turn turn, String id, boolean scales, Runnable change) {
@@ -98,7 +102,9 @@ public final class KindRoutes {
             return call.parameter("dryRun").equals(Optional.of("true"));
         }
         if (call.parameter("action").isPresent()) {
-            return call.parameter("action").filter(List.of("kill", "pause")::contains).isPresent();
+            return call.parameter("action")
+                    .filter(List.of("kill", "pause")::contains)
+                    .isPresent();
         }
         return call.body() instanceof Parsed.Document(ObjectNode body)
                 && body.path("count").isInt()
@@ -187,8 +193,8 @@ public final class KindRoutes {
 
     private VersionRoutes versionRoutes() {
         return VersionRoutes.of(kind)
-                .orElseThrow(
-                        () -> new RejectedException(422, "The kind '%s' keeps no versions.".formatted(call.resource())));
+                .orElseThrow(() ->
+                        new RejectedException(422, "The kind '%s' keeps no versions.".formatted(call.resource())));
     }
 
     private void remove(Change change) {

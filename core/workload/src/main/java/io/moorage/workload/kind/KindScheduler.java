@@ -1,12 +1,12 @@
 package io.moorage.workload.kind;
 
-import io.moorage.api.scheduler.PluginLabels;
-import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.Blob;
 import io.moorage.api.DataLoss;
 import io.moorage.api.Experimental;
 import io.moorage.api.Stable;
 import io.moorage.api.VolumeUse;
+import io.moorage.api.discovery.ServiceAddresses;
+import io.moorage.api.scheduler.PluginLabels;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerDescription;

@@ -39,8 +39,8 @@ public final class StoredVersions implements Versions {
         var versions = of(kind);
         var before = versions.flatMap(own -> own.current(turn, id));
         var result = change.get();
-        versions.ifPresent(own -> before.ifPresentOrElse(
-                old -> own.recordChange(turn, old, scales), () -> own.recordCreation(turn, id)));
+        versions.ifPresent(own ->
+                before.ifPresentOrElse(old -> own.recordChange(turn, old, scales), () -> own.recordCreation(turn, id)));
         return result;
     }
 
@@ -54,7 +54,8 @@ public final class StoredVersions implements Versions {
         var after = current(turn, before.id());
         if (after.isEmpty()) {
             history.forget(before.id());
-        } else if (!Revision.of(before.definition()).equals(Revision.of(after.get().definition()))) {
+        } else if (!Revision.of(before.definition())
+                .equals(Revision.of(after.get().definition()))) {
             history.replaced(turn, before.id(), before.role(), before.definition(), scales);
         }
     }

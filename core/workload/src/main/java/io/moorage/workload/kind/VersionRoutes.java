@@ -1,16 +1,16 @@
 package io.moorage.workload.kind;
 
-import io.moorage.workload.format.Values;
-import java.util.ArrayList;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.scheduler.Response;
 import io.moorage.workload.format.Field;
 import io.moorage.workload.format.FieldTable;
+import io.moorage.workload.format.Values;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.kind.Versions.Version;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,10 +60,11 @@ record VersionRoutes(WorkloadKind kind, Versions versions) {
 
     Action rollback() {
         return Action.of("rollback", "Return to an earlier version.", this::rollBack)
-                .withParameters(Field.text(
-                        "to",
-                        Cursor.NAME_LENGTH_MAX,
-                        "A version's name, or the number of versions after it. By default, the previous configuration."));
+                .withParameters(
+                        Field.text(
+                                "to",
+                                Cursor.NAME_LENGTH_MAX,
+                                "A version's name, or the number of versions after it. By default, the previous configuration."));
     }
 
     private Action.Result rollBack(Change change, Values arguments) {
@@ -81,8 +82,9 @@ record VersionRoutes(WorkloadKind kind, Versions versions) {
         boolean unchanged = versions.list(change.turn(), id).stream()
                 .limit(1)
                 .anyMatch(current -> current.name().equals(before.getFirst().name()));
-        sentences.addFirst((unchanged ? "%s already has the configuration of version %s." : "Rolling %s back to version %s.")
-                .formatted(id, version.name()));
+        sentences.addFirst(
+                (unchanged ? "%s already has the configuration of version %s." : "Rolling %s back to version %s.")
+                        .formatted(id, version.name()));
         if (kind.summary(change.turn(), id).filter(Workload::isPaused).isPresent()) {
             sentences.add("It stays paused until 'moor resume %s'.".formatted(id));
         }

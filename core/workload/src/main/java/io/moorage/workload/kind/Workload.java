@@ -1,6 +1,5 @@
 package io.moorage.workload.kind;
 
-import java.util.function.BiConsumer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.AgentId;
@@ -17,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /** A builder for the report on one workload that the CLI and the web UI show. */
@@ -284,7 +284,9 @@ public final class Workload {
     ListEntry toListEntry(Instant now) {
         var entry = new ListEntry(id(), role, readyTotal, desiredTotal)
                 .status(
-                        isPaused() && state() != State.FAILED ? ListEntry.Status.PAUSED : ListEntry.Status.valueOf(state().name()),
+                        isPaused() && state() != State.FAILED
+                                ? ListEntry.Status.PAUSED
+                                : ListEntry.Status.valueOf(state().name()),
                         json.path("message").asText());
         failedTask.ifPresent(entry::failedTask);
         if (json.has("revocable")) {

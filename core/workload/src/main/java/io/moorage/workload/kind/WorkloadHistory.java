@@ -1,6 +1,5 @@
 package io.moorage.workload.kind;
 
-import java.util.TreeSet;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Blob;
@@ -30,6 +29,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 
@@ -110,7 +110,9 @@ public final class WorkloadHistory implements TurnParticipant {
     }
 
     List<Run> runs(String id) {
-        return read(RUNS + id, json -> json.path("runs").valueStream().map(Run::read).toList());
+        return read(
+                RUNS + id,
+                json -> json.path("runs").valueStream().map(Run::read).toList());
     }
 
     void created(Turn turn, String id) {

@@ -230,7 +230,11 @@ public final class Notifier implements TurnParticipant {
             if (spec.includes(alert.event())) {
                 watch.newest = Optional.of(alert);
                 outbox.add(
-                        source(watch, id), watch.role, Optional.of(destination(watch)), body(turn, watch, id, alert), turn.now());
+                        source(watch, id),
+                        watch.role,
+                        Optional.of(destination(watch)),
+                        body(turn, watch, id, alert),
+                        turn.now());
             }
         }
         if (!before.equals(watch.write())) {

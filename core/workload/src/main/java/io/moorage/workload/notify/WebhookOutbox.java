@@ -1,13 +1,12 @@
 package io.moorage.workload.notify;
 
-import java.util.Comparator;
-import io.moorage.api.tenancy.SharedLimit;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Internal;
 import io.moorage.api.Role;
 import io.moorage.api.scheduler.IoCall.SendHttp;
 import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.WebhookGrant;
+import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.Alarms;
 import io.moorage.workload.state.StateWriter;
@@ -15,6 +14,7 @@ import io.moorage.workload.state.StoredJson;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +64,8 @@ public final class WebhookOutbox {
         }
 
         Message replacing(Message dropped) {
-            return new Message(number, source, team, destination, body, failures, notBefore, omitted + dropped.omitted + 1);
+            return new Message(
+                    number, source, team, destination, body, failures, notBefore, omitted + dropped.omitted + 1);
         }
 
         /** Whether it is kept only as long as it is the newest. */

@@ -98,13 +98,18 @@ final class ChildCalls {
             Map<String, List<String>> parameters,
             JsonNode body,
             Consumer<Reply> callback) {
-        send(child.kind(), caller, new ChildMessage(type, child.owner(), List.of(child.id()), parameters, body), callback);
+        send(
+                child.kind(),
+                caller,
+                new ChildMessage(type, child.owner(), List.of(child.id()), parameters, body),
+                callback);
     }
 
     /** Runs a command. The reply has the fields {@code exitCode}, {@code output} and {@code error}. */
     void run(ChildRecord child, Requester caller, TaskId task, List<String> command, Consumer<Reply> callback) {
         var id = Long.toString(++number);
-        var call = new IoCall.RunInChild(id, ownerKind, child.kind(), caller, child.id(), task, command, COMMAND_TIMEOUT);
+        var call =
+                new IoCall.RunInChild(id, ownerKind, child.kind(), caller, child.id(), task, command, COMMAND_TIMEOUT);
         callbacks.put(id, callback);
         commands.waiting.put(id, call);
     }

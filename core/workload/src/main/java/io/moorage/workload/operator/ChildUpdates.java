@@ -98,7 +98,10 @@ final class ChildUpdates {
             refusal = problem;
             return;
         }
-        var changed = wanted.stream().filter(this::needsSubmission).map(this::toRecord).toList();
+        var changed = wanted.stream()
+                .filter(this::needsSubmission)
+                .map(this::toRecord)
+                .toList();
         checks.keySet().retainAll(Set.copyOf(changed));
         changed.stream().filter(child -> !checks.containsKey(child)).forEach(child -> check(record, child));
         for (var child : changed) {
@@ -108,7 +111,10 @@ final class ChildUpdates {
             }
             if (!reply.get().ok()) {
                 boolean temporary = reply.get().temporary();
-                refusal = temporary ? refusal : Optional.of(OutputRules.refusal(child.name(), reply.get().message()));
+                refusal = temporary
+                        ? refusal
+                        : Optional.of(
+                                OutputRules.refusal(child.name(), reply.get().message()));
                 checkAt = checkAt.equals(Instant.MAX) ? now.plus(temporary ? RETRY : RETRY_REFUSED) : checkAt;
                 return;
             }
@@ -121,7 +127,9 @@ final class ChildUpdates {
                 .findFirst()
                 .map(other -> OutputRules.refusal(
                         other.name(),
-                        "It belongs to %s.".formatted(Owner.describeSource(calls.owner(other.owner()).source()))));
+                        "It belongs to %s."
+                                .formatted(Owner.describeSource(
+                                        calls.owner(other.owner()).source()))));
         if (refusal.isEmpty()) {
             store(wanted, changed);
         } else if (checkAt.equals(Instant.MAX)) {
@@ -174,7 +182,8 @@ final class ChildUpdates {
 
     private void sendNext(OwnerRecord record) {
         var all = children.of(owner);
-        var next = all.stream().filter(child -> child.phase() == Phase.SUBMITTING).findFirst();
+        var next =
+                all.stream().filter(child -> child.phase() == Phase.SUBMITTING).findFirst();
         if (next.isPresent()) {
             sending = true;
             submit(record, next.get(), false, reply -> finish(next.get(), reply, reply.ok(), Phase.SUBMITTED));
@@ -212,7 +221,9 @@ final class ChildUpdates {
                 reply -> {
                     finish(child, reply, reply.ok() || reply.status() == 404 || reply.status() == 501, Phase.REMOVED);
                     if (reply.status() == 501) { // Its plugin was removed, so no report will come.
-                        children.find(child.name()).filter(now -> !now.declared()).ifPresent(children::remove);
+                        children.find(child.name())
+                                .filter(now -> !now.declared())
+                                .ifPresent(children::remove);
                     }
                 });
     }
@@ -235,7 +246,8 @@ final class ChildUpdates {
     }
 
     private void submit(OwnerRecord record, ChildRecord child, boolean dryRun, Consumer<ChildCalls.Reply> callback) {
-        var definition = JsonText.object().put(FieldTable.MARKER, FieldTable.VERSION).put("kind", child.kind());
+        var definition =
+                JsonText.object().put(FieldTable.MARKER, FieldTable.VERSION).put("kind", child.kind());
         if (!record.role().equals(Role.DEFAULT)) {
             definition.put("role", record.role().value());
         }
@@ -250,7 +262,8 @@ final class ChildUpdates {
     }
 
     private List<String> owners(OwnerRecord record) {
-        return Stream.concat(record.owners().stream(), Stream.of(calls.owner(owner).name()))
+        return Stream.concat(
+                        record.owners().stream(), Stream.of(calls.owner(owner).name()))
                 .toList();
     }
 }

@@ -106,7 +106,9 @@ final class Children {
         }
         var report = found.get();
         boolean exists = !report.revision().isEmpty();
-        boolean current = exists && child.phase() == ChildRecord.Phase.SUBMITTED && !child.revision().isEmpty();
+        boolean current = exists
+                && child.phase() == ChildRecord.Phase.SUBMITTED
+                && !child.revision().isEmpty();
         return new Child(
                 child.kind(),
                 child.id(),
@@ -118,7 +120,8 @@ final class Children {
                 report.report().path("message").asText(),
                 report.instances().stream()
                         .map(instance -> allowed.contains(instance.task()) ? asAllowed(instance) : instance)
-                        .sorted(Comparator.comparing((ChildInstance one) -> one.index().orElse(0))
+                        .sorted(Comparator.comparing(
+                                        (ChildInstance one) -> one.index().orElse(0))
                                 .thenComparing(one -> one.task().value()))
                         .toList(),
                 report.report().optional("status"));
@@ -155,7 +158,8 @@ final class Children {
 
     private ChildWatch watch(ChildRecord child) {
         return watches.computeIfAbsent(
-                child.kind(), kind -> new ChildWatch(kind, calls, id -> find(kind + ":" + id).ifPresent(this::reported)));
+                child.kind(),
+                kind -> new ChildWatch(kind, calls, id -> find(kind + ":" + id).ifPresent(this::reported)));
     }
 
     private void reported(ChildRecord child) {

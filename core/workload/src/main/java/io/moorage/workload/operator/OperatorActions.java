@@ -22,9 +22,11 @@ record OperatorActions(OperatorState state) {
                 Action.kill((change, arguments) -> sweep(change, "kill")).unavailableWhen((turn, id) -> obstacle(id)),
                 Action.pause((change, arguments) -> pause(change, true))
                         .describedAs("Hold back changes to the children. Running tasks continue.")
-                        .unavailableWhen((turn, id) -> Optional.of("it is already paused").filter(any -> isPaused(id))),
+                        .unavailableWhen((turn, id) ->
+                                Optional.of("it is already paused").filter(any -> isPaused(id))),
                 Action.resume((change, arguments) -> pause(change, false))
-                        .unavailableWhen((turn, id) -> Optional.of("it is not paused").filter(any -> !isPaused(id))));
+                        .unavailableWhen(
+                                (turn, id) -> Optional.of("it is not paused").filter(any -> !isPaused(id))));
         return Stream.concat(own, standard).toList();
     }
 
@@ -39,7 +41,13 @@ record OperatorActions(OperatorState state) {
     }
 
     private Action.Result sweep(Change change, String action) {
-        update(change, owner(change).withSweep(action, Optional.of(new OwnerRecord.Sweep(state.reconciler(change.id()).sweepTargets(), false))));
+        update(
+                change,
+                owner(change)
+                        .withSweep(
+                                action,
+                                Optional.of(new OwnerRecord.Sweep(
+                                        state.reconciler(change.id()).sweepTargets(), false))));
         return Action.Result.running("");
     }
 

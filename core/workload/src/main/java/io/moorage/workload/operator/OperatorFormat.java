@@ -43,20 +43,23 @@ record OperatorFormat(OperatorState state, FieldTable table) implements KindForm
             var before = state.find(change.id());
             var owners = change.call().parameters(ChildMessage.OWNERS);
             // A person's change of a child keeps its owners.
-            var above = before.filter(old -> owners.isEmpty() && old.definition().path("source").equals(definition.path("source")))
+            var above = before.filter(old ->
+                            owners.isEmpty() && old.definition().path("source").equals(definition.path("source")))
                     .map(OwnerRecord::owners)
                     .orElse(owners);
             store(
                     change.id(),
                     before.map(old -> old.withDefinition(definition, submitter, above))
-                            .orElseGet(() -> new OwnerRecord(definition, submitter, above, false, false, Map.of(), Map.of())));
+                            .orElseGet(() ->
+                                    new OwnerRecord(definition, submitter, above, false, false, Map.of(), Map.of())));
         });
     }
 
     void scale(Change change, int count) {
         var before = state.find(change.id()).orElseThrow();
         var problems = new Problems(Dialect.NATIVE);
-        var definition = table.read(before.definition().deepCopy().put(INSTANCES, count), problems).json();
+        var definition = table.read(before.definition().deepCopy().put(INSTANCES, count), problems)
+                .json();
         if (!problems.all().isEmpty()) {
             throw RejectedException.invalid(problems);
         }
@@ -87,7 +90,9 @@ record OperatorFormat(OperatorState state, FieldTable table) implements KindForm
             }
             if (!before.role().equals(change.role())) {
                 throw new RejectedException(
-                        409, cannot + "the volumes of its children would stay in its role. Keep the role, or choose another ID.");
+                        409,
+                        cannot
+                                + "the volumes of its children would stay in its role. Keep the role, or choose another ID.");
             }
         });
         if (JsonText.print(definition).getBytes(StandardCharsets.UTF_8).length > DEFINITION_BYTES_MAX) {

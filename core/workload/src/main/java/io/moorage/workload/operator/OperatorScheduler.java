@@ -107,7 +107,8 @@ final class OperatorScheduler extends KindScheduler {
     public String readId(Cursor definition) {
         var id = definition.requiredText("id", ID_LENGTH_MAX);
         if (!id.isBlank() && !ID.matcher(id).matches()) {
-            definition.invalidAt("id", "Must be a path such as shop/db, of lower-case letters, digits and inner hyphens.");
+            definition.invalidAt(
+                    "id", "Must be a path such as shop/db, of lower-case letters, digits and inner hyphens.");
         }
         return id;
     }
@@ -136,7 +137,8 @@ final class OperatorScheduler extends KindScheduler {
                         .formatted(
                                 task.value(),
                                 change.id(),
-                                child.map(found -> "it belongs to the child '%s'. Name only the task.".formatted(found.name()))
+                                child.map(found -> "it belongs to the child '%s'. Name only the task."
+                                                .formatted(found.name()))
                                         .orElse("it is no task of its children.")));
     }
 

@@ -85,7 +85,8 @@ final class OperatorState {
             names.set(id, find(id).orElseThrow().role(), next.addresses());
         }
         statuses.put(id, next);
-        return before.filter(old -> ChildRecord.same(old.status(), next.status())).isEmpty();
+        return before.filter(old -> ChildRecord.same(old.status(), next.status()))
+                .isEmpty();
     }
 
     void remove(String id) {

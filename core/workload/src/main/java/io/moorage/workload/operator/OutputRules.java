@@ -38,7 +38,10 @@ final class OutputRules {
         if (output.requests().size() > REQUESTS_MAX) {
             return Optional.of("it requests more than %d commands and actions".formatted(REQUESTS_MAX));
         }
-        if (output.addresses().stream().mapToInt(address -> 1 + address.to().size()).sum() > ADDRESSES_MAX) {
+        if (output.addresses().stream()
+                        .mapToInt(address -> 1 + address.to().size())
+                        .sum()
+                > ADDRESSES_MAX) {
             return Optional.of("it publishes more than %d addresses".formatted(ADDRESSES_MAX));
         }
         return Optional.empty();
@@ -58,9 +61,8 @@ final class OutputRules {
         for (var child : children) {
             int size = bytes(child.definition());
             total += size;
-            var cause = names.add(child.name())
-                    ? cause(child, size, owners, role)
-                    : Optional.of("It is declared twice.");
+            var cause =
+                    names.add(child.name()) ? cause(child, size, owners, role) : Optional.of("It is declared twice.");
             if (cause.isPresent()) {
                 return Optional.of(refusal(child.name(), cause.get()));
             }
@@ -74,7 +76,8 @@ final class OutputRules {
         return "child '%.320s' is refused. %s".formatted(child, cause);
     }
 
-    private static Optional<String> cause(OperatorOutput.DeclaredChild child, int size, List<String> owners, Role role) {
+    private static Optional<String> cause(
+            OperatorOutput.DeclaredChild child, int size, List<String> owners, Role role) {
         if (!KIND.matcher(child.kind()).matches()
                 || child.id().length() > ID_LENGTH_MAX
                 || !ID.matcher(child.id()).matches()) {

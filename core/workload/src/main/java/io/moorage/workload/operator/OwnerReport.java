@@ -59,7 +59,8 @@ record OwnerReport(OperatorState state, String id, OwnerRecord owner) {
         if (output.isEmpty()) {
             return new Progress(
                     Workload.State.STARTING,
-                    reconciler.unknownChild()
+                    reconciler
+                            .unknownChild()
                             .map(child -> "Waiting for the plugin of the kind '%s'.".formatted(child.kind()))
                             .orElse(""));
         }
@@ -82,7 +83,9 @@ record OwnerReport(OperatorState state, String id, OwnerRecord owner) {
                 .filter(child -> child.current() && child.state() == Workload.State.FAILED)
                 .findFirst();
         if (failed.isPresent()) {
-            return new Progress(Workload.State.FAILED, failed.get().name() + ": " + failed.get().message());
+            return new Progress(
+                    Workload.State.FAILED,
+                    failed.get().name() + ": " + failed.get().message());
         }
         if (pending.isEmpty()) {
             boolean busy = reconciler.isChecking() && !owner.paused();
@@ -108,18 +111,23 @@ record OwnerReport(OperatorState state, String id, OwnerRecord owner) {
     private void addComponents(Workload workload, List<ChildRecord> children, Workload.State progress) {
         if (owner.definition().path(OperatorFormat.INSTANCES).isInt()) {
             int desired = owner.definition().get(OperatorFormat.INSTANCES).asInt();
-            int ready = children.stream().mapToInt(child -> count(child, "ready")).sum();
+            int ready =
+                    children.stream().mapToInt(child -> count(child, "ready")).sum();
             workload.scalableComponent(
                     OperatorFormat.INSTANCES,
                     progress == Workload.State.READY ? desired : Math.min(ready, desired),
                     desired);
         } else {
-            children.forEach(child -> workload.component(component(child), count(child, "ready"), count(child, "desired")));
+            children.forEach(
+                    child -> workload.component(component(child), count(child, "ready"), count(child, "desired")));
         }
     }
 
     private int count(ChildRecord child, String field) {
-        return state.children().report(child).map(found -> found.report().path(field).asInt()).orElse(0);
+        return state.children()
+                .report(child)
+                .map(found -> found.report().path(field).asInt())
+                .orElse(0);
     }
 
     private String component(ChildRecord child) {

@@ -33,8 +33,12 @@ final class PublishedNames {
     void set(String id, Role role, List<OperatorOutput.Address> addresses) {
         var ports = new TreeMap<String, List<ServiceAddresses.Port>>();
         for (var address : addresses) {
-            var to = address.to().stream().distinct().sorted(ServiceAddresses.Address.ORDER).toList();
-            ports.computeIfAbsent("/" + id + (address.name().isEmpty() ? "" : "/" + address.name()), key -> new ArrayList<>())
+            var to = address.to().stream()
+                    .distinct()
+                    .sorted(ServiceAddresses.Address.ORDER)
+                    .toList();
+            ports.computeIfAbsent(
+                            "/" + id + (address.name().isEmpty() ? "" : "/" + address.name()), key -> new ArrayList<>())
                     .add(new ServiceAddresses.Port("", List.of(address.port()), to));
         }
         var services = ports.entrySet().stream()
@@ -64,7 +68,9 @@ final class PublishedNames {
         var wanted = new TreeMap<String, ServiceAddresses>();
         byOwner.values().forEach(services -> services.forEach(service -> wanted.putIfAbsent(service.name(), service)));
         join(turn, wanted.values());
-        var removed = published.keySet().stream().filter(name -> !wanted.containsKey(name)).toList();
+        var removed = published.keySet().stream()
+                .filter(name -> !wanted.containsKey(name))
+                .toList();
         var updated = wanted.values().stream()
                 .filter(service -> !service.equals(published.get(service.name())))
                 .toList();

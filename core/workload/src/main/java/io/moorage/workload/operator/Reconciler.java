@@ -73,7 +73,8 @@ final class Reconciler {
     /** Returns why the workload is not what its definition says. */
     Optional<String> failure() {
         return error.or(updates::refusal)
-                .map(cause -> "Cannot update %s '%s': %.2000s".formatted(state.kind().name(), id, cause));
+                .map(cause ->
+                        "Cannot update %s '%s': %.2000s".formatted(state.kind().name(), id, cause));
     }
 
     boolean isChecking() {
@@ -111,7 +112,9 @@ final class Reconciler {
         }
         for (var step : sweeps.advance(record().sweeps(), now)) {
             boolean running = step.result().state() == Action.State.RUNNING;
-            state.put(id, record().withSweep(step.action(), Optional.of(step.sweep()).filter(any -> running)));
+            state.put(
+                    id,
+                    record().withSweep(step.action(), Optional.of(step.sweep()).filter(any -> running)));
             actionReports.accept(step.action(), step.result());
         }
         return Collections.min(
@@ -175,11 +178,13 @@ final class Reconciler {
         allowStops(Set.copyOf(next.allowedStops()));
         statusChanges = changed ? statusChanges + 1 : 0;
         var soon = now.plus(statusChanges > STATUS_CHANGES_AT_ONCE ? Duration.ofSeconds(1) : CALL_AGAIN_MIN);
-        callAt = changed ? soon : Collections.max(List.of(soon, next.askAgainAt().orElse(Instant.MAX)));
+        callAt =
+                changed ? soon : Collections.max(List.of(soon, next.askAgainAt().orElse(Instant.MAX)));
     }
 
     private void allowStops(Set<TaskId> tasks) {
-        for (var child : tasks.isEmpty() ? List.<ChildRecord>of() : state.children().of(id)) {
+        for (var child :
+                tasks.isEmpty() ? List.<ChildRecord>of() : state.children().of(id)) {
             for (var instance : state.children().instances(child)) {
                 if (instance.awaitsPermission() && tasks.contains(instance.task()) && allowed.add(instance.task())) {
                     sendPermission(child, instance.task());

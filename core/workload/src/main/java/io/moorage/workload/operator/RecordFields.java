@@ -49,7 +49,8 @@ record RecordFields<D extends Record>(Class<D> type, RecordMapper mapper) {
         if (!info.byDefault().isEmpty()) {
             return field.byDefault(defaultValue(component.getType(), info.byDefault()));
         }
-        return Set.<Class<?>>of(boolean.class, Optional.class, List.class, Map.class).contains(component.getType())
+        return Set.<Class<?>>of(boolean.class, Optional.class, List.class, Map.class)
+                        .contains(component.getType())
                 ? field
                 : field.required();
     }
@@ -87,7 +88,10 @@ record RecordFields<D extends Record>(Class<D> type, RecordMapper mapper) {
         } else if (raw == JsonNode.class) {
             return Field.any(name, text);
         } else if (raw.isEnum()) {
-            return Field.choice(name, Stream.of(raw.getEnumConstants()).map(RecordFields::word).toList(), text);
+            return Field.choice(
+                    name,
+                    Stream.of(raw.getEnumConstants()).map(RecordFields::word).toList(),
+                    text);
         } else if (raw.isRecord()) {
             return Field.object(name, text, fields(raw));
         }
@@ -103,7 +107,9 @@ record RecordFields<D extends Record>(Class<D> type, RecordMapper mapper) {
             return convert(value, element(type));
         } else if (raw == List.class) {
             return JsonText.array()
-                    .addAll(value.valueStream().map(one -> convert(one, element(type))).toList());
+                    .addAll(value.valueStream()
+                            .map(one -> convert(one, element(type)))
+                            .toList());
         } else if (raw == Duration.class) {
             return TextNode.valueOf(Units.duration(value.asText()).orElseThrow().toString());
         } else if (raw.isEnum()) {

@@ -55,7 +55,8 @@ final class RequestRunner {
 
     List<OperatorInput.Result> results() {
         return runs.entrySet().stream()
-                .flatMap(run -> run.getValue().outcome.map(outcome -> new OperatorInput.Result(run.getKey(), outcome)).stream())
+                .flatMap(run ->
+                        run.getValue().outcome.map(outcome -> new OperatorInput.Result(run.getKey(), outcome)).stream())
                 .toList();
     }
 
@@ -112,10 +113,17 @@ final class RequestRunner {
             var query = Map.of("view", List.of("actions"));
             calls.send(child.get(), caller, ChildMessage.Type.READ_RUNS, query, JsonText.object(), callback);
         } else if (!request.action().isEmpty()) {
-            var query = Map.of("action", List.of(request.action()), "confirm", List.of("true"), "force", List.of(Boolean.toString(force)));
+            var query = Map.of(
+                    "action",
+                    List.of(request.action()),
+                    "confirm",
+                    List.of("true"),
+                    "force",
+                    List.of(Boolean.toString(force)));
             calls.send(child.get(), caller, ChildMessage.Type.ACT, query, request.arguments(), callback);
         } else {
-            var command = request.arguments().valueStream().map(JsonNode::asText).toList();
+            var command =
+                    request.arguments().valueStream().map(JsonNode::asText).toList();
             try {
                 calls.run(child.get(), caller, new TaskId(target), command, callback);
                 busyTasks.add(target);
@@ -132,7 +140,11 @@ final class RequestRunner {
     private static Outcome ofCommand(ChildCalls.Reply reply, Instant now) {
         var body = reply.body();
         return reply.ok()
-                ? new Outcome(body.path("exitCode").asInt(), body.path("output").asText(), body.path("error").asText(), now)
+                ? new Outcome(
+                        body.path("exitCode").asInt(),
+                        body.path("output").asText(),
+                        body.path("error").asText(),
+                        now)
                 : new Outcome(-1, "", reply.message(), now);
     }
 

@@ -1,9 +1,9 @@
 package io.moorage.workload.operator;
 
-import io.moorage.workload.operator.OwnerRecord.Sweep;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.kind.Action;
 import io.moorage.workload.kind.Workload;
+import io.moorage.workload.operator.OwnerRecord.Sweep;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +39,8 @@ final class Sweeps {
                 .map(sweep -> step(sweep.getKey(), sweep.getValue()))
                 .toList();
         runner.request(steps.stream()
-                .filter(step -> step.result().state() == Action.State.RUNNING && !step.sweep().accepted())
+                .filter(step -> step.result().state() == Action.State.RUNNING
+                        && !step.sweep().accepted())
                 .map(step -> request(step.action(), step.sweep().left().getFirst()))
                 .toList());
         return steps;
@@ -47,14 +48,16 @@ final class Sweeps {
 
     private Step step(String action, Sweep sweep) {
         if (sweep.left().isEmpty()) {
-            return new Step(action, sweep, Action.Result.done(action.equals("kill") ? "Killed its tasks." : "Restarted."));
+            return new Step(
+                    action, sweep, Action.Result.done(action.equals("kill") ? "Killed its tasks." : "Restarted."));
         }
         var name = sweep.left().getFirst();
         var outcome = runner.results().stream()
                 .filter(result -> result.request().equals(request(action, name)))
                 .map(OperatorInput.Result::outcome)
                 .findFirst();
-        boolean accepted = sweep.accepted() || outcome.filter(Outcome::succeeded).isPresent();
+        boolean accepted =
+                sweep.accepted() || outcome.filter(Outcome::succeeded).isPresent();
         var child = children.find(name)
                 .filter(found -> found.owner().equals(owner) && found.declared())
                 .map(found -> children.view(found, Set.of()));
@@ -62,7 +65,8 @@ final class Sweeps {
             return step(action, new Sweep(sweep.left().subList(1, sweep.left().size()), false));
         }
         var failure = accepted
-                ? child.filter(seen -> seen.current() && seen.state() == Workload.State.FAILED).map(Child::message)
+                ? child.filter(seen -> seen.current() && seen.state() == Workload.State.FAILED)
+                        .map(Child::message)
                 : outcome.map(Outcome::error);
         return new Step(
                 action,

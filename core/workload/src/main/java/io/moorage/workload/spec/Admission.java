@@ -1,6 +1,5 @@
 package io.moorage.workload.spec;
 
-import io.moorage.api.tenancy.ServiceProtection;
 import io.moorage.api.AgentId;
 import io.moorage.api.Experimental;
 import io.moorage.api.Role;
@@ -9,6 +8,7 @@ import io.moorage.api.TaskInfo;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.tenancy.HostAccess;
 import io.moorage.api.tenancy.Requester;
+import io.moorage.api.tenancy.ServiceProtection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;

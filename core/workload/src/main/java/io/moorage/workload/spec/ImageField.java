@@ -13,28 +13,31 @@ final class ImageField {
     static final Field FIELD = Field.object(
                     "image",
                     "The Docker image to run. Without one, the task is a process on the host.",
-                    Field.merge(List.of(
-                    Field.text(
-                            NAME,
-                            "The image's name, such as python:3.12, or stored:sha256:HEX for one in the cluster's store."),
-                    Field.text(
-                            LOCAL,
-                            "Instead of 'name': an image of the local Docker, which 'moor run' uploads to the cluster's store."),
-                    Field.choice(
-                                    "pull",
-                                    List.of("missing", "always"),
-                                    "When the agent pulls the image. With 'missing', each version of a service looks up the tag once, and keeps that digest through restarts and rollbacks. An image that was built or loaded on the agent runs as it is. With 'always', every task pulls the tag.")
-                            .byDefault("missing")
-                            .formerly("forcePullImage", "forcePull"),
-                    Field.text(
-                                    "login",
-                                    "The name of a secret with the registry login, as a Docker config.json. The task cannot read it.")
-                            .formerly("pullConfig"),
-                    Field.flag("privileged", "Whether the container has access to the host."),
-                    Field.text("options", "Options of 'docker run' as KEY=VALUE, such as shm-size=256m.")
-                            .list(SpecLimits.PARAMETERS_MAX)
-                            .formerly("parameters")),
-                    ImageSettingsFields.FIELDS))
+                    Field.merge(
+                            List.of(
+                                    Field.text(
+                                            NAME,
+                                            "The image's name, such as python:3.12, or stored:sha256:HEX for one in the cluster's store."),
+                                    Field.text(
+                                            LOCAL,
+                                            "Instead of 'name': an image of the local Docker, which 'moor run' uploads to the cluster's store."),
+                                    Field.choice(
+                                                    "pull",
+                                                    List.of("missing", "always"),
+                                                    "When the agent pulls the image. With 'missing', each version of a service looks up the tag once, and keeps that digest through restarts and rollbacks. An image that was built or loaded on the agent runs as it is. With 'always', every task pulls the tag.")
+                                            .byDefault("missing")
+                                            .formerly("forcePullImage", "forcePull"),
+                                    Field.text(
+                                                    "login",
+                                                    "The name of a secret with the registry login, as a Docker config.json. The task cannot read it.")
+                                            .formerly("pullConfig"),
+                                    Field.flag("privileged", "Whether the container has access to the host."),
+                                    Field.text(
+                                                    "options",
+                                                    "Options of 'docker run' as KEY=VALUE, such as shm-size=256m.")
+                                            .list(SpecLimits.PARAMETERS_MAX)
+                                            .formerly("parameters")),
+                            ImageSettingsFields.FIELDS))
             .shortFor(NAME)
             .formerly("container");
 

@@ -31,10 +31,14 @@ public record ImageSettings(
             return Map.of();
         }
         var variables = new HashMap<>(Map.of(
-                DockerVariables.USE_STOP_SIGNAL, stopSignal ? "true" : "",
-                DockerVariables.INTERNAL_NETWORK, internal ? "true" : "",
-                DockerVariables.CREATE_DIRECTORIES, String.join(":", createDirectories),
-                DockerVariables.EMPTY_VOLUMES, String.join(":", emptyVolumes)));
+                DockerVariables.USE_STOP_SIGNAL,
+                stopSignal ? "true" : "",
+                DockerVariables.INTERNAL_NETWORK,
+                internal ? "true" : "",
+                DockerVariables.CREATE_DIRECTORIES,
+                String.join(":", createDirectories),
+                DockerVariables.EMPTY_VOLUMES,
+                String.join(":", emptyVolumes)));
         variables.values().removeIf(String::isEmpty);
         return variables;
     }

@@ -52,7 +52,10 @@ public final class ImageSettingsFields {
         return new ImageSettings(
                 image.path(STOP_SIGNAL).asBoolean(),
                 image.path(INTERNAL).asBoolean(),
-                image.path(CREATE_DIRECTORIES).valueStream().map(JsonNode::asText).toList(),
+                image.path(CREATE_DIRECTORIES)
+                        .valueStream()
+                        .map(JsonNode::asText)
+                        .toList(),
                 image.path(EMPTY_VOLUMES).valueStream().map(JsonNode::asText).toList());
     }
 

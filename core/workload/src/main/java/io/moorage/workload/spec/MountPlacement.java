@@ -18,7 +18,8 @@ final class MountPlacement {
         var perValueMax = new TreeMap<String, Integer>();
         var same = new ArrayList<String>();
         var balanced = new TreeMap<String, Integer>();
-        for (var constraint : spec.constraints().stream().filter(Constraint::dependsOnPeers).toList()) {
+        for (var constraint :
+                spec.constraints().stream().filter(Constraint::dependsOnPeers).toList()) {
             var attribute = constraint.attribute();
             int number = constraint.operator() == Constraint.Operator.UNIQUE
                     ? 1

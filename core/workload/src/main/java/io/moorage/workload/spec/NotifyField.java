@@ -19,8 +19,7 @@ public final class NotifyField {
     public static final Field FIELD = Field.object(
                     NotifySpec.FIELD,
                     "A webhook that is called when the workload fails, finishes, is down or waits too long. The launch policy must allow its destination.",
-                    Field.text(
-                            "url", "The HTTP or HTTPS destination."),
+                    Field.text("url", "The HTTP or HTTPS destination."),
                     Field.text("secret", "The name of a secret that holds the URL, instead of 'url'."),
                     Field.choice("format", List.of("json", "slack", "teams"), "The form of the request's body.")
                             .byDefault("json"),

@@ -202,7 +202,10 @@ public final class SharedFields {
     /** Returns a copy of every field but {@code kind}. They count as read, because the importer decides about unknown ones. */
     public static ObjectNode takeAll(Cursor definition) {
         var fields = JsonText.object();
-        definition.node().fieldNames().forEachRemaining(name -> fields.set(name, definition.get(name).deepCopy()));
+        definition
+                .node()
+                .fieldNames()
+                .forEachRemaining(name -> fields.set(name, definition.get(name).deepCopy()));
         return fields.without("kind");
     }
 }

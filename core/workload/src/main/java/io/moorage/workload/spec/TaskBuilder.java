@@ -1,7 +1,5 @@
 package io.moorage.workload.spec;
 
-import java.util.Collection;
-import io.moorage.api.tenancy.ServiceProtection;
 import io.moorage.api.AgentId;
 import io.moorage.api.Blob;
 import io.moorage.api.CommandInfo;
@@ -16,9 +14,11 @@ import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskSubmission;
 import io.moorage.api.Value;
 import io.moorage.api.tenancy.ImageUser;
+import io.moorage.api.tenancy.ServiceProtection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;

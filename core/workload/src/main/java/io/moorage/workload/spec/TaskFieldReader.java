@@ -44,8 +44,9 @@ record TaskFieldReader(Values task, Predicate<String> launchVariables) {
                 new TreeMap<>(),
                 machines(placement),
                 TaskOptions.read(task));
-        return ImageSettingsFields.takeFromVariables(spec).withFiles(new ConfigFileReader(task.cursor(), spec, launchVariables, secrets.canRestart())
-                .read(textFiles(), volumePaths(spec)));
+        return ImageSettingsFields.takeFromVariables(spec)
+                .withFiles(new ConfigFileReader(task.cursor(), spec, launchVariables, secrets.canRestart())
+                        .read(textFiles(), volumePaths(spec)));
     }
 
     private static MachineChoice machines(Values placement) {

@@ -80,12 +80,23 @@ public record TaskOptions(
             List<NamedMount> mounts,
             Optional<PythonSpec> python,
             List<ModelSpec> models) {
-        this(outputs, notifications, stopTimeout, origin, token, mounts, python, models, Optional.empty(), Confinement.NONE);
+        this(
+                outputs,
+                notifications,
+                stopTimeout,
+                origin,
+                token,
+                mounts,
+                python,
+                models,
+                Optional.empty(),
+                Confinement.NONE);
     }
 
     /** Returns a copy with another submitter. */
     public TaskOptions withSubmitter(Optional<String> other) {
-        return new TaskOptions(outputs, notifications, stopTimeout, origin, token, mounts, python, models, other, confinement);
+        return new TaskOptions(
+                outputs, notifications, stopTimeout, origin, token, mounts, python, models, other, confinement);
     }
 
     /** Returns a copy with another confinement. */
@@ -104,28 +115,32 @@ public record TaskOptions(
         var anonymous =
                 mounts.stream().map(mount -> mount.withWriter(Optional.empty())).toList();
         return new TaskOptions(
-                outputs, Optional.empty(), stopTimeout, Optional.empty(), token, anonymous, python, models)
+                        outputs, Optional.empty(), stopTimeout, Optional.empty(), token, anonymous, python, models)
                 .withConfinement(confined() ? confinement : Confinement.NONE);
     }
 
     /** Returns a copy with other notifications, such as those of the workload for one of its parts. */
     public TaskOptions withNotifications(Optional<NotifySpec> other) {
-        return new TaskOptions(outputs, other, stopTimeout, origin, token, mounts, python, models, submitter, confinement);
+        return new TaskOptions(
+                outputs, other, stopTimeout, origin, token, mounts, python, models, submitter, confinement);
     }
 
     /** Returns a copy with other named volumes. */
     public TaskOptions withMounts(List<NamedMount> others) {
-        return new TaskOptions(outputs, notifications, stopTimeout, origin, token, others, python, models, submitter, confinement);
+        return new TaskOptions(
+                outputs, notifications, stopTimeout, origin, token, others, python, models, submitter, confinement);
     }
 
     /** Returns a copy with another Python environment. */
     public TaskOptions withPython(Optional<PythonSpec> other) {
-        return new TaskOptions(outputs, notifications, stopTimeout, origin, token, mounts, other, models, submitter, confinement);
+        return new TaskOptions(
+                outputs, notifications, stopTimeout, origin, token, mounts, other, models, submitter, confinement);
     }
 
     /** Returns a copy with other models. */
     public TaskOptions withModels(List<ModelSpec> others) {
-        return new TaskOptions(outputs, notifications, stopTimeout, origin, token, mounts, python, others, submitter, confinement);
+        return new TaskOptions(
+                outputs, notifications, stopTimeout, origin, token, mounts, python, others, submitter, confinement);
     }
 
     static TaskOptions read(Values task) {

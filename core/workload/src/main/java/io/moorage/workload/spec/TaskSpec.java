@@ -1,8 +1,5 @@
 package io.moorage.workload.spec;
 
-import io.moorage.api.tenancy.ServiceProtection;
-import io.moorage.api.tenancy.RoleUser;
-import io.moorage.api.tenancy.ImageUser;
 import io.moorage.api.ConfigFile;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.Experimental;
@@ -11,6 +8,9 @@ import io.moorage.api.Role;
 import io.moorage.api.RuntimeStatus;
 import io.moorage.api.SecretReference;
 import io.moorage.api.Stable;
+import io.moorage.api.tenancy.ImageUser;
+import io.moorage.api.tenancy.RoleUser;
+import io.moorage.api.tenancy.ServiceProtection;
 import io.moorage.workload.mount.KnownVolumes;
 import io.moorage.workload.mount.NamedMount;
 import io.moorage.workload.offer.PlacementNeeds;

@@ -1,10 +1,10 @@
 package io.moorage.workload.state;
 
-import io.moorage.workload.json.RecordMapper;
 import io.moorage.api.Blob;
 import io.moorage.api.Stable;
 import io.moorage.api.scheduler.Start;
 import io.moorage.workload.Turn;
+import io.moorage.workload.json.RecordMapper;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

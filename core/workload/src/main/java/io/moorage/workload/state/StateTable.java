@@ -1,12 +1,12 @@
 package io.moorage.workload.state;
 
-import io.moorage.workload.json.RecordMapper;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Blob;
 import io.moorage.api.Stable;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.workload.json.JsonText;
+import io.moorage.workload.json.RecordMapper;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

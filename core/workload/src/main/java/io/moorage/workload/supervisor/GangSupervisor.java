@@ -1,16 +1,14 @@
 package io.moorage.workload.supervisor;
 
-import io.moorage.api.discovery.ServiceHostName;
-import io.moorage.api.discovery.ServiceAddresses;
-import io.moorage.workload.kind.Change;
-import io.moorage.workload.kind.Action;
-import io.moorage.api.TaskId;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Offer;
 import io.moorage.api.Role;
 import io.moorage.api.Stable;
+import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
+import io.moorage.api.discovery.ServiceAddresses;
+import io.moorage.api.discovery.ServiceHostName;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerCall.Decline;
@@ -22,6 +20,8 @@ import io.moorage.workload.gang.Assignment;
 import io.moorage.workload.gang.Gang;
 import io.moorage.workload.gang.GangPlacer;
 import io.moorage.workload.gang.Member;
+import io.moorage.workload.kind.Action;
+import io.moorage.workload.kind.Change;
 import io.moorage.workload.kind.RejectedException;
 import io.moorage.workload.kind.Workload;
 import io.moorage.workload.launch.Alarms;
@@ -179,7 +179,9 @@ public final class GangSupervisor {
         if (members == null || served == null) {
             return Optional.empty();
         }
-        return served.port().port().map(port -> MemberAddresses.of(id, role(members), port, healthy(id, served.component())));
+        return served.port()
+                .port()
+                .map(port -> MemberAddresses.of(id, role(members), port, healthy(id, served.component())));
     }
 
     private List<MemberTask> healthy(String id, String component) {
@@ -187,7 +189,10 @@ public final class GangSupervisor {
     }
 
     private Member withPort(String id, Member member) {
-        return member.ports() > 0 || portOf(id, member.component()).flatMap(MemberPort::port).isEmpty()
+        return member.ports() > 0
+                        || portOf(id, member.component())
+                                .flatMap(MemberPort::port)
+                                .isEmpty()
                 ? member
                 : new Member(
                         member.component(),
@@ -244,9 +249,9 @@ public final class GangSupervisor {
     }
 
     private void replace(Change change, TaskId taskId) {
-        if (tasks.tracker().of(change.id()).stream().noneMatch(task -> task.taskId().equals(taskId))) {
-            throw new RejectedException(
-                    404, "'%s' has no active task '%s'.".formatted(change.id(), taskId.value()));
+        if (tasks.tracker().of(change.id()).stream()
+                .noneMatch(task -> task.taskId().equals(taskId))) {
+            throw new RejectedException(404, "'%s' has no active task '%s'.".formatted(change.id(), taskId.value()));
         }
         tasks.stop(change.turn(), change.id(), task -> task.taskId().equals(taskId));
     }
@@ -396,7 +401,9 @@ public final class GangSupervisor {
             return info;
         }
         tasks.setHealth(task, false);
-        return info.toBuilder().healthChecks(port.get().checks(builder, at.ports())).build();
+        return info.toBuilder()
+                .healthChecks(port.get().checks(builder, at.ports()))
+                .build();
     }
 
     private static Role role(List<Member> members) {

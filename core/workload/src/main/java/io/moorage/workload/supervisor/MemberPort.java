@@ -30,7 +30,9 @@ public final class MemberPort {
             PortFields.HEALTH.byDefault(
                     "a connection to the port, if there is one",
                     definition -> Optional.of(definition.has(PORT) ? Map.of() : "none")),
-            Field.rejected("routes", "Only a service has routes. Run one in front of this workload, or use an operator whose child service has them."));
+            Field.rejected(
+                    "routes",
+                    "Only a service has routes. Run one in front of this workload, or use an operator whose child service has them."));
 
     private final Optional<Integer> port;
     private final Optional<Values> health;
@@ -97,7 +99,8 @@ public final class MemberPort {
             return new HealthCheck.Command(task.checkCommand(fields.text("command")));
         }
         return fields.has("path")
-                ? new HealthCheck.Http(fields.flag("https") ? "https" : "http", hostPorts.getFirst(), fields.text("path"))
+                ? new HealthCheck.Http(
+                        fields.flag("https") ? "https" : "http", hostPorts.getFirst(), fields.text("path"))
                 : new HealthCheck.Tcp(hostPorts.getFirst());
     }
 }

@@ -32,7 +32,10 @@ class MountPlacementTest {
         assertThat(placement.distinct()).containsExactly("hostname", "shelf");
         assertThat(placement.rules())
                 .isEqualTo(new VolumeMount.Rules(
-                        excluded, new TreeMap<>(Map.of("rack", 2)), List.of("hall"), new TreeMap<>(Map.of("@zone", 0, "row", 3))));
+                        excluded,
+                        new TreeMap<>(Map.of("rack", 2)),
+                        List.of("hall"),
+                        new TreeMap<>(Map.of("@zone", 0, "row", 3))));
     }
 
     @Test

@@ -63,7 +63,14 @@ public final class RebuildBenchmark {
 
     /** With {@code team}, a confined token runs the project, so that Buildah builds it. */
     public RebuildBenchmark(String launcher, Path home, boolean team, Report report) {
-        engine = new PrivateDocker(launcher, home, Map.of("POLICY", team ? "--launch-policy policy.json" : "--protect-services=false", "ACCESS", team ? "--role team" : "--admin"));
+        engine = new PrivateDocker(
+                launcher,
+                home,
+                Map.of(
+                        "POLICY",
+                        team ? "--launch-policy policy.json" : "--protect-services=false",
+                        "ACCESS",
+                        team ? "--role team" : "--admin"));
         this.report = report;
     }
 

@@ -1,6 +1,5 @@
 package io.moorage.batch.engine;
 
-import java.util.function.Consumer;
 import io.moorage.api.ClusterId;
 import io.moorage.api.ClusterLineage;
 import io.moorage.api.FrameworkId;
@@ -36,6 +35,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**

@@ -1,7 +1,7 @@
 package io.moorage.batch.engine;
 
-import io.moorage.api.tenancy.Requester;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.tenancy.Requester;
 import io.moorage.batch.model.DefinitionReader;
 import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.Step;

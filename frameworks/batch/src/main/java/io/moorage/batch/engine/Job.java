@@ -1,7 +1,5 @@
 package io.moorage.batch.engine;
 
-import java.util.HashSet;
-import java.util.Set;
 import io.moorage.api.AgentId;
 import io.moorage.api.ClusterId;
 import io.moorage.api.TaskId;
@@ -18,11 +16,13 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;

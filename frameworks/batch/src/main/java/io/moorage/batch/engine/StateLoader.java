@@ -1,12 +1,12 @@
 package io.moorage.batch.engine;
 
-import io.moorage.workload.kind.WorkloadHistory;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
 import io.moorage.api.TaskId;
 import io.moorage.framework.state.RecordKey;
 import io.moorage.framework.state.RecordLoader;
 import io.moorage.workload.clock.StoredTime;
+import io.moorage.workload.kind.WorkloadHistory;
 import io.moorage.workload.notify.Notifier;
 import io.moorage.workload.state.StateReader;
 import java.util.List;

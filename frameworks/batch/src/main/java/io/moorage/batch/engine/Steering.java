@@ -149,7 +149,8 @@ final class Steering implements EventDispatcher.Planner {
     private static Optional<Instant> forgetAt(Job job, Instant ended) {
         var wanted = job.definition().forgetAfterSeconds().map(ended::plusSeconds);
         var earliest = ended.plus(STOPPED_KEPT);
-        boolean expires = wanted.isPresent() || job.definition().options().leaseSeconds().isPresent();
+        boolean expires =
+                wanted.isPresent() || job.definition().options().leaseSeconds().isPresent();
         return job.stopped() && expires
                 ? Optional.of(wanted.filter(earliest::isBefore).orElse(earliest))
                 : wanted;

@@ -1,17 +1,17 @@
 package io.moorage.batch.http;
 
-import io.moorage.workload.json.Parsed;
-import io.moorage.api.scheduler.Request;
-import java.util.Optional;
 import static io.moorage.framework.http.Routes.reject;
 import static io.moorage.framework.http.Routes.unknownEndpoint;
 
+import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.batch.engine.BatchEngine;
 import io.moorage.batch.engine.Commands;
 import io.moorage.framework.http.HttpApi;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Call;
+import io.moorage.workload.json.Parsed;
+import java.util.Optional;
 
 /** The native API of batch jobs. */
 public final class Api extends HttpApi {

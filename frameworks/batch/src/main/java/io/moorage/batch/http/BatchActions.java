@@ -41,7 +41,8 @@ record BatchActions(BatchEngine engine) {
                             return Result.done("Paused %s. %s".formatted(change.id(), PAUSED));
                         })
                         .describedAs("Start no further task. Running tasks continue.")
-                        .unavailableWhen((turn, id) -> unlessUnfinished(id).or(() -> when(paused(id), "it is already paused"))),
+                        .unavailableWhen(
+                                (turn, id) -> unlessUnfinished(id).or(() -> when(paused(id), "it is already paused"))),
                 Action.resume((change, arguments) -> {
                             controls().pause(jobs(change.id()), false);
                             return Result.done("Resumed %s.".formatted(change.id()));
@@ -93,8 +94,8 @@ record BatchActions(BatchEngine engine) {
         var turn = change.turn();
         var stored = engine.state().stored().get(turn.caller(), change.id()).orReject();
         var run = stored.run(turn.entropy().hex(), arguments.json()).orReject();
-        Routes.inKind(() -> new JobRoutes(engine)
-                .create(turn, change.call(), run, Optional.of(change.id()), arguments.has("id")));
+        Routes.inKind(() ->
+                new JobRoutes(engine).create(turn, change.call(), run, Optional.of(change.id()), arguments.has("id")));
         return Result.done("Started %s.".formatted(run.path("id").asText()));
     }
 

@@ -1,9 +1,7 @@
 package io.moorage.batch.http;
 
-import io.moorage.api.TaskId;
-import io.moorage.workload.kind.WorkloadHistory;
-import io.moorage.workload.kind.Action;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
 import io.moorage.batch.engine.BatchEngine;
 import io.moorage.batch.engine.Job;
@@ -14,10 +12,12 @@ import io.moorage.batch.model.Step;
 import io.moorage.framework.model.Result;
 import io.moorage.workload.Turn;
 import io.moorage.workload.json.Cursor;
+import io.moorage.workload.kind.Action;
 import io.moorage.workload.kind.Change;
 import io.moorage.workload.kind.KindFormat;
 import io.moorage.workload.kind.ListEntry;
 import io.moorage.workload.kind.Workload;
+import io.moorage.workload.kind.WorkloadHistory;
 import io.moorage.workload.kind.WorkloadKind;
 import io.moorage.workload.notify.Notifier;
 import io.moorage.workload.spec.SharedFields;
@@ -162,7 +162,8 @@ public final class BatchKind implements WorkloadKind {
         if (engine.state().members(change.id()).isEmpty()) {
             engine.state().stored().remove(change.turn().caller(), change.id()).orReject();
         } else {
-            Result.unless(engine.commands().remove(change.turn(), change.id()), change::id).orReject();
+            Result.unless(engine.commands().remove(change.turn(), change.id()), change::id)
+                    .orReject();
         }
     }
 

@@ -81,7 +81,15 @@ public record JobOptions(
 
     JobOptions withoutTorchVariables() {
         return new JobOptions(
-                ports, leaseSeconds, outputsFrom, partialOutputs, reuse, Optional.of(false), retryDisrupted, labels, pinsImage);
+                ports,
+                leaseSeconds,
+                outputsFrom,
+                partialOutputs,
+                reuse,
+                Optional.of(false),
+                retryDisrupted,
+                labels,
+                pinsImage);
     }
 
     private static boolean contains(IndexRange range, int index) {

@@ -45,9 +45,7 @@ final class Attempts {
         var rule = job.get().definition().behavior().retry();
         if (instance.stopping().isEmpty()
                 && end.cause() == TaskEnd.Cause.PREEMPTION
-                && (rerunPreempted
-                        || instance.revocable()
-                        || !rule.countsDisruptions())) {
+                && (rerunPreempted || instance.revocable() || !rule.countsDisruptions())) {
             if (instance.revocable()) {
                 evictions.count(turn);
             }
@@ -98,7 +96,8 @@ final class Attempts {
         int retriesMin = notStarted ? rule.startRetriesMin() : 0;
         if (retries && canRetry(job, instance, retriesMin)) {
             var backoff = disrupted ? Duration.ZERO : rule.backoff().orElse(retryAfter);
-            state.put(instance.run().again(turn.now().plus(retriesMin > 0 && backoff.isZero() ? START_PAUSE : backoff)));
+            state.put(
+                    instance.run().again(turn.now().plus(retriesMin > 0 && backoff.isZero() ? START_PAUSE : backoff)));
         } else {
             finish(turn, job, instance, entry);
         }
@@ -134,7 +133,8 @@ final class Attempts {
         state.job(instance.run().job()).ifPresent(job -> {
             var entry = record(job, instance, Outcome.LOST, Optional.empty(), why, turn.now());
             if (job.policy().unreachable().retry()
-                    && canRetry(job, instance, job.definition().behavior().retry().lostRetriesMin())
+                    && canRetry(
+                            job, instance, job.definition().behavior().retry().lostRetriesMin())
                     && instance.stagedAt().isAfter(state.restoredAt())) {
                 state.put(instance.run().again(turn.now()));
             } else {

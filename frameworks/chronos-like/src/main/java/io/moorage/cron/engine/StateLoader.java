@@ -1,6 +1,5 @@
 package io.moorage.cron.engine;
 
-import io.moorage.workload.kind.WorkloadHistory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Blob;
 import io.moorage.api.TaskId;
@@ -8,6 +7,7 @@ import io.moorage.cron.model.JobName;
 import io.moorage.framework.state.RecordKey;
 import io.moorage.framework.state.RecordLoader;
 import io.moorage.workload.clock.StoredTime;
+import io.moorage.workload.kind.WorkloadHistory;
 import io.moorage.workload.notify.Notifier;
 import io.moorage.workload.notify.WebhookOutbox;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package io.moorage.cron.http;
 
-import java.util.Optional;
 import static io.moorage.framework.http.Routes.require;
 import static io.moorage.framework.http.Routes.requireMethod;
 import static io.moorage.framework.http.Routes.unknownEndpoint;
@@ -22,6 +21,7 @@ import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Parsed;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
 
 /** Chronos' API and its extensions. */
@@ -91,9 +91,12 @@ public final class Api extends HttpApi {
     public static Optional<String> definedName(Request request) {
         var call = belowPrefix(Call.of(request));
         return switch (call.resource()) {
-            case "job" -> call.rest().stream().findFirst().filter(any -> call.method().equals("DELETE"));
+            case "job" ->
+                call.rest().stream().findFirst().filter(any -> call.method().equals("DELETE"));
             case "iso8601", "dependency", "definition" ->
-                body(call).toOptional().map(job -> job.path(job.has("name") ? "name" : "id").asText());
+                body(call)
+                        .toOptional()
+                        .map(job -> job.path(job.has("name") ? "name" : "id").asText());
             default -> Optional.empty();
         };
     }

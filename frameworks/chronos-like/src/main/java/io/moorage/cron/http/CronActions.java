@@ -22,7 +22,8 @@ record CronActions(CronEngine engine) {
     List<Action> all() {
         return List.of(
                 Action.kill((change, arguments) -> done(
-                                engine.commands().kill(change.turn(), job(change.id()).name()),
+                                engine.commands()
+                                        .kill(change.turn(), job(change.id()).name()),
                                 "Stopping the runs of %1$s; its schedule stays active. To suspend it: moor pause %1$s",
                                 change))
                         .describedAs("Stop the active runs, and cancel the waiting ones. The schedule continues."),
@@ -33,8 +34,8 @@ record CronActions(CronEngine engine) {
                                 .map(job -> job.finished() ? "its schedule has ended" : "it is already paused")),
                 Action.resume((change, arguments) -> suspend(change, false))
                         .describedAs("Continue with the next scheduled run.")
-                        .unavailableWhen((turn, id) ->
-                                Optional.of("it is not paused").filter(any -> !job(id).suspended())),
+                        .unavailableWhen(
+                                (turn, id) -> Optional.of("it is not paused").filter(any -> !job(id).suspended())),
                 Action.of("run", "Run it once, now.", this::run)
                         .withParameters(
                                 Field.text("arguments", RunInput.LENGTH_MAX, "Text to append to the command."),
@@ -45,15 +46,17 @@ record CronActions(CronEngine engine) {
                                 Field.text("from", "The first date or time, such as 2026-03-01.")
                                         .required(),
                                 Field.text("to", "The last date or time.").required()),
-                Action.of("cancel-backfill", "Cancel the backfill runs that have not launched.", (change, arguments) -> {
-                    engine.commands().cancelBackfills(job(change.id()));
-                    return Result.done("Cancelled the backfills of %s.".formatted(change.id()));
-                }));
+                Action.of(
+                        "cancel-backfill", "Cancel the backfill runs that have not launched.", (change, arguments) -> {
+                            engine.commands().cancelBackfills(job(change.id()));
+                            return Result.done("Cancelled the backfills of %s.".formatted(change.id()));
+                        }));
     }
 
     private Result suspend(Change change, boolean suspended) {
         var job = job(change.id());
-        var changed = suspended ? job.definition().asDisabled() : job.definition().asEnabled();
+        var changed =
+                suspended ? job.definition().asDisabled() : job.definition().asEnabled();
         return done(
                 engine.commands().put(change.turn(), changed, job.progress().counters()),
                 suspended ? "Paused %s. Its runs are skipped until 'moor resume'." : "Resumed %s.",

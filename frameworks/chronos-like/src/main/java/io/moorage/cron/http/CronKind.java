@@ -1,29 +1,29 @@
 package io.moorage.cron.http;
 
-import java.util.List;
-import io.moorage.workload.kind.WorkloadHistory;
-import io.moorage.workload.kind.Action;
-import io.moorage.cron.model.Counters;
-import io.moorage.framework.http.Routes;
 import io.moorage.api.TaskState;
 import io.moorage.cron.engine.CronEngine;
 import io.moorage.cron.engine.HistoryEntry;
 import io.moorage.cron.engine.Instance;
 import io.moorage.cron.engine.Job;
+import io.moorage.cron.model.Counters;
 import io.moorage.cron.model.JobName;
+import io.moorage.framework.http.Routes;
 import io.moorage.workload.Turn;
 import io.moorage.workload.json.Cursor;
+import io.moorage.workload.kind.Action;
 import io.moorage.workload.kind.Change;
 import io.moorage.workload.kind.KindFormat;
 import io.moorage.workload.kind.ListEntry;
 import io.moorage.workload.kind.RejectedException;
 import io.moorage.workload.kind.Workload;
+import io.moorage.workload.kind.WorkloadHistory;
 import io.moorage.workload.kind.WorkloadKind;
 import io.moorage.workload.notify.Notifier;
 import io.moorage.workload.spec.SharedFields;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 

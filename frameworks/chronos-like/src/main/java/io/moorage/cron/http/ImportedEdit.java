@@ -1,14 +1,14 @@
 package io.moorage.cron.http;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.cron.engine.Job;
 import io.moorage.cron.model.JobDefinition;
+import io.moorage.cron.model.JobWriter;
 import io.moorage.framework.model.Refusal;
 import io.moorage.framework.model.Result;
 import io.moorage.framework.model.Syntax;
 import io.moorage.workload.spec.Origin;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.cron.engine.Job;
-import io.moorage.cron.model.JobWriter;
 import java.util.List;
 import java.util.Optional;
 

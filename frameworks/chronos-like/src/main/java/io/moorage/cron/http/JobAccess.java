@@ -1,6 +1,5 @@
 package io.moorage.cron.http;
 
-import io.moorage.workload.spec.Confinement;
 import static io.moorage.framework.http.Routes.reject;
 import static io.moorage.framework.http.Routes.require;
 
@@ -21,6 +20,7 @@ import io.moorage.workload.Turn;
 import io.moorage.workload.http.Call;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.spec.Admission;
+import io.moorage.workload.spec.Confinement;
 import io.moorage.workload.spec.ParameterProblem;
 import io.moorage.workload.spec.TaskFields;
 import java.util.List;
@@ -93,7 +93,8 @@ record JobAccess(CronState state, Requester caller) {
         checkNames(given);
         if (given.batchWork().isPresent()) {
             var before = state.job(given.name()).map(job -> job.definition().spec());
-            boolean confined = Admission.confinement(caller, given.role(), given.spec(), before) == Confinement.CONFINED;
+            boolean confined =
+                    Admission.confinement(caller, given.role(), given.spec(), before) == Confinement.CONFINED;
             return checkRest(turn, confined ? given.withConfinedWork() : given);
         }
         var stored = state.job(given.name()).map(Job::definition);

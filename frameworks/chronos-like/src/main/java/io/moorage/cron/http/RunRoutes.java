@@ -1,12 +1,11 @@
 package io.moorage.cron.http;
 
-import io.moorage.cron.engine.Backfill;
-import java.util.Optional;
 import static io.moorage.framework.http.Routes.reject;
 import static io.moorage.framework.http.Routes.require;
 import static io.moorage.framework.http.Routes.requireMethod;
 
 import io.moorage.api.scheduler.Response;
+import io.moorage.cron.engine.Backfill;
 import io.moorage.cron.engine.CronEngine;
 import io.moorage.cron.engine.Job;
 import io.moorage.cron.model.JobName;
@@ -26,6 +25,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** The routes for manual runs, backfills and progress reports. */

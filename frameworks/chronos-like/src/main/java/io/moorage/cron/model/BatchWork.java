@@ -1,12 +1,12 @@
 package io.moorage.cron.model;
 
-import io.moorage.workload.spec.Confinement;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
 import io.moorage.framework.model.ImageTag;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Parsed;
 import io.moorage.workload.mount.VolumeUses;
+import io.moorage.workload.spec.Confinement;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package io.moorage.cron.model;
 
-import io.moorage.workload.spec.Confinement;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Role;
 import io.moorage.workload.launch.Evictions;
 import io.moorage.workload.mount.NamedMount;
 import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.offer.Sizes;
+import io.moorage.workload.spec.Confinement;
 import io.moorage.workload.spec.Constraint;
 import io.moorage.workload.spec.MachineChoice;
 import io.moorage.workload.spec.TaskFields;
@@ -70,7 +70,12 @@ public record JobDefinition(
      * @param byName the field {@code labels}
      */
     public record Labels(
-            String owner, String ownerName, String description, String runAsUser, List<JsonNode> persistentVolumes, Map<String, String> byName) {
+            String owner,
+            String ownerName,
+            String description,
+            String runAsUser,
+            List<JsonNode> persistentVolumes,
+            Map<String, String> byName) {
         public Labels {
             byName = Collections.unmodifiableMap(new TreeMap<>(byName));
         }
@@ -111,9 +116,7 @@ public record JobDefinition(
 
     /** Returns how long an attempt's agent can be unreachable; empty for no limit. */
     public Optional<Duration> lostAfter() {
-        return policy.unreachable()
-                .timeout()
-                .or(behavior.retry()::lostAfter);
+        return policy.unreachable().timeout().or(behavior.retry()::lostAfter);
     }
 
     /** Returns the named volumes of the task, or of all steps. */

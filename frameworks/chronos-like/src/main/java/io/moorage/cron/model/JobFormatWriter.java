@@ -28,7 +28,11 @@ public final class JobFormatWriter {
         var json = job.batchWork()
                 .map(BatchWork::definition)
                 .orElseGet(() -> task(
-                        job, job.labels().byName(), job.behavior().retry(), job.policy().unreachable(), message -> {}));
+                        job,
+                        job.labels().byName(),
+                        job.behavior().retry(),
+                        job.policy().unreachable(),
+                        message -> {}));
         TaskFields.writeOwner(json, job.spec());
         job.spec().options().notifications().ifPresent(spec -> NotifyField.write(json, spec));
         return json.set("schedule", schedule(job));
@@ -52,10 +56,12 @@ public final class JobFormatWriter {
         labels.values().removeIf(String::isEmpty);
         boolean retries = policy.retries() > 0;
         var backoff = retries ? Duration.ofSeconds(Math.ceilDiv(retryAfter.toMillis(), 1000)) : Duration.ZERO;
-        var retry = RetryRule.standard(backoff, !retries || policy.completionMax().isEmpty());
+        var retry =
+                RetryRule.standard(backoff, !retries || policy.completionMax().isEmpty());
         var unreachable = new UnreachablePolicy(
                 job.lostAfter(), retries && policy.unreachable().retry());
-        var json = task(job.withSpec(job.spec().withCommand(olderCommand(job.spec()))), labels, retry, unreachable, lost);
+        var json =
+                task(job.withSpec(job.spec().withCommand(olderCommand(job.spec()))), labels, retry, unreachable, lost);
         policy.webhook().ifPresent(any -> lost.accept("'webhook': use 'notify', whose messages differ."));
         if (policy.async()) {
             lost.accept("'async': a run ends when its task exits.");
@@ -77,7 +83,11 @@ public final class JobFormatWriter {
     }
 
     private static ObjectNode task(
-            JobDefinition job, Map<String, String> labels, RetryRule retry, UnreachablePolicy unreachable, Consumer<String> lost) {
+            JobDefinition job,
+            Map<String, String> labels,
+            RetryRule retry,
+            UnreachablePolicy unreachable,
+            Consumer<String> lost) {
         var json = BundledFields.job().begin(job.name().value());
         var policy = job.policy();
         TaskFields.write(json, job.spec(), lost);
@@ -90,7 +100,8 @@ public final class JobFormatWriter {
                         retry.backoff().orElseThrow(),
                         unreachable)
                 .write(json);
-        new TreeMap<>(labels).forEach((name, value) -> json.withObjectProperty("labels").put(name, value));
+        new TreeMap<>(labels)
+                .forEach((name, value) -> json.withObjectProperty("labels").put(name, value));
         return json.put("priority", policy.highPriority() ? 1 : 0);
     }
 

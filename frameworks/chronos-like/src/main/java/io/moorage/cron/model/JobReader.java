@@ -92,7 +92,13 @@ public final class JobReader {
         return Result.unless(
                 firstProblem(job),
                 () -> new JobDefinition(
-                        name.orElseThrow(), trigger.orElseThrow(), spec, policy, labels, Behavior.CHRONOS, Optional.empty()));
+                        name.orElseThrow(),
+                        trigger.orElseThrow(),
+                        spec,
+                        policy,
+                        labels,
+                        Behavior.CHRONOS,
+                        Optional.empty()));
     }
 
     private static Policy readPolicy(Cursor job) {

@@ -1,12 +1,12 @@
 package io.moorage.engines.cluster;
 
-import io.moorage.engines.model.StoredDefinition;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Role;
 import io.moorage.api.VolumeUse;
 import io.moorage.api.VolumeWriter;
 import io.moorage.engines.model.ClusterSpec;
 import io.moorage.engines.model.Component;
+import io.moorage.engines.model.StoredDefinition;
 import io.moorage.workload.gang.Member;
 import io.moorage.workload.mount.VolumeUses;
 import io.moorage.workload.spec.TaskSpec;

@@ -88,7 +88,9 @@ public final class Clusters implements VolumeOwner {
                         "Cannot read the records %s. Restore a backup.".formatted(table.unreadable()));
             }
         }
-        List.copyOf(all().values()).forEach(cluster -> clusters.put(cluster.id(), cluster.with(cluster.source().migrated(cluster.id(), cluster.role()))));
+        List.copyOf(all().values())
+                .forEach(cluster -> clusters.put(
+                        cluster.id(), cluster.with(cluster.source().migrated(cluster.id(), cluster.role()))));
         volumes = new PersistentVolumes("engines", store, roles);
         losses = new VolumeLosses(store, volumes);
         records = new EngineRecords(store);

@@ -1,6 +1,5 @@
 package io.moorage.engines.cluster;
 
-import java.util.HashMap;
 import io.moorage.api.AgentId;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
@@ -9,6 +8,7 @@ import io.moorage.engines.template.Supervisor;
 import io.moorage.workload.LaunchedTask;
 import io.moorage.workload.mount.VolumeKey;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

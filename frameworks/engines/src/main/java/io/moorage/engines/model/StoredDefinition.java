@@ -9,7 +9,8 @@ public record StoredDefinition(JsonNode template, JsonNode definition) {
     /** Converts a record of the older syntax, unless that would change a setting. */
     public StoredDefinition migrated(String id, Role role) {
         return keepsOlderRecord()
-                ? FormatConversion.migrate(FormatConversion.start(id, role), this).orElse(this)
+                ? FormatConversion.migrate(FormatConversion.start(id, role), this)
+                        .orElse(this)
                 : this;
     }
 

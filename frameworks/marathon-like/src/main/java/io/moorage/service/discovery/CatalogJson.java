@@ -158,12 +158,17 @@ final class CatalogJson {
         var routes = state.routes().published(app);
         var backends = orUnreachable(state, app, instances);
         var served = IntStream.concat(networking.served(), networking.servedOverUdp());
-        served.filter(index -> networking.exposure(index).isEnforcedByProxy(addressLists)).forEach(index -> {
-            var port = (networking.ports().get(index).isServed() ? ports : json.withArrayProperty("udpPorts")).addObject();
-            writePort(port, networking, index, backends);
-            writeHosts(
-                    port, routes.stream().filter(route -> route.port() == index).toList());
-        });
+        served.filter(index -> networking.exposure(index).isEnforcedByProxy(addressLists))
+                .forEach(index -> {
+                    var port = (networking.ports().get(index).isServed() ? ports : json.withArrayProperty("udpPorts"))
+                            .addObject();
+                    writePort(port, networking, index, backends);
+                    writeHosts(
+                            port,
+                            routes.stream()
+                                    .filter(route -> route.port() == index)
+                                    .toList());
+                });
         var tasks = json.putArray("tasks");
         instances.forEach(address -> writeTask(tasks.addObject(), address));
         return json;

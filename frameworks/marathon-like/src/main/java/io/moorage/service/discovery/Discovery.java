@@ -96,13 +96,16 @@ public final class Discovery {
                 .flatMap(id -> switch (call.resource()) {
                     case "apps" ->
                         view.app(id)
-                                .map(app -> DnsVisibility.mark(CatalogJson.writeAlone(
-                                        engine.state(),
+                                .map(app -> DnsVisibility.mark(
+                                        CatalogJson.writeAlone(
+                                                engine.state(),
+                                                app,
+                                                turn.caller(),
+                                                proxies.frontends(
+                                                        app.definition().roles().role()),
+                                                enforcesAddressLists(call)),
                                         app,
-                                        turn.caller(),
-                                        proxies.frontends(
-                                                app.definition().roles().role()),
-                                        enforcesAddressLists(call)), app, turn.caller().policy()));
+                                        turn.caller().policy()));
                     case "similar" -> Optional.of(CatalogJson.writeSimilar(id, view.apps()));
                     default -> Optional.<ObjectNode>empty();
                 })
@@ -244,7 +247,10 @@ public final class Discovery {
         }
         Function<App, ObjectNode> writer = ingress
                 ? app -> new IngressJson(engine.state(), app, turn.caller()).write()
-                : app -> DnsVisibility.mark(CatalogJson.write(engine.state(), app, enforcesAddressLists(call)), app, turn.caller().policy());
+                : app -> DnsVisibility.mark(
+                        CatalogJson.write(engine.state(), app, enforcesAddressLists(call)),
+                        app,
+                        turn.caller().policy());
         return Answer.json(
                 200,
                 page(engine.view(turn), series, known, app -> scaler.addTo(writer.apply(app), app, turn.now()))

@@ -1,11 +1,11 @@
 package io.moorage.service.discovery;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.TenantWorkloads;
-import java.util.stream.IntStream;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.service.engine.stored.App;
+import java.util.stream.IntStream;
 
 /** DNS has no authentication, so it shows only what a tenant has published or made visible to all roles. */
 final class DnsVisibility {

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Writes what one app publishes through Traefik, and its public URLs. 
+ * Writes what one app publishes through Traefik, and its public URLs.
  *
  * <p>A proxy requests this form with {@code view=ingress}. While a response has {@code needsDescription}, the proxy may
  * repeat its registration with {@code httpPort}, {@code httpsPort} and {@code groups}, which determine the URLs.
@@ -97,7 +97,8 @@ final class IngressJson {
         var urls = new ArrayList<String>();
         for (var frontend : frontends) {
             var served = frontend.traefik() ? routes : state.routes().published(app);
-            var open = networking.served()
+            var open = networking
+                    .served()
                     .filter(index -> serves(frontend, index))
                     .boxed()
                     .toList();
@@ -123,7 +124,8 @@ final class IngressJson {
                         .filter(frontend -> networking.ports().get(index).isServed() || !frontend.traefik())
                         .filter(frontend -> serves(frontend, index) && frontend.mayOpen(networking.proxyPort(index)))
                         .anyMatch(frontend ->
-                                (frontend.traefik() ? networking.traefikPort(index) : networking.proxyPort(index)) != 0))
+                                (frontend.traefik() ? networking.traefikPort(index) : networking.proxyPort(index))
+                                        != 0))
                 .mapToObj(networking::proxyPort)
                 .distinct()
                 .toList();
@@ -131,22 +133,26 @@ final class IngressJson {
 
     private boolean serves(Proxies.Frontend frontend, int index) {
         return frontend.serves(proxy(index).groups())
-                && (frontend.traefik()
-                        || networking.exposure(index).isEnforcedByProxy(frontend.addressLists()));
+                && (frontend.traefik() || networking.exposure(index).isEnforcedByProxy(frontend.addressLists()));
     }
 
     /** Returns the settings that have no effect, and the problems that these proxies report. */
     List<String> warnings(List<Proxies.Frontend> frontends) {
         var traefiks = frontends.stream()
-                .filter(frontend ->
-                        frontend.traefik() && networking.served().anyMatch(index -> frontend.serves(proxy(index).groups())))
+                .filter(frontend -> frontend.traefik()
+                        && networking
+                                .served()
+                                .anyMatch(index -> frontend.serves(proxy(index).groups())))
                 .toList();
         if (traefiks.isEmpty()) {
             var warnings = new ArrayList<>(routing.proxyWarnings());
-            networking.served()
-                    .filter(index -> !proxy(index).allow().isEmpty() && networking.exposure(index).isEnforcedByProxy(true))
+            networking
+                    .served()
+                    .filter(index -> !proxy(index).allow().isEmpty()
+                            && networking.exposure(index).isEnforcedByProxy(true))
                     .filter(index -> frontends.stream()
-                            .anyMatch(frontend -> !frontend.addressLists() && frontend.serves(proxy(index).groups())))
+                            .anyMatch(frontend -> !frontend.addressLists()
+                                    && frontend.serves(proxy(index).groups())))
                     .forEach(index -> warnings.add(
                             "A running proxy does not serve port %d, because it cannot enforce address lists. Upgrade it."
                                     .formatted(index)));
@@ -168,8 +174,10 @@ final class IngressJson {
     }
 
     private List<Integer> published() {
-        return networking.served()
-                .filter(index -> networking.traefikPort(index) != 0 || !routes(index).isEmpty())
+        return networking
+                .served()
+                .filter(index ->
+                        networking.traefikPort(index) != 0 || !routes(index).isEmpty())
                 .boxed()
                 .toList();
     }
@@ -202,7 +210,6 @@ final class IngressJson {
         if (percent.isEmpty() || step.filter(Deployment.Step::canary).isEmpty() || canaries == 0 || others == 0) {
             return address -> 1;
         }
-        return address ->
-                app.matches(address.instance()) ? percent.get() * others : (100 - percent.get()) * canaries;
+        return address -> app.matches(address.instance()) ? percent.get() * others : (100 - percent.get()) * canaries;
     }
 }

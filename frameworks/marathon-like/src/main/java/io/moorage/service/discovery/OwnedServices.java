@@ -18,7 +18,8 @@ public record OwnedServices(ServiceEngine engine) {
     }
 
     private ChildInstance describe(Optional<App> app, Instance instance) {
-        var endpoints = app.map(known -> InstanceAddress.of(engine.state(), known, instance).endpoints())
+        var endpoints = app.map(known ->
+                        InstanceAddress.of(engine.state(), known, instance).endpoints())
                 .orElse(List.of());
         var stop = engine.ownerStops().of(instance);
         return new ChildInstance(
@@ -26,9 +27,12 @@ public record OwnedServices(ServiceEngine engine) {
                 instance.agentId(),
                 instance.state(),
                 instance.index(),
-                endpoints.isEmpty() ? instance.place().ip() : endpoints.getFirst().host(),
+                endpoints.isEmpty()
+                        ? instance.place().ip()
+                        : endpoints.getFirst().host(),
                 endpoints.stream()
-                        .map(endpoint -> new ChildInstance.Port(endpoint.port().name().orElse(""), endpoint.number()))
+                        .map(endpoint ->
+                                new ChildInstance.Port(endpoint.port().name().orElse(""), endpoint.number()))
                         .toList(),
                 instance.works() && stop.filter(ChildInstance.Stop::allowed).isEmpty(),
                 stop);

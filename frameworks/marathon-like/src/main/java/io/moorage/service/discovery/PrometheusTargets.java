@@ -1,9 +1,9 @@
 package io.moorage.service.discovery;
 
-import io.moorage.api.tenancy.ServiceProtection;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.tenancy.LaunchPolicy;
+import io.moorage.api.tenancy.ServiceProtection;
 import io.moorage.service.engine.ServiceState;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Instance;

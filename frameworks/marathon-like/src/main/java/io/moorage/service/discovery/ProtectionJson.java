@@ -15,7 +15,8 @@ final class ProtectionJson {
     /** Returns the setting if it closes the app's ports. */
     static Optional<ServiceProtection> of(AppDefinition app, LaunchPolicy policy) {
         return policy.serviceProtection()
-                .filter(setting -> setting.protects(app.roles().role(), app.spec().options().confined())
+                .filter(setting -> setting.protects(
+                                app.roles().role(), app.spec().options().confined())
                         && !app.options().visibleTo().contains(Role.DEFAULT));
     }
 
@@ -35,7 +36,8 @@ final class ProtectionJson {
                     setting.monitoringRoles().stream()
                             .map(Role::value)
                             .forEach(protection.putArray("monitoringRoles")::add);
-                    setting.monitoringAddresses(app.roles().role()).forEach(protection.putArray("monitoringAddresses")::add);
+                    setting.monitoringAddresses(app.roles().role())
+                            .forEach(protection.putArray("monitoringAddresses")::add);
                 });
     }
 }

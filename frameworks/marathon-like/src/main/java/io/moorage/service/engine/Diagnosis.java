@@ -166,7 +166,8 @@ final class Diagnosis {
 
     private static boolean checksListeningPort(AppDefinition task) {
         return task.behavior().variables().port() == AddressVariables.Port.LISTENING
-                && task.healthChecks().stream().anyMatch(check -> check.portIndex().isPresent());
+                && task.healthChecks().stream()
+                        .anyMatch(check -> check.portIndex().isPresent());
     }
 
     private static String describe(HealthCheckDefinition check) {

@@ -126,7 +126,9 @@ final class Evacuations {
 
     /** Returns when an instance stops at the latest, if its agent is draining. */
     Optional<Instant> latestStop(Instance instance) {
-        return drains.containsKey(instance.agentId()) ? Optional.of(stopAt(instance, Optional.empty())) : Optional.empty();
+        return drains.containsKey(instance.agentId())
+                ? Optional.of(stopAt(instance, Optional.empty()))
+                : Optional.empty();
     }
 
     /** Returns when an instance on a draining agent stops even without a replacement. */

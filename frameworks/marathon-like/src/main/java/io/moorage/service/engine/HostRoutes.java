@@ -47,7 +47,13 @@ public final class HostRoutes {
             var proxy = exposure.proxy();
             for (var own : byPath ? exposure.routes() : exposure.routesWithoutPaths()) {
                 routes.add(new Route(
-                        port, own.host(), own.path(), own.strip(), proxy.certificate(), proxy.redirect(), proxy.groups()));
+                        port,
+                        own.host(),
+                        own.path(),
+                        own.strip(),
+                        proxy.certificate(),
+                        proxy.redirect(),
+                        proxy.groups()));
             }
         });
         return routes;

@@ -55,7 +55,8 @@ public final class OwnerStops {
 
     public void allow(AppId id, TaskId task) {
         Optional.ofNullable(stops.get(id))
-                .ifPresent(own -> own.computeIfPresent(task, (key, stop) -> new Stop(stop.reason(), stop.deadline(), true)));
+                .ifPresent(own ->
+                        own.computeIfPresent(task, (key, stop) -> new Stop(stop.reason(), stop.deadline(), true)));
         state.touch(id);
     }
 
@@ -94,8 +95,12 @@ public final class OwnerStops {
 
     /** Asks the owner, if there is one, and returns whether the instance may stop now. One that has failed needs no permission. */
     boolean mayStop(Instance instance, Reason reason, Instant now) {
-        var app = state.app(instance.appId()).filter(found -> found.definition().owner().isPresent());
-        if (app.isEmpty() || instance.stopping() || !instance.running() || instance.details().failed()) {
+        var app = state.app(instance.appId())
+                .filter(found -> found.definition().owner().isPresent());
+        if (app.isEmpty()
+                || instance.stopping()
+                || !instance.running()
+                || instance.details().failed()) {
             return true;
         }
         var before = Optional.ofNullable(previous.get(instance.taskId()));
@@ -121,7 +126,8 @@ public final class OwnerStops {
             var askAt = agents.latestStop(instance).map(at -> at.minus(BEFORE_DEADLINE));
             askAt.ifPresent(at -> reviewAt(at, now));
             move.ifPresent(request -> reviewAt(request.expiresAt(), now));
-            boolean due = move.isPresent() || askAt.filter(at -> !at.isAfter(now)).isPresent();
+            boolean due =
+                    move.isPresent() || askAt.filter(at -> !at.isAfter(now)).isPresent();
             if (due && !instance.stopping() && mayStop(instance, Reason.MOVE, now) && move.isPresent()) {
                 moving.add(instance);
             }

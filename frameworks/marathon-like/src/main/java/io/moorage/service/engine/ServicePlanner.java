@@ -353,7 +353,9 @@ final class ServicePlanner implements EventDispatcher.Planner {
         } else if (moves.leaving(instance)) {
             return ChildInstance.Reason.MOVE;
         }
-        return app.filter(known -> known.matches(instance) && !instance.details().stale()).isPresent()
+        return app.filter(known ->
+                                known.matches(instance) && !instance.details().stale())
+                        .isPresent()
                 ? ChildInstance.Reason.SCALE
                 : ChildInstance.Reason.UPDATE;
     }
@@ -448,7 +450,11 @@ final class ServicePlanner implements EventDispatcher.Planner {
         var allowed = Set.copyOf(
                 state.app(id).map(app -> budget(app).drainable(due, instances)).orElse(due));
         due.forEach(instance -> stopAt(
-                turn, instance, allowed.contains(instance) && owners.mayStop(instance, ChildInstance.Reason.DRAIN, turn.now()) ? turn.now() : agents.stopAt(instance, Optional.empty())));
+                turn,
+                instance,
+                allowed.contains(instance) && owners.mayStop(instance, ChildInstance.Reason.DRAIN, turn.now())
+                        ? turn.now()
+                        : agents.stopAt(instance, Optional.empty())));
     }
 
     /** Stops an instance if that is due and the batch has room, or else plans its app again then. Returns whether it did. */

@@ -1,6 +1,5 @@
 package io.moorage.service.engine;
 
-import io.moorage.workload.kind.WorkloadHistory;
 import io.moorage.api.Blob;
 import io.moorage.framework.state.RecordKey;
 import io.moorage.framework.state.RecordLoader;
@@ -8,6 +7,7 @@ import io.moorage.service.engine.stored.StateCodec;
 import io.moorage.service.engine.stored.StateKey;
 import io.moorage.service.model.AppId;
 import io.moorage.workload.clock.StoredTime;
+import io.moorage.workload.kind.WorkloadHistory;
 import io.moorage.workload.notify.Notifier;
 import io.moorage.workload.state.StateStore;
 import java.time.Duration;

@@ -41,7 +41,8 @@ record VersionHistory(ServiceState state) {
     /** A version that is replaced early remains a rollback target if all of its instances work and none has exited. */
     void beforeChange(App app, Instant now) {
         var history = state.history(app.id());
-        int seconds = app.definition().behavior().alwaysAwaitsHealth() ? app.rollout().minHealthySeconds() : 0;
+        int seconds =
+                app.definition().behavior().alwaysAwaitsHealth() ? app.rollout().minHealthySeconds() : 0;
         if (!healthyAt(app).isAfter(now)) {
             markHealthy(app);
         } else if (awaitsOutcome(app)

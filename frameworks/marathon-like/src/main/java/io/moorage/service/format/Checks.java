@@ -36,7 +36,9 @@ final class Checks {
                     }
                     if (command.isPresent()) {
                         if (command.get().isBlank() || check.has("path") || check.has("port")) {
-                            check.invalid(check.has("command") ? "command" : "fromImage", "Must not be empty, or be combined with 'path' or 'port'.");
+                            check.invalid(
+                                    check.has("command") ? "command" : "fromImage",
+                                    "Must not be empty, or be combined with 'path' or 'port'.");
                         }
                     } else if (fixed.isEmpty()) {
                         index = Optional.of(portIndex(check, networking, own));
@@ -137,8 +139,7 @@ final class Checks {
     }
 
     private static boolean hasNumber(Networking.Port port, int number) {
-        return port.containerPort() == number
-                || port.exposure().number() == number;
+        return port.containerPort() == number || port.exposure().number() == number;
     }
 
     private static int portIndex(Values check, Networking networking, List<Integer> own) {

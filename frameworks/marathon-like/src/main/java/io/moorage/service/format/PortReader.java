@@ -52,8 +52,8 @@ final class PortReader {
         for (int i = 0; i < ports.size(); i++) {
             var proxy = ports.get(i).exposure().proxy();
             if (!proxy.login().isEmpty()) {
-                warnings.add(
-                        "Moorage's proxy does not serve port %d, because it cannot enforce 'proxy.login'.".formatted(i));
+                warnings.add("Moorage's proxy does not serve port %d, because it cannot enforce 'proxy.login'."
+                        .formatted(i));
             }
             if (proxy.acme()) {
                 needTraefik.add("proxy.acme");

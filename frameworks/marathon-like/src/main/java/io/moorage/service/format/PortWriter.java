@@ -89,7 +89,8 @@ record PortWriter(AppDefinition app, boolean byPath, Consumer<String> lost) {
         var imported = port.exposure();
         imported.problems().messages().forEach(problem -> lost.accept("'labels': " + problem));
         boolean onHost = app.networking().mode() == NetworkSpec.Mode.HOST;
-        boolean fixed = port.servicePort() != 0 && port.servicePort() == app.networking().demanded(port);
+        boolean fixed = port.servicePort() != 0
+                && port.servicePort() == app.networking().demanded(port);
         var published = Optional.of(port.servicePort()).filter(any -> port.isServed() && !fixed);
         int number = 0;
         var vip = VIP.matcher(portLabels.getOrDefault("VIP_0", ""));
@@ -117,8 +118,8 @@ record PortWriter(AppDefinition app, boolean byPath, Consumer<String> lost) {
 
     /** The format says whether Traefik opens a port, whatever its number. */
     private Exposure.Proxy converted(Exposure.Proxy proxy, int index) {
-        boolean traefik = proxy.traefik() == Exposure.Traefik.ALWAYS
-                || app.networking().traefikPort(index) != 0;
+        boolean traefik =
+                proxy.traefik() == Exposure.Traefik.ALWAYS || app.networking().traefikPort(index) != 0;
         return new Exposure.Proxy(
                 proxy.certificate(),
                 proxy.acme(),

@@ -1,6 +1,5 @@
 package io.moorage.service.format;
 
-import io.moorage.workload.spec.Confinement;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import io.moorage.api.ConfigFile;
@@ -30,6 +29,7 @@ import io.moorage.workload.json.Problems;
 import io.moorage.workload.mount.NamedMount;
 import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.offer.Sizes;
+import io.moorage.workload.spec.Confinement;
 import io.moorage.workload.spec.ContainerSpec;
 import io.moorage.workload.spec.NetworkSpec;
 import io.moorage.workload.spec.NotifyField;
@@ -127,7 +127,12 @@ public final class ServiceReader {
         var ports = new PortReader(spec.network().mode(), labels);
         var own = ports.read(service, PORT_NAME);
         volumes.read(service);
-        return task(service, spec, ports.networking(), own, options(Optional.empty(), limits(service, spec.sizes()), ports));
+        return task(
+                service,
+                spec,
+                ports.networking(),
+                own,
+                options(Optional.empty(), limits(service, spec.sizes()), ports));
     }
 
     private AppDefinition readPod() {
@@ -351,8 +356,10 @@ public final class ServiceReader {
                         : Optional.of(service.is("onVolumeLoss", "replace") ? "replace" : "hold"),
                 service.flag("preferRegion"),
                 ports.routing(),
-                Behavior.standard(AddressVariables.ofApp(
-                        labels, hasHostVariable(ports.networking()), AddressVariables.Port.LISTENING), labels));
+                Behavior.standard(
+                        AddressVariables.ofApp(
+                                labels, hasHostVariable(ports.networking()), AddressVariables.Port.LISTENING),
+                        labels));
     }
 
     /** Many images listen on HOST, which a container with its own network cannot do. */

@@ -1,6 +1,5 @@
 package io.moorage.service.format;
 
-import io.moorage.workload.spec.Confinement;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.moorage.api.GroupMemberKind;
@@ -17,6 +16,7 @@ import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.Problems;
 import io.moorage.workload.kind.KindFormat;
 import io.moorage.workload.offer.Sizes;
+import io.moorage.workload.spec.Confinement;
 import io.moorage.workload.spec.ContainerSpec;
 import io.moorage.workload.spec.NetworkSpec;
 import io.moorage.workload.spec.NotifyField;

@@ -1,7 +1,5 @@
 package io.moorage.service.http;
 
-import io.moorage.service.engine.stored.App;
-import java.util.Optional;
 import static io.moorage.framework.http.Routes.requireMethod;
 import static io.moorage.service.http.MarathonCall.appOrPod;
 
@@ -11,6 +9,7 @@ import io.moorage.api.scheduler.Response;
 import io.moorage.framework.model.Timestamps;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.engine.rules.WriterRules;
+import io.moorage.service.engine.stored.App;
 import io.moorage.service.model.AppWriter;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Answer;
@@ -18,6 +17,7 @@ import io.moorage.workload.http.Call;
 import io.moorage.workload.json.JsonText;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The extensions {@code GET /v2/history/APP} and {@code POST /v2/rollback/APP}. */

@@ -1,6 +1,5 @@
 package io.moorage.service.http;
 
-import io.moorage.workload.kind.WorkloadHistory;
 import io.moorage.api.Role;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.engine.stored.App;
@@ -8,6 +7,7 @@ import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.PodReader;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.kind.Change;
+import io.moorage.workload.kind.WorkloadHistory;
 import io.moorage.workload.spec.SharedFields;
 import java.util.Optional;
 

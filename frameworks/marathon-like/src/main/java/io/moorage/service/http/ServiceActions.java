@@ -60,8 +60,8 @@ record ServiceActions(ServiceEngine engine) {
 
     private Result kill(Change change) {
         engine.commands().kill(change.turn(), engine.state().instances(new AppId(change.id())));
-        return Result.done("Stopping the instances of %1$s; they are replaced. To remove it: moor rm %1$s"
-                .formatted(change.id()));
+        return Result.done(
+                "Stopping the instances of %1$s; they are replaced. To remove it: moor rm %1$s".formatted(change.id()));
     }
 
     private Optional<String> unless(String id, Predicate<Deployment> suits, String reason) {

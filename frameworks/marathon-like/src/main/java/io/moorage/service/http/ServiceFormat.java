@@ -48,8 +48,8 @@ record ServiceFormat(ServiceEngine engine) implements KindFormat {
     @Override
     public Prepared prepare(Change change, Values definition) {
         var read = app(change.id())
-                        .filter(old ->
-                                Syntax.of(old.definition().spec()) == Syntax.FORMAT && old.definition().resident())
+                        .filter(old -> Syntax.of(old.definition().spec()) == Syntax.FORMAT
+                                && old.definition().resident())
                         .isPresent()
                 ? ServiceReader.readExisting(definition)
                 : ServiceReader.read(definition);
@@ -182,13 +182,15 @@ record ServiceFormat(ServiceEngine engine) implements KindFormat {
                 .filter(spec -> !spec.env()
                                 .getOrDefault(ServiceHostName.HIDDEN_VARIABLE, "")
                                 .isEmpty()
-                        && spec.container().stream().noneMatch(own -> own.settings().internal()))
+                        && spec.container().stream()
+                                .noneMatch(own -> own.settings().internal()))
                 .toList();
         if (separated.isEmpty()) {
             return Optional.empty();
         }
         if (policy.serviceProtection().stream()
-                .noneMatch(setting -> setting.protects(app.roles().role(), app.spec().options().confined()))) {
+                .noneMatch(setting -> setting.protects(
+                        app.roles().role(), app.spec().options().confined()))) {
             return Optional.of(
                     "'%s' can still reach services outside its networks by IP address. To block that, run it in a team's role with 'protect_services'."
                             .formatted(app.id()));
@@ -209,7 +211,8 @@ record ServiceFormat(ServiceEngine engine) implements KindFormat {
                 .anyMatch(proxy -> !proxy.login().isEmpty() || !LOOPBACK.containsAll(proxy.allow()));
         boolean closed = !app.options().visibleTo().contains(Role.DEFAULT)
                 && policy.serviceProtection().stream()
-                        .anyMatch(setting -> setting.protects(app.roles().role(), app.spec().options().confined()));
+                        .anyMatch(setting -> setting.protects(
+                                app.roles().role(), app.spec().options().confined()));
         return restricted && !closed
                 ? Optional.of(
                         "Any task can avoid the login or address list of '%s' by connecting directly to an instance. To block that, run it in a team's role with 'protect_services', and without visibleTo: \"*\"."

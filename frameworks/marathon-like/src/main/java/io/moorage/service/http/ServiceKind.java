@@ -1,18 +1,15 @@
 package io.moorage.service.http;
 
-import io.moorage.service.engine.stored.Deployment;
-import io.moorage.api.TaskId;
-import io.moorage.workload.kind.Versions;
-import io.moorage.workload.kind.WorkloadHistory;
-import io.moorage.workload.kind.Action;
-import io.moorage.framework.http.Routes;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.DataLoss;
 import io.moorage.api.Role;
+import io.moorage.api.TaskId;
+import io.moorage.framework.http.Routes;
 import io.moorage.framework.model.Result;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.AppHistory;
+import io.moorage.service.engine.stored.Deployment;
 import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.format.StoredForm;
 import io.moorage.service.model.AppId;
@@ -21,11 +18,14 @@ import io.moorage.service.model.EntryPort;
 import io.moorage.workload.Turn;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.JsonText;
+import io.moorage.workload.kind.Action;
 import io.moorage.workload.kind.Change;
 import io.moorage.workload.kind.KindFormat;
 import io.moorage.workload.kind.ListEntry;
 import io.moorage.workload.kind.RejectedException;
+import io.moorage.workload.kind.Versions;
 import io.moorage.workload.kind.Workload;
+import io.moorage.workload.kind.WorkloadHistory;
 import io.moorage.workload.kind.WorkloadKind;
 import io.moorage.workload.notify.Notifier;
 import io.moorage.workload.spec.SharedFields;
@@ -112,8 +112,7 @@ public sealed class ServiceKind implements WorkloadKind permits PodKind {
     public Optional<Workload> find(Turn turn, String id) {
         return app(id).map(app -> {
             var workload = summarize(app, turn.now())
-                    .definition(
-                            StoredForm.shortened(app.definition()))
+                    .definition(StoredForm.shortened(app.definition()))
                     .waiting(engine.waitingWork(app, turn.now()));
             var instances = engine.state().instances(app.id());
             instances.stream()
@@ -242,7 +241,8 @@ public sealed class ServiceKind implements WorkloadKind permits PodKind {
     }
 
     static AppId id(Change change) {
-        return Routes.inKind(() -> MarathonCall.appId(List.of(absolute(change.id()).substring(1))));
+        return Routes.inKind(
+                () -> MarathonCall.appId(List.of(absolute(change.id()).substring(1))));
     }
 
     /** Returns the value, or rejects the request with the deployments that are in its way. */

@@ -1,10 +1,10 @@
 package io.moorage.service.http;
 
-import io.moorage.service.format.StoredForm;
 import io.moorage.framework.model.Timestamps;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.AppHistory.Outcome;
+import io.moorage.service.format.StoredForm;
 import io.moorage.service.model.AppId;
 import io.moorage.workload.Turn;
 import io.moorage.workload.kind.Change;
@@ -43,7 +43,8 @@ record ServiceVersions(ServiceEngine engine) implements Versions {
     @Override
     public List<String> rollBack(Change change, Version version) {
         var app = app(change.id());
-        var target = engine.view(change.turn()).version(app.id(), version.name()).orElseThrow();
+        var target =
+                engine.view(change.turn()).version(app.id(), version.name()).orElseThrow();
         HistoryRoutes.writerConflict(change.turn(), app, target).ifPresent(message -> {
             throw new RejectedException(409, message);
         });

@@ -251,7 +251,9 @@ public record AppDefinition(
     public CutOffStop cutOffStop() {
         boolean single =
                 !everyAgent() && autoscale().map(Autoscale::maxInstances).orElse(instances) == 1;
-        return single && behavior().stopsWhenCutOff() && lifecycle.unreachable() instanceof UnreachableStrategy.After after
+        return single
+                        && behavior().stopsWhenCutOff()
+                        && lifecycle.unreachable() instanceof UnreachableStrategy.After after
                 ? new CutOffStop(Optional.of(Duration.ofSeconds(after.inactiveSeconds())))
                 : CutOffStop.NEVER;
     }

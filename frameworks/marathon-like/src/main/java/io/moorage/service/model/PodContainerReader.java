@@ -66,7 +66,8 @@ final class PodContainerReader {
                 .map(task -> new PodDefinition.Container(
                         container.get("name").asText(),
                         kind,
-                        task.withOptions(task.options().withBehavior(Behavior.marathon(AddressVariables.ONLY_HOST, Map.of()))),
+                        task.withOptions(
+                                task.options().withBehavior(Behavior.marathon(AddressVariables.ONLY_HOST, Map.of()))),
                         endpoints.indicesOf(container),
                         directories,
                         Optional.empty(),

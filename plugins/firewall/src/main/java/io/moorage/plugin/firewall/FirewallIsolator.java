@@ -318,8 +318,9 @@ public final class FirewallIsolator implements PortFilter, Configurable {
     private Optional<String> lowPort(Stream<Range> ports) {
         return ports.filter(range -> range.begin() < ruleset.lowestPort())
                 .findFirst()
-                .map(range -> "port %d is below the setting 'lowest-port'. Lower that on every agent, or open the service with visibleTo: \"*\""
-                        .formatted(range.begin()));
+                .map(range ->
+                        "port %d is below the setting 'lowest-port'. Lower that on every agent, or open the service with visibleTo: \"*\""
+                                .formatted(range.begin()));
     }
 
     private static Preparation refusal(String cause) {

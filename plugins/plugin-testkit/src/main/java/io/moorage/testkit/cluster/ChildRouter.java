@@ -50,11 +50,19 @@ final class ChildRouter {
     /** Performs a call, or returns false if it is not about a child. */
     boolean perform(IoCall call, Consumer<IoEvent> results) {
         if (call instanceof IoCall.CallChild child) {
-            send(child.kind(), child.toRequest(false), response -> results.accept(new IoEvent.HttpResponded(child.id(), response)));
+            send(
+                    child.kind(),
+                    child.toRequest(false),
+                    response -> results.accept(new IoEvent.HttpResponded(child.id(), response)));
         } else if (call instanceof IoCall.RunInChild run) {
-            send(run.kind(), run.toRequest(), response -> cluster.world()
-                    .after(COMMAND_TIME, () -> results.accept(
-                            new IoEvent.HttpResponded(run.id(), response.status() == 204 ? execute(run) : response))));
+            send(
+                    run.kind(),
+                    run.toRequest(),
+                    response -> cluster.world()
+                            .after(
+                                    COMMAND_TIME,
+                                    () -> results.accept(new IoEvent.HttpResponded(
+                                            run.id(), response.status() == 204 ? execute(run) : response))));
         }
         return call instanceof IoCall.CallChild || call instanceof IoCall.RunInChild;
     }

@@ -68,7 +68,8 @@ final class EventText {
             case SchedulerEvent.VolumesChanged changed ->
                 "VolumesChanged: %d changed, %d removed"
                         .formatted(changed.volumes().size(), changed.removed().size());
-            case SchedulerEvent.StopRequested stop -> "StopRequested: " + stop.taskId().value();
+            case SchedulerEvent.StopRequested stop ->
+                "StopRequested: " + stop.taskId().value();
             case SchedulerEvent.ConnectionsCounted counted ->
                 "ConnectionsCounted: %d services".formatted(counted.services().size());
             case SchedulerEvent.AgentsChanged changed ->

@@ -340,7 +340,9 @@ public final class SimulatedCluster {
      */
     public SimulatedResponse request(String method, String pathAndQuery, String body) {
         var request = requests.build(method, pathAndQuery, Map.of("content-type", "application/json"), body);
-        var server = request.path().startsWith(TurnScheduler.VOLUMES_PATH) ? Optional.of(PLUGIN) : router.server(request.path());
+        var server = request.path().startsWith(TurnScheduler.VOLUMES_PATH)
+                ? Optional.of(PLUGIN)
+                : router.server(request.path());
         if (server.isEmpty()) {
             return new SimulatedResponse(404, "No plugin serves '%s'.".formatted(request.path()));
         }

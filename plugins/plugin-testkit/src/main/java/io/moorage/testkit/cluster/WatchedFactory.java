@@ -1,6 +1,5 @@
 package io.moorage.testkit.cluster;
 
-import java.util.function.BiPredicate;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.Scheduler;
@@ -15,6 +14,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 
 /** The scheduler under test, with its start through its bytes and a watch over each of its incarnations. */

@@ -100,7 +100,9 @@ public abstract class KindContract {
         var tasks = runningTasks();
         var actions = get(path() + "?view=actions").path("actions");
 
-        assertThat(actions.valueStream().map(action -> action.path("name").asText()).filter(VERBS::contains))
+        assertThat(actions.valueStream()
+                        .map(action -> action.path("name").asText())
+                        .filter(VERBS::contains))
                 .containsExactlyInAnyOrderElementsOf(verbs());
         for (var action : actions) {
             var name = action.path("name").asText();
@@ -164,7 +166,9 @@ public abstract class KindContract {
             advance();
         }
 
-        assertThat(report().path("paused").asBoolean()).as("'paused' in the report").isTrue();
+        assertThat(report().path("paused").asBoolean())
+                .as("'paused' in the report")
+                .isTrue();
         assertThat(isAvailable("pause")).isFalse();
         await("the tasks from before the pause", () -> runningTasks().containsAll(before));
         succeed("resume", "");
@@ -205,21 +209,25 @@ public abstract class KindContract {
 
         ok(request("DELETE", path(), ""));
         await("the removal", () -> request("GET", path(), "").status() == 404);
-        await("the ID to be free", () -> request("PUT", kindPath(), definition()).status() != 409);
+        await(
+                "the ID to be free",
+                () -> request("PUT", kindPath(), definition()).status() != 409);
         assertThat(versions()).as("A new workload inherits no versions").hasSize(1);
     }
 
     /** Runs an action, and follows it to its end. */
     private void succeed(String action, String arguments) {
         var number = ok(act(action, arguments)).path("run");
-        await("the end of " + action, () -> get(path() + "?view=actions")
-                .path("runs")
-                .valueStream()
-                .filter(run -> run.path("run").equals(number))
-                .anyMatch(run -> {
-                    assertThat(run.path("state").asText()).as("%s", run).isNotEqualTo("FAILED");
-                    return run.path("state").asText().equals("SUCCEEDED");
-                }));
+        await(
+                "the end of " + action,
+                () -> get(path() + "?view=actions")
+                        .path("runs")
+                        .valueStream()
+                        .filter(run -> run.path("run").equals(number))
+                        .anyMatch(run -> {
+                            assertThat(run.path("state").asText()).as("%s", run).isNotEqualTo("FAILED");
+                            return run.path("state").asText().equals("SUCCEEDED");
+                        }));
     }
 
     private boolean isAvailable(String name) {

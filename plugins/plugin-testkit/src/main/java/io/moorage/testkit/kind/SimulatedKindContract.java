@@ -1,8 +1,8 @@
 package io.moorage.testkit.kind;
 
 import io.moorage.api.Stable;
-import io.moorage.testkit.cluster.SimulatedResponse;
 import io.moorage.testkit.cluster.SimulatedCluster;
+import io.moorage.testkit.cluster.SimulatedResponse;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -36,7 +36,7 @@ final class S3Account {
             matching("secretAccessKey", "an access key's secret", "\\p{Graph}+");
     private static final Setting<Optional<String>> SESSION_TOKEN =
             matching("sessionToken", "a session token", "\\p{Graph}+");
-    
+
     static final List<Setting<?>> SETTINGS = List.of(ENDPOINT, REGION, KEY_ID, SECRET_KEY, SESSION_TOKEN);
 
     private static final Pattern AMAZON = Pattern.compile("(?i)https?://[^/]+\\.amazonaws\\.com(\\.cn)?([:/].*)?");

@@ -1,6 +1,5 @@
 package io.moorage.agent.daemon.http;
 
-import io.moorage.trust.files.TaskFile;
 import io.moorage.agent.daemon.disk.GroupSandbox;
 import io.moorage.agent.daemon.disk.TaskLog;
 import io.moorage.agent.engine.AgentImage;
@@ -12,6 +11,7 @@ import io.moorage.api.containerizer.UploadDirectory;
 import io.moorage.endpoints.FilePlaces;
 import io.moorage.endpoints.FileSteps;
 import io.moorage.endpoints.LogPlace;
+import io.moorage.trust.files.TaskFile;
 import java.io.IOException;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Files;

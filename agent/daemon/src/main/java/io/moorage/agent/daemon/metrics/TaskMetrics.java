@@ -1,6 +1,5 @@
 package io.moorage.agent.daemon.metrics;
 
-import io.moorage.link.PluginTraits;
 import io.moorage.agent.engine.AgentImage;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.FrameworkInfo;
@@ -10,6 +9,7 @@ import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskLimits;
 import io.moorage.endpoints.metrics.Scrape;
 import io.moorage.link.LaunchTerms;
+import io.moorage.link.PluginTraits;
 import io.moorage.link.WorkloadName;
 import java.time.Duration;
 import java.time.Instant;
@@ -103,8 +103,7 @@ final class TaskMetrics {
             "framework_id", container.frameworkId().value(),
             "framework", frameworkName(container.terms()),
             "workload",
-                    WorkloadName.of(traits(container.terms()), container.task())
-                            .id(),
+                    WorkloadName.of(traits(container.terms()), container.task()).id(),
             "role", container.terms().role().map(Role::value).orElse("")
         };
     }

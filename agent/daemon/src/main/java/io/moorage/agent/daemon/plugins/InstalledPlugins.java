@@ -1,9 +1,9 @@
 package io.moorage.agent.daemon.plugins;
 
-import io.moorage.api.isolation.PortFilter;
 import io.moorage.agent.daemon.plugins.PluginDirectory.Content;
 import io.moorage.api.AgentPluginStatus;
 import io.moorage.api.isolation.AgentExtension;
+import io.moorage.api.isolation.PortFilter;
 import io.moorage.hosting.ExtensionKind;
 import io.moorage.hosting.PluginRefusedException;
 import io.moorage.hosting.PluginZip;
@@ -135,9 +135,8 @@ final class InstalledPlugins {
     /** Removes a plugin and returns its last status, or empty if it is not installed. */
     Optional<AgentPluginStatus> remove(String id) throws IOException, PluginRefusedException {
         if (isBuiltIn(id)) {
-            throw new PluginRefusedException(
-                    "The plugin is built in. To turn it off, start the agent with --no-%s."
-                            .formatted(id.equals(PortFilter.PLUGIN) ? id : "reclaim"));
+            throw new PluginRefusedException("The plugin is built in. To turn it off, start the agent with --no-%s."
+                    .formatted(id.equals(PortFilter.PLUGIN) ? id : "reclaim"));
         }
         var last = status(id);
         if (last.isPresent()) {
@@ -171,7 +170,9 @@ final class InstalledPlugins {
     List<AgentPluginStatus> statuses() {
         return attempts.keySet().stream()
                 .flatMap(id -> status(id).stream())
-                .filter(status -> !isBuiltIn(status.id()) || status.id().equals(PortFilter.PLUGIN) || !status.reason().isEmpty())
+                .filter(status -> !isBuiltIn(status.id())
+                        || status.id().equals(PortFilter.PLUGIN)
+                        || !status.reason().isEmpty())
                 .toList();
     }
 

@@ -137,8 +137,7 @@ public final class PluginDirectory {
         var id = zip.id().value();
         var previous = files(id);
         // A copy of the built-in zip would hide that of the next release.
-        boolean shipped =
-                builtIn.stream().anyMatch(own -> own.sha256().equals(zip.sha256()));
+        boolean shipped = builtIn.stream().anyMatch(own -> own.sha256().equals(zip.sha256()));
         var target = shipped ? zip.file() : previous.isEmpty() ? newFile(id) : previous.getFirst();
         var newZip = directory.resolve(".new-zip");
         var newSettings = directory.resolve(".new-settings");

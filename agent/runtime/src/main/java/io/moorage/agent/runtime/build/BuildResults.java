@@ -1,10 +1,10 @@
 package io.moorage.agent.runtime.build;
 
-import io.moorage.trust.files.TaskFile;
 import io.moorage.agent.runtime.HostUser;
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.api.bundle.ImageBuild;
 import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.trust.files.TaskFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

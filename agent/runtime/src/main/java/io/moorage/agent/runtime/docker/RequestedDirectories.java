@@ -1,9 +1,9 @@
 package io.moorage.agent.runtime.docker;
 
-import io.moorage.trust.files.TaskFile;
 import io.moorage.api.DockerOptions;
 import io.moorage.api.DockerVariables;
 import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.trust.files.TaskFile;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;

@@ -1,6 +1,5 @@
 package io.moorage.agent.runtime.extension;
 
-import io.moorage.api.isolation.Launch;
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.RevocableContainers;
 import io.moorage.agent.runtime.account.UserIds;
@@ -11,6 +10,7 @@ import io.moorage.api.ContainerId;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.Containerizer;
 import io.moorage.api.isolation.Isolator;
+import io.moorage.api.isolation.Launch;
 import io.moorage.api.isolation.Preparation;
 import java.io.IOException;
 import java.util.HashMap;

@@ -1,6 +1,5 @@
 package io.moorage.agent.runtime.fetch;
 
-import io.moorage.trust.files.TaskFile;
 import io.moorage.agent.runtime.HostUser;
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.ImageUserFiles;
@@ -10,6 +9,7 @@ import io.moorage.api.TaskFiles;
 import io.moorage.api.bundle.OutputChecksum;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
+import io.moorage.trust.files.TaskFile;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;

@@ -1,8 +1,8 @@
 package io.moorage.agent.runtime.files;
 
-import io.moorage.trust.files.TaskFile;
 import io.moorage.api.Blob;
 import io.moorage.api.bundle.BundleEntry;
+import io.moorage.trust.files.TaskFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;

@@ -1,6 +1,5 @@
 package io.moorage.agent.runtime.isolation;
 
-import io.moorage.api.isolation.Launch;
 import io.moorage.agent.keeper.KeeperProcess;
 import io.moorage.agent.runtime.IsolatorChain;
 import io.moorage.agent.runtime.RevocableContainers;
@@ -8,6 +7,7 @@ import io.moorage.api.ContainerId;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.Isolator;
+import io.moorage.api.isolation.Launch;
 import io.moorage.api.isolation.Limitation;
 import io.moorage.api.isolation.Limits;
 import io.moorage.api.isolation.Mount;

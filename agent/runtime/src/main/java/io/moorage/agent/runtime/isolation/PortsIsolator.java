@@ -1,9 +1,9 @@
 package io.moorage.agent.runtime.isolation;
 
-import io.moorage.api.isolation.Launch;
 import io.moorage.agent.runtime.resource.PortsType;
 import io.moorage.api.Resources;
 import io.moorage.api.isolation.Isolator;
+import io.moorage.api.isolation.Launch;
 import io.moorage.api.isolation.Preparation;
 
 /** Tells a task its ports and refuses impossible ones. Enforces nothing: on the host's network any process may listen anywhere. */

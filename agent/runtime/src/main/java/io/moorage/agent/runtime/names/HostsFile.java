@@ -1,7 +1,7 @@
 package io.moorage.agent.runtime.names;
 
-import io.moorage.trust.files.TaskFile;
 import io.moorage.api.discovery.ServiceHostName;
+import io.moorage.trust.files.TaskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;

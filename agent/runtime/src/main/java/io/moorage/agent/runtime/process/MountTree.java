@@ -1,6 +1,5 @@
 package io.moorage.agent.runtime.process;
 
-import java.util.TreeMap;
 import io.moorage.agent.keeper.Descriptor;
 import io.moorage.api.isolation.Mount;
 import java.io.IOException;
@@ -17,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
@@ -161,7 +161,10 @@ final class MountTree {
                 for (int i = 0; i < relative.getNameCount(); i++) {
                     point = point.resolve(relative.getName(i));
                     if (!Files.exists(point)) {
-                        create(point, i < relative.getNameCount() - 1 || Files.isDirectory(source.getValue().path()));
+                        create(
+                                point,
+                                i < relative.getNameCount() - 1
+                                        || Files.isDirectory(source.getValue().path()));
                     }
                 }
                 MountCalls.bind(source.getValue().path(), point, true);

@@ -1,11 +1,11 @@
 package io.moorage.agent.runtime.process;
 
-import java.util.ArrayList;
 import io.moorage.agent.keeper.Descriptor;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;

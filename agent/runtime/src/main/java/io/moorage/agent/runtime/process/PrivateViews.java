@@ -1,6 +1,5 @@
 package io.moorage.agent.runtime.process;
 
-import java.util.Objects;
 import io.moorage.agent.keeper.Descriptor;
 import io.moorage.agent.runtime.HostVolumes;
 import io.moorage.api.ContainerId;
@@ -11,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -111,6 +111,12 @@ public final class PrivateViews {
                 config.keeperDirectory().toAbsolutePath().resolveSibling(VAR_TMP_DIRECTORY),
                 uid,
                 container.environment().containsKey("ENGINE_NAME"));
-        return Optional.of(new PrivateView(MountPoints.realSandbox(container), team, needed, Objects.requireNonNull(config.keeperDirectory().toAbsolutePath().normalize().getParent()), config.javaHome()));
+        return Optional.of(new PrivateView(
+                MountPoints.realSandbox(container),
+                team,
+                needed,
+                Objects.requireNonNull(
+                        config.keeperDirectory().toAbsolutePath().normalize().getParent()),
+                config.javaHome()));
     }
 }

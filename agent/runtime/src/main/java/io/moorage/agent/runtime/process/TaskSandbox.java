@@ -1,14 +1,14 @@
 package io.moorage.agent.runtime.process;
 
-import java.nio.charset.StandardCharsets;
-import io.moorage.api.tenancy.RoleUser;
 import io.moorage.agent.runtime.HostUser;
 import io.moorage.agent.runtime.HostVolumes;
 import io.moorage.agent.runtime.Sandbox;
 import io.moorage.agent.runtime.VolumeAccess;
 import io.moorage.api.FetchUri;
 import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.api.tenancy.RoleUser;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -105,7 +105,8 @@ record TaskSandbox(ContainerConfig container, Optional<HostUser> user) {
      * access. The directory itself changes last, so an interrupted change is repeated.
      */
     private static void takeOverFromRoot(Path volume, HostUser owner) throws IOException {
-        if (owner.name().equals(RoleUser.DEFAULT) && Files.getAttribute(volume, "unix:uid").equals(0)) {
+        if (owner.name().equals(RoleUser.DEFAULT)
+                && Files.getAttribute(volume, "unix:uid").equals(0)) {
             var chown = new ProcessBuilder("chown", "-hR", "--from=0", owner.name(), volume.toString())
                     .redirectErrorStream(true)
                     .start();

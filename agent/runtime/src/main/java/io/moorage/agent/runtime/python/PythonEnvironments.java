@@ -1,17 +1,17 @@
 package io.moorage.agent.runtime.python;
 
-import io.moorage.api.ContainerId;
-import io.moorage.api.tenancy.HostGrants;
-import java.util.function.Function;
 import io.moorage.agent.runtime.HostUsers;
+import io.moorage.api.ContainerId;
 import io.moorage.api.PythonEnvironment;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.Containerizer;
+import io.moorage.api.tenancy.HostGrants;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Connects Python environments to an agent's process runtime and disk account. */

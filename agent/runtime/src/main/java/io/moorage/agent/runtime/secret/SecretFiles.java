@@ -1,12 +1,12 @@
 package io.moorage.agent.runtime.secret;
 
-import io.moorage.trust.files.TaskFile;
 import io.moorage.agent.runtime.HostUser;
 import io.moorage.api.Blob;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.TaskToken;
 import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.trust.files.TaskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,5 @@
 package io.moorage.agent.runtime.secret;
 
-import io.moorage.api.isolation.Launch;
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.files.FileRefresher;
 import io.moorage.agent.runtime.files.FileUpdates;
@@ -12,6 +11,7 @@ import io.moorage.api.TaskKey;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.Containerizer;
 import io.moorage.api.isolation.Isolator;
+import io.moorage.api.isolation.Launch;
 import io.moorage.api.isolation.Preparation;
 import java.io.IOException;
 import java.nio.file.Path;

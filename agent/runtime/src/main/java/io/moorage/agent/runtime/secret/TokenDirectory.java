@@ -1,9 +1,9 @@
 package io.moorage.agent.runtime.secret;
 
-import io.moorage.trust.files.TaskFile;
 import io.moorage.agent.runtime.HostUser;
 import io.moorage.api.Blob;
 import io.moorage.api.TaskToken;
+import io.moorage.trust.files.TaskFile;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;

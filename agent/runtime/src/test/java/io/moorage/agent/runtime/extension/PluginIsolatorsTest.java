@@ -1,6 +1,5 @@
 package io.moorage.agent.runtime.extension;
 
-import io.moorage.api.isolation.Launch;
 import static io.moorage.agent.runtime.extension.ExtendedRuntime.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,6 +12,7 @@ import io.moorage.api.StatusReason;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.Device;
 import io.moorage.api.isolation.Isolator;
+import io.moorage.api.isolation.Launch;
 import io.moorage.api.isolation.Limitation;
 import io.moorage.api.isolation.Preparation;
 import io.moorage.api.isolation.Preparation.Isolation;

@@ -2,16 +2,16 @@ package io.moorage.agent.runtime.forwarder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.agent.runtime.HostUsers;
 import io.moorage.api.AgentId;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.ContainerId;
 import io.moorage.api.FrameworkId;
+import io.moorage.api.RelayMark;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.containerizer.ContainerConfig;
-import io.moorage.agent.runtime.HostUsers;
-import io.moorage.api.RelayMark;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

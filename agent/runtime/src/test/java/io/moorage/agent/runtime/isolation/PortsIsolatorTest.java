@@ -1,6 +1,5 @@
 package io.moorage.agent.runtime.isolation;
 
-import io.moorage.api.isolation.Launch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.AgentId;
@@ -14,6 +13,7 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.Value.Ranges;
 import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.api.isolation.Launch;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,5 @@
 package io.moorage.agent.runtime.process;
 
-import io.moorage.api.isolation.Launch;
 import static io.moorage.agent.runtime.extension.ExtendedRuntime.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -16,6 +15,7 @@ import io.moorage.api.ContainerInfo.Volume;
 import io.moorage.api.TaskInfoBuilder;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.isolation.Isolator;
+import io.moorage.api.isolation.Launch;
 import io.moorage.api.isolation.Mount;
 import io.moorage.api.isolation.Preparation;
 import io.moorage.testing.Await;
@@ -144,7 +144,8 @@ class MountTreeTest {
             @Override
             public Preparation prepare(Launch launch) {
                 var script = "until test -e \"$0\"; do sleep 0.01; done; exec \"$@\"";
-                return Preparation.Isolation.execPrefix(List.of("/bin/sh", "-c", script, gate.toString()), launch.limits());
+                return Preparation.Isolation.execPrefix(
+                        List.of("/bin/sh", "-c", script, gate.toString()), launch.limits());
             }
         };
         var config = ProcessConfig.in(home.resolve("keeper")).with(HostUsers.named());

@@ -1,6 +1,5 @@
 package io.moorage.agent.runtime.process;
 
-import io.moorage.api.isolation.Launch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
@@ -16,6 +15,7 @@ import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.Containerizer;
 import io.moorage.api.containerizer.SigtermScope;
 import io.moorage.api.isolation.Isolator;
+import io.moorage.api.isolation.Launch;
 import io.moorage.api.isolation.Preparation;
 import io.moorage.api.isolation.Preparation.Isolation;
 import io.moorage.testing.Await;

@@ -47,9 +47,7 @@ final class HealthChecks {
     /** @param command empty for the image's HEALTHCHECK */
     private static void add(Service service, Optional<String> command) {
         var check = service.get("healthcheck");
-        long interval = positive(
-                check.get("interval"),
-                command.isEmpty() ? IMAGE_INTERVAL_SECONDS : INTERVAL_SECONDS);
+        long interval = positive(check.get("interval"), command.isEmpty() ? IMAGE_INTERVAL_SECONDS : INTERVAL_SECONDS);
         // Both are validated, but the check has no use for them.
         var unusedRetries = check.get("retries").count();
         var unusedStartInterval = check.get("start_interval").seconds();

@@ -1,6 +1,5 @@
 package io.moorage.cli.workload.definition;
 
-import java.util.ArrayList;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.cli.client.ExitCode;
@@ -12,6 +11,7 @@ import io.moorage.cli.command.AskingVerb;
 import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.format.JsonSchema;
 import io.moorage.workload.format.bundled.BundledFields;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -60,7 +60,9 @@ public final class FieldsVerb extends AskingVerb {
             description = "only this field and its members, such as image")
     private Optional<String> field = Optional.empty();
 
-    @Option(names = "--schema", description = "print the JSON Schema of the kind, or of all kinds; installed ones need a master")
+    @Option(
+            names = "--schema",
+            description = "print the JSON Schema of the kind, or of all kinds; installed ones need a master")
     private boolean schema;
 
     @Option(names = "--older", description = "describe the older syntax, which has no line 'moorage: 1'")

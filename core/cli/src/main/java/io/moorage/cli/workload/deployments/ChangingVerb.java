@@ -1,17 +1,17 @@
 package io.moorage.cli.workload.deployments;
 
-import io.moorage.cli.client.Json;
 import com.fasterxml.jackson.databind.JsonNode;
-import picocli.CommandLine.Option;
-import io.moorage.cli.workload.kind.Actions;
 import io.moorage.cli.client.ExitCode;
+import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.workload.WorkloadResolver;
+import io.moorage.cli.workload.kind.Actions;
 import io.moorage.cli.workload.kind.ChangeOptions;
 import io.moorage.cli.workload.kind.Workload;
 import io.moorage.cli.workload.service.Deployable;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** A command that runs the action of its name on a workload, and follows it. */

@@ -1,16 +1,16 @@
 package io.moorage.cli.workload.deployments;
 
-import java.util.List;
-import io.moorage.cli.workload.kind.FieldDiff;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.moorage.cli.workload.service.Deployable;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.workload.WorkloadResolver;
+import io.moorage.cli.workload.kind.FieldDiff;
+import io.moorage.cli.workload.service.Deployable;
 import io.moorage.cli.workload.service.History;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

@@ -1,13 +1,13 @@
 package io.moorage.cli.workload.deployments;
 
-import io.moorage.cli.client.Json;
-import io.moorage.cli.workload.service.Deployable;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.ExitCode;
+import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.workload.WorkloadResolver;
+import io.moorage.cli.workload.service.Deployable;
 import io.moorage.cli.workload.service.History;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -65,7 +65,9 @@ public final class HistoryVerb extends AskingVerb {
                     version.path("version").asText(),
                     version.has("at") ? ago(version.path("at")) : "",
                     version.path("author").asText(),
-                    changed.stream().limit(FIELDS_MAX).collect(Collectors.joining(", ", "", changed.size() > FIELDS_MAX ? ", ..." : "")));
+                    changed.stream()
+                            .limit(FIELDS_MAX)
+                            .collect(Collectors.joining(", ", "", changed.size() > FIELDS_MAX ? ", ..." : "")));
         }
         say(table);
     }

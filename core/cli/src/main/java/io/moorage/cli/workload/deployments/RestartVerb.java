@@ -8,8 +8,7 @@ import picocli.CommandLine.Command;
 
 @Command(
         name = "restart",
-        description =
-                "Replace all tasks of a workload, following its update strategy, or drain and replace one task.")
+        description = "Replace all tasks of a workload, following its update strategy, or drain and replace one task.")
 public final class RestartVerb extends ChangingVerb {
     public RestartVerb(Surroundings surroundings) {
         super(surroundings, "restart");

@@ -1,7 +1,7 @@
 package io.moorage.cli.workload.deployments;
 
-import io.moorage.cli.client.Json;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.workload.service.Deployable;
 import io.moorage.cli.workload.service.History;
@@ -9,9 +9,7 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-@Command(
-        name = "rollback",
-        description = "Return a workload to an earlier configuration, overriding any deployment.")
+@Command(name = "rollback", description = "Return a workload to an earlier configuration, overriding any deployment.")
 public final class RollbackVerb extends ChangingVerb {
     @Option(
             names = "--to",

@@ -23,7 +23,9 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Unmatched;
 
 /** {@code moor KIND ACTION ID}, for any first word that is no command. */
-@Command(description = "Run an action that a kind of workload declares. Without ACTION, list them with their parameters.")
+@Command(
+        description =
+                "Run an action that a kind of workload declares. Without ACTION, list them with their parameters.")
 public final class ActionVerb extends AskingVerb {
     private final String kindName;
     private final Supplier<FailedException> unknownCommand;
@@ -94,10 +96,15 @@ public final class ActionVerb extends AskingVerb {
     }
 
     private void describe(JsonNode declared) {
-        say("  %-18s %s".formatted(declared.path("name").asText(), declared.path("description").asText()));
+        say("  %-18s %s"
+                .formatted(
+                        declared.path("name").asText(),
+                        declared.path("description").asText()));
         declared.path("parameters")
                 .forEach(parameter -> say("    --%-14s %s"
-                        .formatted(parameter.path("path").asText(), parameter.path("description").asText())));
+                        .formatted(
+                                parameter.path("path").asText(),
+                                parameter.path("description").asText())));
     }
 
     /** A parameter without a value is true. The master checks names and values. */
@@ -120,7 +127,9 @@ public final class ActionVerb extends AskingVerb {
     /** A value is text if the parameter accepts that, and otherwise JSON. */
     private static JsonNode value(String text, JsonNode schema) {
         boolean takesText = schema.path("type").asText().equals("string")
-                || (schema.findValuesAsText("type").contains("string") && !text.startsWith("[") && !text.startsWith("{"));
+                || (schema.findValuesAsText("type").contains("string")
+                        && !text.startsWith("[")
+                        && !text.startsWith("{"));
         return !takesText && JsonText.parse(text) instanceof Parsed.Document(var json) ? json : TextNode.valueOf(text);
     }
 

@@ -11,7 +11,10 @@ public record Actions(KindClient kind, String id) {
     public static Actions supporting(MasterClient master, Workload workload, String command) {
         if (!(workload instanceof SingleTask)) {
             var actions = new Actions(KindClient.named(master, workload.kind()), workload.id());
-            if (actions.declared().path("actions").valueStream().anyMatch(action -> action.path("name").asText().equals(command))) {
+            if (actions.declared()
+                    .path("actions")
+                    .valueStream()
+                    .anyMatch(action -> action.path("name").asText().equals(command))) {
                 return actions;
             }
         }
@@ -28,7 +31,8 @@ public record Actions(KindClient kind, String id) {
     }
 
     /** Starts an action, and follows it to its end unless the options detach. Fails if the action does. */
-    public void run(Verb verb, String name, JsonNode arguments, ChangeOptions options, boolean confirmed) throws InterruptedException {
+    public void run(Verb verb, String name, JsonNode arguments, ChangeOptions options, boolean confirmed)
+            throws InterruptedException {
         var failure = "Cannot run '%s' on '%s'.".formatted(name, kind.reference(id));
         var remedy = "Inspect it with 'moor describe %s'.".formatted(kind.reference(id));
         var query = "action=%s&force=%b&confirm=%b".formatted(MasterClient.query(name), options.force(), confirmed);

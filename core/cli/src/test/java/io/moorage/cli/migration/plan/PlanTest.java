@@ -80,12 +80,7 @@ class PlanTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "marathon, , MESOS, marathon",
-        "root, , MESOS, ",
-        "marathon, www, MESOS, www",
-        "marathon, , DOCKER, "
-    })
+    @CsvSource({"marathon, , MESOS, marathon", "root, , MESOS, ", "marathon, www, MESOS, www", "marathon, , DOCKER, "})
     void shouldGiveAnAppMarathonsUser(String marathon, String own, String type, String expected) {
         old.get(Inventory.INFO).withObject("/marathon_config").put("mesos_user", marathon);
         old.get(Inventory.APPS)
@@ -94,7 +89,10 @@ class PlanTest {
                 .putObject("container")
                 .put("type", type);
 
-        assertThat(((Change.Service) web().change().orElseThrow()).definition().path("user").textValue())
+        assertThat(((Change.Service) web().change().orElseThrow())
+                        .definition()
+                        .path("user")
+                        .textValue())
                 .isEqualTo(expected);
     }
 

@@ -48,10 +48,7 @@ class ProjectTest {
 
         assertThat(web.path("id").asText()).isEqualTo("/my-shop/web");
         assertThat(web.at("/image/name").asText()).isEqualTo("app:1.10");
-        assertThat(web.get("env"))
-                .isEqualTo(
-                        json(
-                                "{'A':'first','B':'010','C':'1.10','D':'$x','SHELL_VALUE':'shell'}"));
+        assertThat(web.get("env")).isEqualTo(json("{'A':'first','B':'010','C':'1.10','D':'$x','SHELL_VALUE':'shell'}"));
         assertThat(warnings).isEmpty();
     }
 

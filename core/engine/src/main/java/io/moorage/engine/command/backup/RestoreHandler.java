@@ -1,6 +1,5 @@
 package io.moorage.engine.command.backup;
 
-import io.moorage.engine.command.tokens.RestoredTokens;
 import io.moorage.api.ExecutorKey;
 import io.moorage.api.TaskKey;
 import io.moorage.engine.change.DurableChange;
@@ -10,6 +9,7 @@ import io.moorage.engine.command.Rescinds;
 import io.moorage.engine.command.Result;
 import io.moorage.engine.command.View;
 import io.moorage.engine.command.time.BeginEpochHandler;
+import io.moorage.engine.command.tokens.RestoredTokens;
 import io.moorage.engine.effect.Effect;
 import io.moorage.engine.effect.RefusalCode;
 import io.moorage.engine.state.AdmittedAgent;

@@ -1,11 +1,11 @@
 package io.moorage.engine.command.scheduler;
 
-import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.Role;
 import io.moorage.api.StatusReason;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
+import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.scheduler.SchedulerCall.Convert;
 import io.moorage.api.scheduler.SchedulerCall.Launch;
 import io.moorage.api.scheduler.SchedulerCall.LaunchGroup;

@@ -1,7 +1,7 @@
 package io.moorage.engine.command.tokens;
 
-import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.change.DurableChange.TokenIssued;
+import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.command.Command.IssueToken;
 import io.moorage.engine.command.Handler;
 import io.moorage.engine.command.Result;

@@ -1,11 +1,11 @@
 package io.moorage.engine.command.tokens;
 
 import io.moorage.api.TaskToken;
+import io.moorage.engine.change.DurableChange;
+import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.command.Result;
 import io.moorage.engine.command.View;
 import io.moorage.engine.state.Decided;
-import io.moorage.engine.change.DurableChange;
-import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.state.RestoreHold;
 import java.time.Instant;
 import java.util.Comparator;

@@ -1,6 +1,5 @@
 package io.moorage.engine.command.agents;
 
-import io.moorage.api.discovery.ServiceAddresses;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.AgentId;
@@ -12,6 +11,7 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
 import io.moorage.api.Value;
+import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.scheduler.ClusterAgent;
 import io.moorage.api.scheduler.ClusterAgent.State;
 import io.moorage.api.scheduler.SchedulerCall.Acknowledge;

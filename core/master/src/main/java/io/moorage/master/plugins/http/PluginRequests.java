@@ -1,7 +1,5 @@
 package io.moorage.master.plugins.http;
 
-import io.moorage.master.server.AuditLog;
-import io.moorage.master.identity.PluginDeclarations;
 import io.moorage.api.Blob;
 import io.moorage.api.PluginId;
 import io.moorage.api.scheduler.Request;
@@ -11,8 +9,10 @@ import io.moorage.engine.notice.Subject;
 import io.moorage.master.changes.RecentChanges;
 import io.moorage.master.identity.Caller;
 import io.moorage.master.identity.Gate;
+import io.moorage.master.identity.PluginDeclarations;
 import io.moorage.master.plugins.PluginHost;
 import io.moorage.master.server.Answers;
+import io.moorage.master.server.AuditLog;
 import io.moorage.master.server.HoldGuard;
 import io.moorage.master.server.MasterContext;
 import io.moorage.master.server.Routes;
@@ -65,7 +65,9 @@ record PluginRequests(MasterContext master, PluginHost plugins, PendingResponses
             PluginFrame.sandbox(context);
         }
         master.audit().oweIfChanging(context);
-        if (!Gate.reads(context) && PluginDeclarations.of(master.loop().published().state().decided()).isFrequent(uri.rawPath())) {
+        if (!Gate.reads(context)
+                && PluginDeclarations.of(master.loop().published().state().decided())
+                        .isFrequent(uri.rawPath())) {
             AuditLog.omit(context);
         }
         if (!master.loop().published().leads()) {

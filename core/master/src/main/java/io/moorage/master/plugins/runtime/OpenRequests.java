@@ -1,14 +1,14 @@
 package io.moorage.master.plugins.runtime;
 
-import io.moorage.api.tenancy.Requester;
-import java.util.Optional;
-import java.util.Map;
-import io.moorage.api.tenancy.SharedLimit;
-import io.moorage.master.server.SharedSlots;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.RequestId;
 import io.moorage.api.scheduler.SchedulerCall;
+import io.moorage.api.tenancy.Requester;
+import io.moorage.api.tenancy.SharedLimit;
+import io.moorage.master.server.SharedSlots;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** What one plugin was asked over HTTP and has not answered. */

@@ -1,8 +1,8 @@
 package io.moorage.master.plugins.runtime;
 
-import io.moorage.link.PluginTraits;
 import io.moorage.api.PluginId;
 import io.moorage.api.scheduler.SchedulerDescription;
+import io.moorage.link.PluginTraits;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

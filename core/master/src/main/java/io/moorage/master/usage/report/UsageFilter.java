@@ -1,6 +1,5 @@
 package io.moorage.master.usage.report;
 
-import java.util.Set;
 import io.moorage.api.Role;
 import io.moorage.engine.state.Sight;
 import io.moorage.master.usage.Usage;
@@ -10,12 +9,16 @@ import io.moorage.master.usage.UsageSums;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The accounts that a request selects. A role includes its sub-roles, and a workflow its steps. */
 record UsageFilter(Optional<Role> role, Optional<String> kind, Optional<String> workload, Set<String> withSteps) {
     static UsageFilter of(UsageParameters parameters) {
         return new UsageFilter(
-                parameters.take("role").map(Role::new), parameters.take("kind"), parameters.take("workload"), parameters.withSteps());
+                parameters.take("role").map(Role::new),
+                parameters.take("kind"),
+                parameters.take("workload"),
+                parameters.withSteps());
     }
 
     boolean matches(UsageKey key) {

@@ -1,10 +1,10 @@
 package io.moorage.master.usage.report;
 
-import java.util.Set;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** The query parameters of a request. Reading one consumes it; an invalid one throws IllegalArgumentException. */

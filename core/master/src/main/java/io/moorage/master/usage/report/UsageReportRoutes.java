@@ -1,7 +1,7 @@
 package io.moorage.master.usage.report;
 
-import io.moorage.master.identity.PluginDeclarations;
 import io.moorage.engine.state.Sight;
+import io.moorage.master.identity.PluginDeclarations;
 import io.moorage.master.server.Answers;
 import io.moorage.master.server.Feature;
 import io.moorage.master.server.MasterContext;
@@ -117,6 +117,9 @@ public final class UsageReportRoutes implements Feature {
 
     private UsageParameters parameters(RoutingContext context) {
         var query = context.queryParams();
-        return new UsageParameters(query.names().stream().collect(Collectors.toMap(name -> name, query::getAll)), PluginDeclarations.of(master.loop().published().state().decided()).withSteps());
+        return new UsageParameters(
+                query.names().stream().collect(Collectors.toMap(name -> name, query::getAll)),
+                PluginDeclarations.of(master.loop().published().state().decided())
+                        .withSteps());
     }
 }

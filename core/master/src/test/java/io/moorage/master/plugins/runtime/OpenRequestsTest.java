@@ -1,17 +1,17 @@
 package io.moorage.master.plugins.runtime;
 
-import java.util.function.Consumer;
-import java.util.Optional;
-import io.moorage.api.scheduler.IoEvent;
-import io.moorage.api.scheduler.IoCall;
-import io.moorage.api.PluginId;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.api.PluginId;
 import io.moorage.api.Role;
+import io.moorage.api.scheduler.IoCall;
+import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.RequestId;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.Requester;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +25,7 @@ class OpenRequestsTest {
 
         @Override
         public Optional<ResponseStream> openStream(
-            PluginId plugin, IoCall.OpenStream call, boolean full, Consumer<IoEvent.CloseCause> closed) {
+                PluginId plugin, IoCall.OpenStream call, boolean full, Consumer<IoEvent.CloseCause> closed) {
             throw new UnsupportedOperationException();
         }
     });

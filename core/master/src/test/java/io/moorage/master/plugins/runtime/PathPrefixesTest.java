@@ -1,11 +1,11 @@
 package io.moorage.master.plugins.runtime;
 
-import io.moorage.api.scheduler.PluginLabels;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.PluginId;
 import io.moorage.api.Role;
+import io.moorage.api.scheduler.PluginLabels;
 import io.moorage.api.scheduler.SchedulerDescription;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.moorage.master.usage.report;
 
-import java.util.Set;
 import static io.moorage.master.usage.UsageFixture.MIDNIGHT;
 import static io.moorage.master.usage.UsageFixture.key;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -26,6 +25,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

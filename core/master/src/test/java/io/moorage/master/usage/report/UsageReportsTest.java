@@ -1,6 +1,5 @@
 package io.moorage.master.usage.report;
 
-import java.util.Set;
 import static io.moorage.master.usage.UsageFixture.MIDNIGHT;
 import static io.moorage.master.usage.UsageFixture.key;
 import static io.moorage.master.usage.UsageFixture.usage;
@@ -23,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;

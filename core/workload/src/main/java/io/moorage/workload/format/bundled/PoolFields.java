@@ -1,9 +1,9 @@
 package io.moorage.workload.format.bundled;
 
-import io.moorage.workload.spec.NotifyField;
 import io.moorage.workload.format.Field;
 import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.json.Cursor;
+import io.moorage.workload.spec.NotifyField;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.moorage.workload.format.bundled;
 
-import io.moorage.api.Internal;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.Internal;
 import io.moorage.workload.format.Field;
 import java.util.List;
 import java.util.Map;
@@ -73,47 +73,45 @@ public final class PortFields {
             .formerly("timeoutSeconds");
 
     public static final Field HEALTH = Field.object(
-                            "health",
-                            "The check that an instance must pass to get traffic. An instance that keeps failing it is replaced. Without path or command, it opens a connection.",
-                            Field.text(
-                                    "path", "The path of an HTTP request, which passes with a status from 200 to 399."),
-                            Field.text("command", "A shell command that runs in the task and passes with exit code 0."),
-                            Field.flag("fromImage", "Whether the image's HEALTHCHECK is the default of 'command'. An image without one passes.")
-                                    .withoutDefault(),
-                            CHECKED_PORT,
-                            HTTPS,
-                            Field.duration(
-                                            "every",
-                                            1,
-                                            "The time between checks. Until the first one passes, they are more frequent.")
-                                    .byDefault("10s")
-                                    .formerly("intervalSeconds", "interval", "periodSeconds"),
-                            TIMEOUT,
-                            Field.integer(
-                                            "failures",
-                                            0,
-                                            1_000_001,
-                                            "The failures in a row after which the instance is replaced, or 0 for never.")
-                                    .byDefault(3)
-                                    .formerly("maxConsecutiveFailures", "failureThreshold", "retries"),
-                            Field.duration(
-                                            "startTimeout",
-                                            0,
-                                            "How long an instance may take to pass for the first time.")
-                                    .byDefault("5m")
-                                    .formerly("gracePeriodSeconds"),
-                            Field.duration(
-                                            "delay",
-                                            0,
-                                            "The time before the first check. With a delay, the first checks are not more frequent.")
-                                    .byDefault("0s")
-                                    .formerly("delaySeconds"))
-                    .shortFor("path")
-                    .or("none")
-                    .byDefault(
-                            "a connection to the first port, if that is TCP",
-                            task -> Optional.of(hasTcpPort(task) ? Map.of() : "none"))
-                    .formerly("healthChecks", "healthCheck", "healthcheck", "livenessProbe");
+                    "health",
+                    "The check that an instance must pass to get traffic. An instance that keeps failing it is replaced. Without path or command, it opens a connection.",
+                    Field.text("path", "The path of an HTTP request, which passes with a status from 200 to 399."),
+                    Field.text("command", "A shell command that runs in the task and passes with exit code 0."),
+                    Field.flag(
+                                    "fromImage",
+                                    "Whether the image's HEALTHCHECK is the default of 'command'. An image without one passes.")
+                            .withoutDefault(),
+                    CHECKED_PORT,
+                    HTTPS,
+                    Field.duration(
+                                    "every",
+                                    1,
+                                    "The time between checks. Until the first one passes, they are more frequent.")
+                            .byDefault("10s")
+                            .formerly("intervalSeconds", "interval", "periodSeconds"),
+                    TIMEOUT,
+                    Field.integer(
+                                    "failures",
+                                    0,
+                                    1_000_001,
+                                    "The failures in a row after which the instance is replaced, or 0 for never.")
+                            .byDefault(3)
+                            .formerly("maxConsecutiveFailures", "failureThreshold", "retries"),
+                    Field.duration("startTimeout", 0, "How long an instance may take to pass for the first time.")
+                            .byDefault("5m")
+                            .formerly("gracePeriodSeconds"),
+                    Field.duration(
+                                    "delay",
+                                    0,
+                                    "The time before the first check. With a delay, the first checks are not more frequent.")
+                            .byDefault("0s")
+                            .formerly("delaySeconds"))
+            .shortFor("path")
+            .or("none")
+            .byDefault(
+                    "a connection to the first port, if that is TCP",
+                    task -> Optional.of(hasTcpPort(task) ? Map.of() : "none"))
+            .formerly("healthChecks", "healthCheck", "healthcheck", "livenessProbe");
 
     static final List<Field> ALL = Field.merge(
             PORT,

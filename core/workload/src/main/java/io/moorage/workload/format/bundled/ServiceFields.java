@@ -1,10 +1,10 @@
 package io.moorage.workload.format.bundled;
 
-import io.moorage.workload.spec.Confinement;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.workload.format.Field;
 import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.json.Cursor;
+import io.moorage.workload.spec.Confinement;
 import io.moorage.workload.spec.NotifyField;
 import io.moorage.workload.spec.SpecLimits;
 import io.moorage.workload.spec.TaskFields;
@@ -62,7 +62,9 @@ final class ServiceFields {
                                                     List.of("main", "init", "sidecar"),
                                                     "An init container runs to completion before the others. A sidecar stops after the main ones.")
                                             .byDefault("main")),
-                                    PROGRAM.stream().filter(field -> !field.name().equals(Confinement.FIELD.name())).toList(),
+                                    PROGRAM.stream()
+                                            .filter(field -> !field.name().equals(Confinement.FIELD.name()))
+                                            .toList(),
                                     PortFields.ALL,
                                     List.of(
                                             Field.duration("timeout", 1, "The time limit of an init container.")
@@ -85,7 +87,8 @@ final class ServiceFields {
                             .toList())
             .map("NAME", 32)
             .inheriting(PROGRAM.stream()
-                    .filter(field -> !Set.of("command", "user", Confinement.FIELD.name()).contains(field.name()))
+                    .filter(field ->
+                            !Set.of("command", "user", Confinement.FIELD.name()).contains(field.name()))
                     .toList());
 
     private static final Field UPDATE = Field.object(

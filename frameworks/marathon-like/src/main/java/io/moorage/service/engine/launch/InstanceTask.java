@@ -66,12 +66,16 @@ public final class InstanceTask {
                         .build());
     }
 
-    static SortedMap<String, String> withStopLabels(SortedMap<String, String> labels, AppDefinition definition, Instance instance) {
+    static SortedMap<String, String> withStopLabels(
+            SortedMap<String, String> labels, AppDefinition definition, Instance instance) {
         if (instance.cutOffStop().delay().isEmpty() && definition.owner().isEmpty()) {
             return labels;
         }
         var all = new TreeMap<>(labels);
-        instance.cutOffStop().delay().ifPresent(delay -> all.put(CutOffStop.LABEL, instance.cutOffStop().text()));
+        instance.cutOffStop()
+                .delay()
+                .ifPresent(
+                        delay -> all.put(CutOffStop.LABEL, instance.cutOffStop().text()));
         definition.owner().ifPresent(owner -> all.put(SchedulerEvent.StopRequested.LABEL, "true"));
         return all;
     }

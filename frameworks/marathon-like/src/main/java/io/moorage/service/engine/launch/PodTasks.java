@@ -50,7 +50,10 @@ public record PodTasks(App app, Instance instance, List<Integer> hostPorts) {
         boolean first = taskId.equals(instance.taskIds().getFirst());
         var env = TaskEnvironment.ofContainer(
                 app,
-                container.name(), definition, container.ports(), taskId.value(),
+                container.name(),
+                definition,
+                container.ports(),
+                taskId.value(),
                 instance.place().host(),
                 declared);
         var task = InstanceTask.builder(definition, instance, env)

@@ -41,6 +41,7 @@ public final class SingleInstanceRules {
     }
 
     private static Optional<Refusal> reject(String path, String rule) {
-        return Optional.of(Refusals.invalidObject(path, "An app with the label %s %s.".formatted(Behavior.SINGLE_INSTANCE_LABEL, rule)));
+        return Optional.of(Refusals.invalidObject(
+                path, "An app with the label %s %s.".formatted(Behavior.SINGLE_INSTANCE_LABEL, rule)));
     }
 }
