@@ -62,6 +62,7 @@ check_python() {
   local tools=$root/.build/python-checks project=$root/distribution/python failed=0
   local dask=$root/frameworks/engines/src/main/resources/io/moorage/engines/template/dask
   local environments=$root/agent/runtime/src/main/resources/io/moorage/agent/runtime/python
+  local operator=$root/examples/site_operator.py
   [ -d "$project" ] || return 0
   if ! find_python_checkers "$tools"; then
     reasons="$reasons  The Python client's checks need ruff and mypy, which pip installs with Python 3.10 or newer."$'\n'
@@ -70,8 +71,8 @@ check_python() {
   {
     "$tools/bin/ruff" check --no-cache "$project" || failed=1
     "$tools/bin/ruff" format --no-cache --diff "$project" || failed=1
-    "$tools/bin/mypy" --strict --config-file "$project/pyproject.toml" --cache-dir "$tools/cache" "$project/src" || failed=1
-    "$tools/bin/ruff" check --no-cache --config "$project/pyproject.toml" "$dask" "$environments" || failed=1
+    "$tools/bin/mypy" --strict --config-file "$project/pyproject.toml" --cache-dir "$tools/cache" "$project/src" "$operator" || failed=1
+    "$tools/bin/ruff" check --no-cache --config "$project/pyproject.toml" "$dask" "$environments" "$operator" || failed=1
     "$tools/bin/mypy" --strict --ignore-missing-imports --cache-dir "$tools/cache" "$dask" "$environments" || failed=1
   } >"$root/.build/check-python.log" 2>&1
   [ "$failed" = 0 ] || print_section "the Python checks failed:" "$(cat "$root/.build/check-python.log")"

@@ -1,6 +1,5 @@
 package io.moorage.master;
 
-import io.moorage.master.identity.LaunchPolicyReader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
@@ -8,6 +7,7 @@ import io.moorage.api.PluginId;
 import io.moorage.master.identity.Acls;
 import io.moorage.master.identity.Credentials;
 import io.moorage.master.identity.IdentityConfig;
+import io.moorage.master.identity.LaunchPolicyReader;
 import io.moorage.master.identity.RuleContent;
 import io.moorage.master.identity.RuleKind;
 import io.moorage.master.login.FakeProvider;
@@ -239,7 +239,13 @@ class ClusterSettingsTest {
         try (var master = RunningMaster.start(open.asking(flagged))) {
             Await.eventually(
                     "the flags are stored",
-                    () -> master.master.features.image.decided().rules().files().containsKey(RuleKind.CREDENTIALS.key()));
+                    () -> master.master
+                            .features
+                            .image
+                            .decided()
+                            .rules()
+                            .files()
+                            .containsKey(RuleKind.CREDENTIALS.key()));
         }
 
         try (var master = RunningMaster.start(open)) {

@@ -1,12 +1,12 @@
 package io.moorage.server;
 
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.moorage.testing.LocalCluster;
 import io.moorage.cli.client.Json;
+import io.moorage.testing.LocalCluster;
 import java.io.BufferedReader;
+import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -49,9 +49,11 @@ class RedisOperatorEndToEndTest {
     void shouldLoseNoAcknowledgedWrite() throws Exception {
         try (var cluster = new LocalCluster("marathon-like")) {
             up = cluster;
-            var plugin = ExamplePlugin.compile("RedisOperator", Files.createDirectory(up.home().resolve("classes")));
+            var plugin = ExamplePlugin.compile(
+                    "RedisOperator", Files.createDirectory(up.home().resolve("classes")));
             start(plugin);
-            var writer = CompletableFuture.runAsync(this::write, task -> Thread.ofPlatform().daemon().start(task));
+            var writer = CompletableFuture.runAsync(
+                    this::write, task -> Thread.ofPlatform().daemon().start(task));
             try {
                 disturb(plugin);
             } finally {
@@ -72,8 +74,11 @@ class RedisOperatorEndToEndTest {
         TokenHolder.create(up, "cleanup --admin --save");
         operator = TokenHolder.create(up, "operator --admin");
         install(plugin, "1.0");
-        assertThat(operator.send("PUT /moorage/v1/secrets/redis {'value': '%s'}".formatted(PASSWORD))).startsWith("20");
-        moor("run", file("cache.yaml", "{moorage: 1, kind: redis, id: cache, mem: 64MiB, size: 64MiB, password: redis}"));
+        assertThat(operator.send("PUT /moorage/v1/secrets/redis {'value': '%s'}".formatted(PASSWORD)))
+                .startsWith("20");
+        moor(
+                "run",
+                file("cache.yaml", "{moorage: 1, kind: redis, id: cache, mem: 64MiB, size: 64MiB, password: redis}"));
         moor("run", file("client.yaml", """
                 moorage: 1
                 kind: service
@@ -104,7 +109,9 @@ class RedisOperatorEndToEndTest {
         moor("drain", agent);
         awaitWrites();
         assertThat(report().at("/status/primary").asInt()).isNotEqualTo(primary);
-        assertThat(report().path("tasks").findValuesAsText("agentId")).hasSize(2).doesNotContain(agent);
+        assertThat(report().path("tasks").findValuesAsText("agentId"))
+                .hasSize(2)
+                .doesNotContain(agent);
 
         tasks = tasks();
         new MasterTrio(operator).awaitLeader().destroyForcibly();
@@ -121,7 +128,8 @@ class RedisOperatorEndToEndTest {
     private String agentWith(String role) {
         return report().path("tasks")
                 .valueStream()
-                .filter(task -> moor("exec", task.path("id").asText(), "--", "sh", "-c", "redis-cli -p $PORT role").startsWith(role))
+                .filter(task -> moor("exec", task.path("id").asText(), "--", "sh", "-c", "redis-cli -p $PORT role")
+                        .startsWith(role))
                 .findFirst()
                 .orElseThrow()
                 .path("agentId")
@@ -129,7 +137,9 @@ class RedisOperatorEndToEndTest {
     }
 
     private void useFileOf(String agent) throws Exception {
-        var task = operator.json("/moorage/v1/workloads/service/client").path("tasks").valueStream()
+        var task = operator.json("/moorage/v1/workloads/service/client")
+                .path("tasks")
+                .valueStream()
                 .filter(one -> one.path("agentId").asText().equals(agent))
                 .findFirst()
                 .orElseThrow();
@@ -138,7 +148,8 @@ class RedisOperatorEndToEndTest {
 
     private void install(ExamplePlugin plugin, String version) throws IOException {
         var zip = plugin.zip(up.home().resolve("redis-%s.zip".formatted(version)), "redis", version);
-        assertThat(moor("plugin", "install", zip.toString(), "--data", up.data().toString())).contains(version);
+        assertThat(moor("plugin", "install", zip.toString(), "--data", up.data().toString()))
+                .contains(version);
     }
 
     /** Waits until the workload is ready and the client has written more, and checks the data. */
@@ -197,7 +208,8 @@ class RedisOperatorEndToEndTest {
         }
 
         String line() throws IOException {
-            return Optional.ofNullable(in.readLine()).orElseThrow(() -> new IOException("Redis closed the connection."));
+            return Optional.ofNullable(in.readLine())
+                    .orElseThrow(() -> new IOException("Redis closed the connection."));
         }
 
         @Override
@@ -229,7 +241,10 @@ class RedisOperatorEndToEndTest {
 
     private String moor(String... arguments) {
         var result = operator.moor(arguments);
-        assertThat(result.exitCode()).as(() -> "moor %s: %s%n%s".formatted(String.join(" ", arguments), result, operator.moor("logs", "redis:cache"))).isZero();
+        assertThat(result.exitCode())
+                .as(() -> "moor %s: %s%n%s"
+                        .formatted(String.join(" ", arguments), result, operator.moor("logs", "redis:cache")))
+                .isZero();
         return result.output();
     }
 }

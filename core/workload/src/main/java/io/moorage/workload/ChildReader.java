@@ -24,7 +24,11 @@ import java.util.function.Supplier;
 
 /** Reads the workloads of one kind for the operator of another, through the kind's public routes. */
 record ChildReader(
-        String kind, String ownerKind, BiFunction<Turn, Request, Response> routes, Optional<OwnerAware> owned, Supplier<Optional<FrameworkId>> framework) {
+        String kind,
+        String ownerKind,
+        BiFunction<Turn, Request, Response> routes,
+        Optional<OwnerAware> owned,
+        Supplier<Optional<FrameworkId>> framework) {
     /** A report lists at most this many instances: first those that wait for their owner. */
     static final int INSTANCES_MAX = 2_000;
 
@@ -53,7 +57,8 @@ record ChildReader(
         report.remove(List.of("definition", "hints", "endpoints"));
         for (var field : List.of("tasks", "waiting")) {
             var kept = report.path(field).valueStream().limit(INSTANCES_MAX).toList();
-            kept.forEach(entry -> framework.get()
+            kept.forEach(entry -> framework
+                    .get()
                     .filter(any -> !entry.hasNonNull("frameworkId"))
                     .ifPresent(own -> ((ObjectNode) entry).put("frameworkId", own.value())));
             report.putArray(field).addAll(kept);

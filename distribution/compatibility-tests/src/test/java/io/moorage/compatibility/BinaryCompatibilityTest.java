@@ -63,7 +63,8 @@ class BinaryCompatibilityTest {
                         file -> file.getMethods()
                                 .removeIf(method -> method.getName().equals("signedUrl"))));
 
-        // This package-private class has moved. It appears only in a package-private constructor, which no plugin can call.
+        // This package-private class has moved. It appears only in a package-private constructor, which no plugin can
+        // call.
         var table = "io/moorage/workload/state/StateTable.class";
         released.put(
                 table,

@@ -193,7 +193,8 @@ class PythonOperatorTest extends KindContract {
             {"protocol": 1, "kind": "A", "fields": [], "actions": {}} | 'declaration.kind' must start
             """)
     void shouldRefuseAnInvalidDeclaration(String declaration, String error) {
-        assertThatThrownBy(() -> new ProgramOperator(declaration, example::call)).hasMessageContaining(error);
+        assertThatThrownBy(() -> new ProgramOperator(declaration, example::call))
+                .hasMessageContaining(error);
     }
 
     private static OperatorProcess python(String... arguments) throws IOException {

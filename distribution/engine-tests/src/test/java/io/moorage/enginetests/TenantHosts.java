@@ -74,7 +74,9 @@ final class TenantHosts implements AutoCloseable {
         }
         var docker = serve(first, DOCKERD);
         first.run("moor cluster init");
-        var master = serve(first, "exec moor master --http $ADDRESS:5050 --cluster-secret $HOME/.moor/cluster.secret --protect-services=false");
+        var master = serve(
+                first,
+                "exec moor master --http $ADDRESS:5050 --cluster-secret $HOME/.moor/cluster.secret --protect-services=false");
         master.await("the master", () -> Files.readString(master.log()).contains("listening"));
         first.run("moor token create operator --admin --save");
         var token = first.run("moor cluster token --uses 2 --master $ADDRESS:5050 2>/dev/null")

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 
 /** An operator whose definition lists its children. It allows a stop once the command {@code prepare} succeeds in the instance. */
 public final class StackOperator extends Operator<StackOperator.Stack, StackOperator.Status> {
-    /** @param children each with {@code kind} and {@code id} */
+    /** A definition. Each child has {@code kind} and {@code id}. */
     public record Stack(
             @FieldInfo("The children.") List<JsonNode> children,
 
@@ -43,7 +43,7 @@ public final class StackOperator extends Operator<StackOperator.Stack, StackOper
         PUBLISH
     }
 
-    /** @param changedAt when the operator first saw the current instances */
+    /** A status. {@code changedAt} is when the operator first saw the current instances. */
     public record Status(List<String> instances, String changedAt, List<String> modified, String probe, String stops) {}
 
     public StackOperator() {

@@ -222,7 +222,8 @@ public sealed interface IoCall {
     @Experimental(since = "0.6")
     @TypeName("CallChild")
     @Compatible("Only sent by plugins that are built for this call.")
-    record CallChild(String id, String ownerKind, String kind, Requester caller, Blob message, boolean adds) implements IoCall {
+    record CallChild(String id, String ownerKind, String kind, Requester caller, Blob message, boolean adds)
+            implements IoCall {
         /** The prefix of the path at which the children's scheduler receives it. Their kind and the owner's follow. */
         public static final String PATH = "/moorage/internal/children/";
 

@@ -132,10 +132,8 @@ final class ChildSource implements PluginSource {
     private long heapMib() throws PluginRefusedException {
         var given = settings.get(ExtensionKind.MAX_HEAP);
         if (given == null) {
-            return HEAP_MIB
-                    + (StateLimit.HEAP_PER_STORED_BYTE
-                                    * host.led().entries(id()).bytes()
-                            >> 20);
+            long storedBytes = host.led().entries(id()).bytes();
+            return HEAP_MIB + ((StateLimit.HEAP_PER_STORED_BYTE * storedBytes) >> 20);
         }
         return Units.mib(given)
                 .filter(mib -> mib >= HEAP_MIB_MIN && mib <= HEAP_MIB_MAX)

@@ -1,8 +1,8 @@
 package io.moorage.master.rules;
 
-import io.moorage.master.identity.ActiveRules;
 import io.moorage.api.tenancy.ServiceProtection;
 import io.moorage.engine.state.Decided;
+import io.moorage.master.identity.ActiveRules;
 import io.moorage.master.identity.RuleKind;
 import java.time.Instant;
 import java.util.List;

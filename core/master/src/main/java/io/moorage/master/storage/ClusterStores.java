@@ -1,9 +1,8 @@
 package io.moorage.master.storage;
 
-import java.time.InstantSource;
-import io.moorage.master.archive.LogTrimmer;
 import io.moorage.api.DataLoss;
 import io.moorage.api.store.ObjectStore;
+import io.moorage.master.archive.LogTrimmer;
 import io.moorage.master.bundles.BundleStore;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.peers.MasterClientOptions;
@@ -29,6 +28,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -126,7 +126,8 @@ public final class ClusterStores implements AutoCloseable {
         workers = List.of(
                 new PeriodicWork("check the store", CHECK_INTERVAL, this::check),
                 new PeriodicWork("delete old logs from the default store", LogTrimmer.CHECK_INTERVAL, () -> {
-                    if (master.loop().committed().isPresent() && config.get().archive().isEmpty()) {
+                    if (master.loop().committed().isPresent()
+                            && config.get().archive().isEmpty()) {
                         trimmer.check();
                     }
                 }));

@@ -73,7 +73,8 @@ class FlagFilesTest {
         assertThat(flag.isUnstored(ClusterRules.NONE)).isTrue();
         assertThat(flag.isUnstored(policyFrom(DefaultProtection.SOURCE))).isTrue();
         assertThat(flag.isUnstored(policyFrom("applied"))).isFalse();
-        assertThat(new FlagFiles.Flag(RuleContent.OPEN_SERVICES, AFTER).isUnstored(policyFrom(DefaultProtection.SOURCE)))
+        assertThat(new FlagFiles.Flag(RuleContent.OPEN_SERVICES, AFTER)
+                        .isUnstored(policyFrom(DefaultProtection.SOURCE)))
                 .isFalse();
     }
 

@@ -1,20 +1,20 @@
 package io.moorage.server.plugins;
 
-import java.util.List;
-import java.nio.file.Files;
-import io.moorage.workload.operator.ProgramOperator;
-import io.moorage.hosting.process.OperatorProcess;
-import io.moorage.codec.Sha256;
 import io.moorage.api.PluginId;
 import io.moorage.cli.client.Authorities;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.codec.Sha256;
 import io.moorage.hosting.PluginRefusedException;
+import io.moorage.hosting.process.OperatorProcess;
 import io.moorage.hosting.process.PluginProcess;
 import io.moorage.hosting.process.SupervisedProcess;
+import io.moorage.workload.operator.ProgramOperator;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;

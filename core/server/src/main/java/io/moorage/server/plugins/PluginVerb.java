@@ -122,7 +122,12 @@ public final class PluginVerb extends AskingVerb {
                         outOfProcess || inProcess ? Optional.of(outOfProcess) : Optional.empty()));
             case HOST ->
                 HostedPlugin.serve(
-                        surroundings(), Path.of(what("a zip or a program", "FILE")), master(), trusted, set, this::sayAndTell);
+                        surroundings(),
+                        Path.of(what("a zip or a program", "FILE")),
+                        master(),
+                        trusted,
+                        set,
+                        this::sayAndTell);
             case NEW -> create();
         }
         return ExitCode.OK;

@@ -193,8 +193,10 @@ public final class Workload {
                     new TaskId(task.path("id").asText()),
                     new AgentId(task.path("agentId").asText()),
                     TaskState.valueOf(task.path("state").asText()));
-            task.optional("frameworkId").ifPresent(framework -> json.withObject("/tasks/" + (json.path("tasks").size() - 1))
-                    .set("frameworkId", framework));
+            task.optional("frameworkId")
+                    .ifPresent(framework -> json.withObject(
+                                    "/tasks/" + (json.path("tasks").size() - 1))
+                            .set("frameworkId", framework));
         }
         report.path("waiting").forEach(json.withArrayProperty("waiting")::add);
         return this;

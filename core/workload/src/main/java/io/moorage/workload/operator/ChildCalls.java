@@ -86,7 +86,8 @@ final class ChildCalls {
     void send(String kind, Requester caller, ChildMessage message, Consumer<Reply> callback) {
         var id = Long.toString(++number);
         boolean adds = message.type() == ChildMessage.Type.SUBMIT || message.type() == ChildMessage.Type.ACT;
-        var call = new IoCall.CallChild(id, ownerKind, kind, caller, Blob.utf8(JsonText.print(mapper.write(message))), adds);
+        var call = new IoCall.CallChild(
+                id, ownerKind, kind, caller, Blob.utf8(JsonText.print(mapper.write(message))), adds);
         callbacks.put(id, callback);
         (message.type() == ChildMessage.Type.POLL ? polls : requests).waiting.put(id, call);
     }

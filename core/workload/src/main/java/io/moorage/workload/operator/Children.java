@@ -40,7 +40,7 @@ final class Children {
         return namesByOwner.getOrDefault(owner, Set.of()).stream()
                 .map(name -> table.get(name).orElseThrow())
                 .sorted(Comparator.comparing((ChildRecord child) -> !child.declared())
-                        .thenComparing(ChildRecord::order))
+                        .thenComparingInt(ChildRecord::order))
                 .toList();
     }
 

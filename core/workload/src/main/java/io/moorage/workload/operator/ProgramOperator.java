@@ -50,7 +50,9 @@ public final class ProgramOperator implements SchedulerFactory {
         }
         kind = new OperatorKind(
                 declared.kind(),
-                declared.fields().stream().map(OperatorDeclaration.DeclaredField::toField).toList(),
+                declared.fields().stream()
+                        .map(OperatorDeclaration.DeclaredField::toField)
+                        .toList(),
                 declared.actions().entrySet().stream()
                         .map(action -> Operator.action(action.getKey(), action.getValue()))
                         .toList(),
@@ -91,7 +93,9 @@ public final class ProgramOperator implements SchedulerFactory {
         MessageShape.check(response, OperatorOutput.class, "output");
         var output = mapper.read(response, OperatorOutput.class);
         MessageShape.require(
-                output.askAgainAt().filter(input.now().plus(DELAY_MAX)::isBefore).isEmpty(),
+                output.askAgainAt()
+                        .filter(input.now().plus(DELAY_MAX)::isBefore)
+                        .isEmpty(),
                 "output.askAgainAt",
                 "must be within a year");
         MessageShape.require(

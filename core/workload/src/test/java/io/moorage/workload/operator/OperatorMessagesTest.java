@@ -38,7 +38,10 @@ class OperatorMessagesTest {
 
     @Test
     void shouldReadANullAsAnEmptyStatus() {
-        assertThat(new RecordMapper().read(parse("{\"status\": null}"), OperatorInput.class).status()).isEmpty();
+        assertThat(new RecordMapper()
+                        .read(parse("{\"status\": null}"), OperatorInput.class)
+                        .status())
+                .isEmpty();
     }
 
     private static void assertRoundTrip(Class<? extends Record> type, String text) {

@@ -233,9 +233,9 @@ public final class SimulatedCluster {
     private record Picture(List<String> tasks, List<SortedMap<String, Blob>> states) {}
 
     private Picture picture() {
-        return new Picture(tasks().stream().map(RunningTask::id).toList(), plugins.keySet().stream()
-                .map(this::state)
-                .toList());
+        return new Picture(
+                tasks().stream().map(RunningTask::id).toList(),
+                plugins.keySet().stream().map(this::state).toList());
     }
 
     /** Somebody leads if the master is up, and every agent that is up and reached is connected. */

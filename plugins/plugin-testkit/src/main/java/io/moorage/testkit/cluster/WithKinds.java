@@ -1,11 +1,11 @@
 package io.moorage.testkit.cluster;
 
+import io.moorage.api.Stable;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import io.moorage.api.Stable;
 
 /** Adds the plugins that run an operator's children to the {@link SimulatedCluster} of a {@link SchedulerTest}. */
 @Documented

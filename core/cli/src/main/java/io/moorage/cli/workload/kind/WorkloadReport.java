@@ -36,9 +36,19 @@ public class WorkloadReport implements Workload {
     public static Listing listing(List<WorkloadReport> workloads) {
         var table = new Table("WORKLOAD", "KIND", "STATE", "READY", "ROLE");
         for (var one : workloads) {
-            table.row(one.id(), one.kind(), one.shownState(), one.counts(), one.json.path("role").asText());
+            table.row(
+                    one.id(),
+                    one.kind(),
+                    one.shownState(),
+                    one.counts(),
+                    one.json.path("role").asText());
             for (var child : one.list("children")) {
-                table.row("  " + child.path("id").asText(), child.path("kind").asText(), stateOf(child), readyOf(child), "");
+                table.row(
+                        "  " + child.path("id").asText(),
+                        child.path("kind").asText(),
+                        stateOf(child),
+                        readyOf(child),
+                        "");
             }
         }
         return new Listing(
