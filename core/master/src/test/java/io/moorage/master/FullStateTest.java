@@ -1,5 +1,6 @@
 package io.moorage.master;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.scheduler.Batch;
@@ -66,6 +67,7 @@ class FullStateTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("system")
     void shouldLetASchedulerTrimItsHistoryAndAcceptRequests(boolean installed, @TempDir Path data) throws IOException {
         if (installed) {
             PluginZips.of("notes", TrimmingPlugin.class).writeTo(data.resolve("plugins/notes.zip"));

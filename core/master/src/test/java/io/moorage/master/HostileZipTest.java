@@ -26,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each zip does harm in a way of its own; it is listed with the reason, and a framework beside it goes on as if it were not there. */
+@Tag("system")
 class HostileZipTest {
     private static final int TASKS = 20;
 

@@ -1,5 +1,6 @@
 package io.moorage.master;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -44,6 +45,7 @@ class PluginIoTest {
     }
 
     @Test
+    @Tag("system")
     void shouldPerformIoOutOfProcess() throws IOException {
         exercise(true);
     }

@@ -133,6 +133,7 @@ class PluginLeakTest {
     }
 
     @Test
+    @Tag("system")
     void shouldKeepTwoVersionsOfALibraryApart() throws IOException {
         try (var master = RunningMaster.start(data, Map.of())) {
             // given

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Settings of schedulers and allocators, from the configuration and from the API. */
+@Tag("system")
 class PluginSettingsTest {
     private static final String RESTART = "/greeting/restart";
 

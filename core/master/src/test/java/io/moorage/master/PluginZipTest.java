@@ -1,5 +1,6 @@
 package io.moorage.master;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.scheduler.Batch;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Good plugins run, bad ones are listed with the reason, and neither takes the master along. */
+@Tag("system")
 class PluginZipTest {
     private static void pluginZip(Path file, String id, Class<?> factory) throws IOException {
         PluginZips.of(id, factory).writeTo(file);

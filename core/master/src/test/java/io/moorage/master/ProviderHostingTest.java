@@ -1,5 +1,6 @@
 package io.moorage.master;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.PluginId;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A zipped plugin that calls a zipped node provider through a real master. */
+@Tag("system")
 class ProviderHostingTest {
     @TempDir
     private Path data;

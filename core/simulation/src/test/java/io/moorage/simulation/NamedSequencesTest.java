@@ -263,7 +263,10 @@ class NamedSequencesTest {
             cluster.runUntil("its tasks are gone", SOME_MINUTES, () -> cluster.running("guest") == 0);
             cluster.run(Duration.ofSeconds(20));
             expect(cluster.master().plugin(GUEST).isEmpty(), "it does not run");
-            expect(!cluster.master().image().decided().plugins().containsKey(GUEST), "nothing of it is kept");
+            var kept = cluster.master().image().decided().plugin(GUEST);
+            expect(
+                    kept.removed() && kept.wanted().isEmpty() && kept.frameworkId().isEmpty() && kept.entries().isEmpty(),
+                    "only its removal is remembered");
         }
 
         /** What an old incarnation computed arrives under the new one: it is void, its puts too. */

@@ -1,5 +1,6 @@
 package io.moorage.service;
 
+import io.moorage.testkit.cluster.SimulatedResponse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;

@@ -48,7 +48,8 @@ class ShippedDefinitionsTest {
         for (var page : pages) {
             for (var snippet = SNIPPET.matcher(Files.readString(page)); snippet.find(); ) {
                 for (var document : snippet.group(1).split("(?m)^---$", -1)) {
-                    if (DEFINITION.matcher(document).find()) {
+                    // The first message of an operator program names a kind, but is no definition.
+                    if (DEFINITION.matcher(document).find() && !document.startsWith("{\"protocol\"")) {
                         assertThat(document).as("%s", page).containsPattern(MARKER);
                         definitions++;
                     }

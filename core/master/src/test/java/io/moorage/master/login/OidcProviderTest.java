@@ -244,8 +244,7 @@ class OidcProviderTest {
                 "https://u:p@idp.invalid",
                 "https://idp.invalid?a",
                 "idp.invalid")) {
-            assertThatThrownBy(() -> FakeProvider.config(issuer, "s", "a", "b"))
-                    .hasMessageContaining("must be an https URL");
+            assertThat(OidcConfig.isIssuer(URI.create(issuer))).as(issuer).isFalse();
         }
         assertThat(FakeProvider.config("https://idp.invalid", "s", "a", "b").allows(URI.create(fake.issuer())))
                 .isFalse();

@@ -1,7 +1,6 @@
 package io.moorage.testkit.kind;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -126,8 +125,10 @@ public abstract class KindContract {
 
     @Test
     void shouldReplaceAllTasksInARestart() {
-        assumeTrue(verbs().contains("restart"));
         create();
+        if (isRejectedAsOmitted("restart")) {
+            return;
+        }
         var before = runningTasks();
 
         succeed("restart", "");
@@ -139,8 +140,10 @@ public abstract class KindContract {
 
     @Test
     void shouldKillAllTasksAndKeepTheDefinition() {
-        assumeTrue(verbs().contains("kill"));
         create();
+        if (isRejectedAsOmitted("kill")) {
+            return;
+        }
         var before = runningTasks();
         var definition = current();
 
@@ -152,8 +155,10 @@ public abstract class KindContract {
 
     @Test
     void shouldStayPausedThroughAFailoverWithItsTasksRunning() {
-        assumeTrue(verbs().contains("pause"));
         create();
+        if (isRejectedAsOmitted("pause")) {
+            return;
+        }
         var before = runningTasks();
         assertThat(isAvailable("resume")).isFalse();
         if (!isAvailable("pause")) {
@@ -178,8 +183,10 @@ public abstract class KindContract {
 
     @Test
     void shouldKeepCompareAndRestoreVersions() {
-        assumeTrue(verbs().contains("rollback"));
         create();
+        if (isRejectedAsOmitted("rollback")) {
+            return;
+        }
         var first = current();
         assertThat(act("rollback", "").status()).as("with one version").isEqualTo(409);
         submit(definition());
@@ -216,6 +223,15 @@ public abstract class KindContract {
     }
 
     /** Runs an action, and follows it to its end. */
+    /** Returns whether the kind omits a verb, which it must then reject. */
+    private boolean isRejectedAsOmitted(String verb) {
+        if (verbs().contains(verb)) {
+            return false;
+        }
+        assertThat(act(verb, "").status()).as("The omitted verb '%s'", verb).isEqualTo(422);
+        return true;
+    }
+
     private void succeed(String action, String arguments) {
         var number = ok(act(action, arguments)).path("run");
         await(
