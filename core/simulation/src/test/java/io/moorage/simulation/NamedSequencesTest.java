@@ -265,7 +265,10 @@ class NamedSequencesTest {
             expect(cluster.master().plugin(GUEST).isEmpty(), "it does not run");
             var kept = cluster.master().image().decided().plugin(GUEST);
             expect(
-                    kept.removed() && kept.wanted().isEmpty() && kept.frameworkId().isEmpty() && kept.entries().isEmpty(),
+                    kept.removed()
+                            && kept.wanted().isEmpty()
+                            && kept.frameworkId().isEmpty()
+                            && kept.entries().isEmpty(),
                     "only its removal is remembered");
         }
 

@@ -1,6 +1,5 @@
 package io.moorage.service;
 
-import io.moorage.testkit.cluster.SimulatedResponse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -14,6 +13,7 @@ import io.moorage.testkit.cluster.SchedulerTest;
 import io.moorage.testkit.cluster.Seeds;
 import io.moorage.testkit.cluster.SimulatedAgent;
 import io.moorage.testkit.cluster.SimulatedCluster;
+import io.moorage.testkit.cluster.SimulatedResponse;
 import io.moorage.testkit.cluster.WithKinds;
 import java.time.Duration;
 import java.time.Instant;
