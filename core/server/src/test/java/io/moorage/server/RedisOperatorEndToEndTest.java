@@ -28,6 +28,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 
 /** The example operator with the real Redis, in its own process beside three masters and three agents. */
 @Tag("gate")
+@Tag("redis")
 @Timeout(900)
 @EnabledIf(value = "hasRedis", disabledReason = "needs redis-server")
 class RedisOperatorEndToEndTest {

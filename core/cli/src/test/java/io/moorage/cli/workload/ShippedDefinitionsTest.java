@@ -48,8 +48,7 @@ class ShippedDefinitionsTest {
         for (var page : pages) {
             for (var snippet = SNIPPET.matcher(Files.readString(page)); snippet.find(); ) {
                 for (var document : snippet.group(1).split("(?m)^---$", -1)) {
-                    // The first message of an operator program names a kind, but is no definition.
-                    if (DEFINITION.matcher(document).find() && !document.startsWith("{\"protocol\"")) {
+                    if (DEFINITION.matcher(document).find()) {
                         assertThat(document).as("%s", page).containsPattern(MARKER);
                         definitions++;
                     }
