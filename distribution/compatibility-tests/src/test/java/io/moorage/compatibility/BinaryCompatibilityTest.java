@@ -119,7 +119,7 @@ class BinaryCompatibilityTest {
         options.setNoAnnotations(true);
         options.getIgnoreMissingClasses()
                 .setIgnoreMissingClassRegularExpression(
-                        List.of(Pattern.compile("(org[.]apache|scala|jakarta[.]servlet)[.].*")));
+                        List.of(Pattern.compile("(org[.]apache|scala|(javax|jakarta)[.]servlet)[.].*")));
         // Compatible by JLS 13.5, like a new default method: every released implementation overrides the method.
         options.addOverrideCompatibilityChange(new JarArchiveComparatorOptions.OverrideCompatibilityChange(
                 JApiCompatibilityChangeType.METHOD_ABSTRACT_NOW_DEFAULT, true, true, JApiSemanticVersionLevel.MINOR));

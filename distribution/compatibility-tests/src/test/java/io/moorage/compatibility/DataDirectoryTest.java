@@ -133,7 +133,8 @@ class DataDirectoryTest {
                 .values()
                 .iterator()
                 .next();
-        assertThat(cluster.getClass().getMethod("keepsOlderRecord").invoke(cluster))
+        var source = cluster.getClass().getMethod("source").invoke(cluster);
+        assertThat(source.getClass().getMethod("keepsOlderRecord").invoke(source))
                 .isEqualTo(false);
     }
 

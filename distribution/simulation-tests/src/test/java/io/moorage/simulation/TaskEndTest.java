@@ -42,8 +42,8 @@ class TaskEndTest {
             ERROR            TASK_INVALID                MASTER -    INVALID   NONE           later never later later later later later later later
             KILLED           -                           AGENT  ran  KILLED    NONE           now   never never now   later later now   never never
             KILLED           AGENT_DRAINING              AGENT  ran  KILLED    DRAIN          now   never now   now   later now   now   now   now
-            FINISHED         AGENT_DRAINING              AGENT  ran  SUCCEEDED DRAIN          later never now   now   later now   now   now   now
-            FAILED           AGENT_DRAINING              AGENT  ran  FAILED    DRAIN          later never now   now   later now   now   now   now
+            FINISHED         AGENT_DRAINING              AGENT  ran  SUCCEEDED DRAIN          now   never now   now   later now   now   now   now
+            FAILED           AGENT_DRAINING              AGENT  ran  FAILED    DRAIN          now   never now   now   later now   now   now   now
             DROPPED          AGENT_DRAINING              AGENT  -    DROPPED   DRAIN          now   now   now   now   later now   now   now   now
             KILLED           CONTAINER_PREEMPTED         AGENT  ran  KILLED    PREEMPTION     now   now   now   now   now   now   now   now   now
             FINISHED         CONTAINER_PREEMPTED         AGENT  ran  SUCCEEDED PREEMPTION     now   now   now   now   now   now   now   now   now

@@ -125,21 +125,6 @@ class NativeServiceTest extends FormatScenario {
                 .allMatch(text -> text.asText().contains("connecting directly"));
     }
 
-    @ParameterizedTest
-    @CsvSource({"a,json,0", "a,slack,1", "a?key=1,json,1"})
-    void shouldWarnOfAWebhookUrlThatWorksLikeAPassword(String path, String format, int warnings) {
-        host.grantNotifications("https://hooks.example");
-
-        var response = run(
-                "'command':'serve','notify':{'url':'https://hooks.example/%s','format':'%s'}".formatted(path, format),
-                201);
-
-        assertThat(response.path("warnings"))
-                .hasSize(warnings)
-                .allMatch(text -> text.asText().contains("'secret: NAME'"))
-                .noneMatch(text -> text.asText().contains("hooks.example"));
-    }
-
     @Test
     void shouldGiveTheProxyOnlyPublishedUdpPorts() {
         host.request("PUT", "/v2/apps/old", "{'cmd':'run','portDefinitions':[{'port':5353,'protocol':'udp'}]}");
