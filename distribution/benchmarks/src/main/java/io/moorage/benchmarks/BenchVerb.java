@@ -28,6 +28,7 @@ import picocli.CommandLine.Spec;
             LagCommand.class,
             LaunchCommand.class,
             OffersCommand.class,
+            OperatorCommand.class,
             PeerCommand.class,
             PluginsCommand.class,
             PoolsCommand.class,

@@ -7,17 +7,11 @@ import io.moorage.benchmarks.report.Figures;
 import io.moorage.benchmarks.report.ProcessFigures;
 import io.moorage.benchmarks.report.Report;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 
 /** What plugins cost: to install, to ask, to have, and what a hostile one costs the others. */
 public final class PluginBenchmark {
@@ -135,37 +129,11 @@ public final class PluginBenchmark {
     }
 
     private void install(String id) throws IOException {
-        cluster.moor("plugin", "install", zip(id).toString());
+        var zip = ProbeZip.write(cluster.folder(), id, ProbeScheduler.class, Map.of(ProbeScheduler.NAME, id));
+        cluster.moor("plugin", "install", zip.toString());
     }
 
     private void remove(String id) {
         cluster.moor("plugin", "remove", id);
-    }
-
-    private Path zip(String id) throws IOException {
-        var file = cluster.folder().resolve(id + ".zip");
-        var folder = ProbeScheduler.class.getPackageName().replace('.', '/');
-        try (var out = new ZipOutputStream(Files.newOutputStream(file))) {
-            add(out, "plugin.properties", bytes("plugin.id=%s%nplugin.version=1.0.0%n".formatted(id)));
-            add(out, "classes/META-INF/extensions.idx", bytes(ProbeScheduler.class.getName() + "\n"));
-            add(out, "classes" + ProbeScheduler.NAME, bytes(id));
-            for (var name :
-                    new String[] {"ProbeScheduler.class", "ProbeScheduler$Harm.class", "ProbeScheduler$Probe.class"}) {
-                try (var in = Objects.requireNonNull(ProbeScheduler.class.getResourceAsStream(name))) {
-                    add(out, "classes/%s/%s".formatted(folder, name), in.readAllBytes());
-                }
-            }
-        }
-        return file;
-    }
-
-    private static byte[] bytes(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
-    }
-
-    private static void add(ZipOutputStream out, String name, byte[] bytes) throws IOException {
-        out.putNextEntry(new ZipEntry(name));
-        out.write(bytes);
-        out.closeEntry();
     }
 }
