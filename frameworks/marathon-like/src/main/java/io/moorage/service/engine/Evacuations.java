@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The agents that instances must leave, because of scheduled maintenance or a drain. */
 final class Evacuations {
@@ -64,14 +65,14 @@ final class Evacuations {
         return atStart != null && state.app(id).map(App::version).equals(Optional.of(atStart.version())) ? from : now;
     }
 
-    void asked(Turn turn, List<InverseOffer> offers) {
+    void asked(Turn turn, List<InverseOffer> offers, Predicate<Instance> awaitsOwner) {
         for (var offer : offers) {
             if (offer.drainDeadline().isPresent()) {
                 drains.put(offer.agentId(), offer.drainDeadline().get());
                 offer.awaitMachineUntil().ifPresent(until -> awaitMachineUntil.put(offer.agentId(), until));
                 // Declining lets the agent proceed, and limit the grace periods of the kills.
-                boolean done = state.tracker().on(offer.agentId()).stream()
-                        .allMatch(one -> one.serving().killed() || stays(one));
+                boolean done = vacated(offer.agentId())
+                        && state.tracker().on(offer.agentId()).stream().noneMatch(awaitsOwner);
                 turn.call(
                         done
                                 ? new SchedulerCall.DeclineInverseOffers(List.of(offer.id()), ASK_AGAIN)
@@ -115,6 +116,15 @@ final class Evacuations {
         return drains.containsKey(instance.agentId())
                 && !stays(instance)
                 && instance.namedVolumes().isEmpty();
+    }
+
+    /** Returns whether the instance's draining agent would stop it now. */
+    boolean stopsWithAgent(Instance instance) {
+        return drains.containsKey(instance.agentId()) && stays(instance) && vacated(instance.agentId());
+    }
+
+    private boolean vacated(AgentId agent) {
+        return state.tracker().on(agent).stream().allMatch(one -> one.serving().killed() || stays(one));
     }
 
     /** The agent itself stops such an instance, after its other tasks. */

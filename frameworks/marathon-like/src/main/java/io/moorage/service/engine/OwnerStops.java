@@ -93,14 +93,25 @@ public final class OwnerStops {
         reviewAt = Instant.MAX;
     }
 
-    /** Asks the owner, if there is one, and returns whether the instance may stop now. One that has failed needs no permission. */
+    /** Returns whether a planned stop of the instance needs a permission that its owner has not given. */
+    boolean awaitsOwner(Instance instance) {
+        return ownedApp(instance).isPresent()
+                && of(instance).filter(Stop::allowed).isEmpty();
+    }
+
+    /** Returns the app of an instance whose owner is asked. One that has failed needs no permission. */
+    private Optional<App> ownedApp(Instance instance) {
+        return state.app(instance.appId())
+                .filter(found -> found.definition().owner().isPresent()
+                        && !instance.stopping()
+                        && instance.running()
+                        && !instance.details().failed());
+    }
+
+    /** Asks the owner, if there is one, and returns whether the instance may stop now. */
     boolean mayStop(Instance instance, Reason reason, Instant now) {
-        var app = state.app(instance.appId())
-                .filter(found -> found.definition().owner().isPresent());
-        if (app.isEmpty()
-                || instance.stopping()
-                || !instance.running()
-                || instance.details().failed()) {
+        var app = ownedApp(instance);
+        if (app.isEmpty()) {
             return true;
         }
         var before = Optional.ofNullable(previous.get(instance.taskId()));
@@ -126,8 +137,9 @@ public final class OwnerStops {
             var askAt = agents.latestStop(instance).map(at -> at.minus(BEFORE_DEADLINE));
             askAt.ifPresent(at -> reviewAt(at, now));
             move.ifPresent(request -> reviewAt(request.expiresAt(), now));
-            boolean due =
-                    move.isPresent() || askAt.filter(at -> !at.isAfter(now)).isPresent();
+            boolean due = move.isPresent()
+                    || agents.stopsWithAgent(instance)
+                    || askAt.filter(at -> !at.isAfter(now)).isPresent();
             if (due && !instance.stopping() && mayStop(instance, Reason.MOVE, now) && move.isPresent()) {
                 moving.add(instance);
             }

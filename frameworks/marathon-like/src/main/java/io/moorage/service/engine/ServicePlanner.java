@@ -127,7 +127,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
 
     @Override
     public void asked(Turn turn, List<InverseOffer> offers) {
-        agents.asked(turn, offers);
+        agents.asked(turn, offers, owners::awaitsOwner);
     }
 
     @Override
