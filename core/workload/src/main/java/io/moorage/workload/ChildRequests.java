@@ -1,7 +1,9 @@
 package io.moorage.workload;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
 import io.moorage.api.FrameworkId;
+import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
@@ -103,8 +105,8 @@ final class ChildRequests {
     private static Optional<Response> rejection(Turn turn, ChildReader reader, ChildMessage message, boolean trusted) {
         var id = message.children().getFirst();
         var source = new Owner(reader.ownerKind(), message.owner()).source();
-        var stored = reader.definition(turn, id)
-                .map(found -> found.at("/complete/source").asText());
+        var definition = reader.definition(turn, id).map(found -> found.path("complete"));
+        var stored = definition.map(found -> found.path("source").asText());
         if (message.type() != ChildMessage.Type.SUBMIT) {
             return stored.equals(Optional.of(source))
                     ? Optional.empty()
@@ -120,6 +122,12 @@ final class ChildRequests {
                     403,
                     "The operator may not take over workloads. Start the masters with --trust and its plugin's ID."));
         }
+        // Anybody can write an owner's name into the field 'source'.
+        if (definition
+                .filter(found -> !Owner.allowsRole(role(message.body()), role(found)))
+                .isPresent()) {
+            return Optional.of(Answer.message(409, ChildMessage.OTHER_ROLE));
+        }
         return stored.filter(other -> !other.equals(source) && !takeOver)
                 .map(other -> Answer.message(
                         409,
@@ -128,6 +136,10 @@ final class ChildRequests {
                                         other.isEmpty()
                                                 ? "already exists, and has no owner"
                                                 : "belongs to " + Owner.describeSource(other))));
+    }
+
+    private static Role role(JsonNode definition) {
+        return new Role(definition.path("role").asText(Role.DEFAULT.value()));
     }
 
     private static Request forward(Turn turn, ChildReader reader, ChildMessage message, Requester caller) {

@@ -103,13 +103,13 @@ class PythonOperatorTest extends KindContract {
             create();
             var tasks = cluster.tasks();
 
-            submit(withText("!" + code));
+            var response = submit(withText("!" + code));
             cluster.settle();
 
-            assertThat(site().path("state").asText()).isEqualTo("FAILED");
-            assertThat(site().path("message").asText()).contains("site 'hello'", error);
+            assertThat(response.status()).isEqualTo(422);
+            assertThat(response.json().path("message").asText()).contains("site 'hello'", error);
             assertThat(cluster.tasks()).isEqualTo(tasks);
-            submit(definition());
+            assertThat(submit(definition()).status()).isEqualTo(200);
             cluster.settle();
             assertThat(site().path("state").asText()).isEqualTo("READY");
             assertThat(cluster.tasks()).isEqualTo(tasks);

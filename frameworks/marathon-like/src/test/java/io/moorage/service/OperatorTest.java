@@ -3,7 +3,10 @@ package io.moorage.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.Resources;
 import io.moorage.api.Role;
+import io.moorage.api.Value;
+import io.moorage.api.machine.MachineAttributes;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.api.tenancy.RoleUser;
@@ -17,12 +20,15 @@ import io.moorage.testkit.cluster.SimulatedResponse;
 import io.moorage.testkit.cluster.WithKinds;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs an operator beside the service framework, on the production master and agents. */
 @SchedulerTest(StackOperator.class)
@@ -116,18 +122,32 @@ class OperatorTest {
             {'kind': 'service', 'id': 'free', 'command': 'x'}              | 0    | It already exists, and has no owner
             {'kind': 'service', 'id': 'other/web', 'command': 'x'}         | 0    | It belongs to stack 'other'
             {'kind': 'service', 'id': 'x', 'command': 'x', 'role': 'bank'} | 0    | Its role must be its owner's
+            {'kind': 'service', 'id': 'bank', 'command': 'x'}              | 0    | Its ID is in use in another role
+            {'kind': 'stack', 'id': 'x', 'children': [{'kind': 'y', 'id': 'z'}]} | 0 | child 'y:z' is refused
             {'kind': 'service', 'id': 'shop/web', 'command': 'x'}          | 0    | It is declared twice
             {'kind': 'nothing', 'id': 'x'}                                 | 0    | No plugin serves the kind 'nothing'
             {'kind': 'stack', 'id': 'shop'}                                | 0    | cycle of owners: stack:shop owns stack:shop
             {'kind': 'service', 'id': 'x', 'command': 'x'}                 | 2000 | it declares 2002 children (limit 2000)
             """)
     void shouldRefuseBadChildrenAndKeepWhatRuns(String child, int padding, String cause) {
-        cluster.put(SERVICES, json("{'moorage': 1, 'kind': 'service', 'id': 'free', 'command': 'free'}"));
+        service("'id': 'free', 'command': 'free'");
+        service("'id': 'bank', 'command': 'bank', 'role': 'bank', 'source': 'owner:stack:shop'");
         run("other", "", "{'kind': 'service', 'id': 'other/web', 'command': 'other'}");
         run("shop", "", DB, WEB);
         var before = taskIds();
+        var stored = cluster.state();
+        var fields = "'padding': %d,".formatted(padding);
+        var changed = WEB.replace("'web'", "'web 2'");
 
-        run("shop", "'padding': %d,".formatted(padding), WEB.replace("'web'", "'web 2'"), child);
+        for (var query : List.of("?dryRun=true", "")) {
+            assertRefused(cluster.put(STACKS + query, stack("shop", fields, changed, child)), cause);
+        }
+        settle();
+
+        assertThat(cluster.state()).isEqualTo(stored);
+        assertThat(report("shop").path("state").asText()).isEqualTo("READY");
+
+        run("shop", later() + fields, changed, child);
 
         assertThat(report("shop").path("state").asText()).isEqualTo("FAILED");
         assertThat(report("shop").path("message").asText())
@@ -145,8 +165,9 @@ class OperatorTest {
         assertThat(report("shop").path("state").asText()).isEqualTo("READY");
         assertThat(report("shop").path("tasks").findValuesAsText("id")).isEqualTo(taskIds());
 
-        run("shop", "", "{'kind': 'stack', 'id': 'inner', 'children': [{'kind': 'stack', 'id': 'shop'}]}");
-        assertThat(report("shop").path("message").asText()).contains("stack:shop owns stack:inner owns stack:shop");
+        assertRefused(
+                submit("shop", "", "{'kind': 'stack', 'id': 'inner', 'children': [{'kind': 'stack', 'id': 'shop'}]}"),
+                "stack:shop owns stack:inner owns stack:shop");
         assertThat(commands()).containsExactly("web");
 
         cluster.delete(STACKS + "/shop");
@@ -157,16 +178,166 @@ class OperatorTest {
 
     @Test
     void shouldLimitTheDepthOfOwners() {
-        run("shop", "'mode': 'nest',");
+        assertRefused(submit("shop", "'mode': 'nest',"), "more than 8 owners above it");
 
-        assertThat(report("shop").path("message").asText()).contains("more than 8 owners above it");
+        assertThat(cluster.get(STACKS + "?view=ids").json().path("ids")).isEmpty();
     }
 
     @Test
     void shouldNotLetAnUntrustedOperatorTakeOverAWorkload() {
+        assertRefused(submit("shop", "'mode': 'take-over',", WEB), "may not take over workloads");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldLetATrustedOperatorTakeOverAWorkloadWithoutARestart(boolean owned) {
+        cluster.trustOperators();
+        if (owned) {
+            run("old", "", WEB);
+        } else {
+            service("'id': 'shop/web', 'command': 'web', 'port': 80");
+            settle();
+        }
+        var before = taskIds();
+
         run("shop", "'mode': 'take-over',", WEB);
 
-        assertThat(report("shop").path("message").asText()).contains("may not take over", "--trust");
+        assertThat(cluster.get(SERVICES + "/shop/web").json().path("owner").asText())
+                .isEqualTo("stack:shop");
+        if (owned) {
+            assertThat(report("old").path("message").asText()).contains("It belongs to stack 'shop'");
+            cluster.delete(STACKS + "/old");
+            settle();
+            assertThat(cluster.get(STACKS + "/old").status()).isEqualTo(404);
+        }
+        assertThat(taskIds()).hasSize(1).isEqualTo(before);
+        cluster.delete(STACKS + "/shop");
+        settle();
+        assertThat(taskIds()).isEmpty();
+    }
+
+    @Test
+    void shouldRefuseARollbackToChildrenThatAreNoLongerFree() {
+        run("shop", "", DB, WEB);
+        run("shop", "", DB);
+        run("other", "", WEB);
+
+        assertRefused(cluster.post(STACKS + "/shop?action=rollback", ""), "It belongs to stack 'other'");
+    }
+
+    @Test
+    void shouldChangeNothingInADryRun() {
+        var response = cluster.put(STACKS + "?dryRun=true", stack("shop", "", DB, WEB));
+        settle();
+
+        assertThat(response.json().path("created").asBoolean()).isTrue();
+        assertThat(cluster.get(STACKS + "/shop").status()).isEqualTo(404);
+        assertThat(cluster.get(SERVICES + "?view=ids").json().path("ids")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"restart, SUCCEEDED, true", "kill, SUCCEEDED, true", "dance, has no such action, false"})
+    void shouldRunAnActionOnAChildOnce(String action, String result, boolean replaces) {
+        run("shop", "", WEB);
+        var before = taskIds();
+
+        cluster.post(STACKS + "/shop?action=pass", "{\"name\": \"%s\"}".formatted(action));
+        settle();
+
+        assertThat(cluster.get(STACKS + "/shop?view=actions")
+                        .json()
+                        .at("/runs/0")
+                        .toString())
+                .contains(result);
+        assertThat(taskIds()).hasSize(1);
+        assertThat(taskIds().equals(before)).isNotEqualTo(replaces);
+        assertThat(cluster.get(SERVICES + "/shop/web?view=actions").json().path("runs"))
+                .hasSize(replaces ? 1 : 0);
+    }
+
+    @Seeds(8)
+    void shouldLeaveNoChildIfTheOwnerIsRemovedWhileTheyAreCreated() {
+        submit("shop", "'padding': 5,", DB, WEB);
+        cluster.advance(Duration.ofMillis(Math.floorMod(cluster.seed(), 8) * 15L));
+
+        cluster.delete(STACKS + "/shop");
+        if (cluster.seed() % 2 == 0) {
+            cluster.restartMaster();
+        }
+        settle();
+        settle();
+
+        assertThat(cluster.get(STACKS + "/shop").status()).isEqualTo(404);
+        assertThat(cluster.get(SERVICES + "?view=ids").json().path("ids")).isEmpty();
+        assertThat(commands()).isEmpty();
+    }
+
+    @Test
+    void shouldGiveARecreatedOwnerNothingOfItsPredecessor() {
+        run("shop", "'probeEvery': '5s',", DB, WEB);
+        var before = taskIds();
+
+        cluster.delete(STACKS + "/shop");
+        assertThat(submit("shop", "", WEB).body()).contains("it is being removed");
+        settle();
+        settle();
+        run("shop", later(), WEB);
+
+        assertThat(status("probe").asText()).isEmpty();
+        assertThat(commands()).containsExactly("web");
+        assertThat(taskIds()).doesNotContainAnyElementsOf(before);
+        assertThat(cluster.get(STACKS + "/shop?view=versions").json().path("versions"))
+                .hasSize(1);
+    }
+
+    @Test
+    void shouldRemoveAnOwnerWhoseOperatorThrowsAndWhoseChildsAgentIsLost() {
+        run("shop", "", DB, WEB);
+        run("shop", later() + "'mode': 'throw',", DB, WEB);
+        var agent = task("db").agent();
+        agent.lose();
+
+        cluster.delete(STACKS + "/shop");
+        assertThat(report("shop").path("message").asText()).startsWith("Removing service:shop/");
+        cluster.advance(Duration.ofMinutes(5));
+
+        assertThat(cluster.get(STACKS + "/shop").status())
+                .as("%s", report("shop"))
+                .isEqualTo(404);
+        agent.comeBack();
+        settle();
+        assertThat(commands()).isEmpty();
+    }
+
+    @Test
+    void shouldNeitherRecreateNorRemoveChildrenAfterAFailoverOrARestart() {
+        run("shop", "", DB, WEB);
+        var before = taskIds();
+        var stored = cluster.state();
+
+        cluster.restartScheduler();
+        settle();
+        cluster.changeLeader();
+        settle();
+
+        assertThat(taskIds()).isEqualTo(before);
+        assertThat(cluster.state()).isEqualTo(stored);
+    }
+
+    @Test
+    void shouldSubmitAChildThatChangesInEveryCallOnlyOnceASecond() {
+        submit("shop", "'mode': 'churn',");
+        cluster.advance(Duration.ofSeconds(20));
+
+        var revisions = new HashSet<String>();
+        for (var end = cluster.now().plusSeconds(10); cluster.now().isBefore(end); ) {
+            revisions.add(cluster.get(SERVICES + "/churn?view=definition")
+                    .json()
+                    .path("revision")
+                    .asText());
+        }
+
+        assertThat(revisions).hasSizeBetween(8, 12);
     }
 
     @Test
@@ -174,7 +345,8 @@ class OperatorTest {
         run("shop", "", DB, WEB);
         var before = taskIds();
 
-        run("shop", "'mode': 'throw',", WEB);
+        assertRefused(submit("shop", "'mode': 'throw',", WEB), "IllegalStateException: broken");
+        run("shop", later() + "'mode': 'throw',", WEB);
 
         assertThat(report("shop").path("message").asText()).contains("stack 'shop'", "IllegalStateException: broken");
         assertThat(taskIds()).isEqualTo(before);
@@ -200,9 +372,37 @@ class OperatorTest {
 
         cluster.restartMaster();
         settle();
-        run("shop", "", WEB.replace("'port'", "'user': 'root', 'port'"));
+        var asRoot = WEB.replace("'port'", "'user': 'root', 'port'");
+        assertRefused(submit("shop", "", asRoot), "Launch policy rule 'users'");
+        run("shop", later(), asRoot);
+        cluster.restartMaster();
+        settle();
 
         assertThat(report("shop").path("message").asText()).contains("Launch policy rule 'users'");
+    }
+
+    @Test
+    void shouldKeepChildrenInTheOwnersRoleIfTheSubmitterMayUseAny() {
+        assertRefused(
+                submit("shop", "'role': 'team',", WEB.replace("'port'", "'role': 'team/admin', 'port'")),
+                "Its role must be its owner's, 'team'.");
+
+        run("shop", "'role': 'team',", WEB.replace("'port'", "'role': null, 'port'"));
+
+        assertThat(cluster.get(SERVICES + "/shop/web").json().path("role").asText())
+                .isEqualTo("team");
+    }
+
+    @Test
+    void shouldNotPublishTheInstancesOfAChildThatAPersonHasMovedToAnotherRole() {
+        run("shop", "'role': 'team', 'mode': 'publish',", WEB);
+
+        service("'id': 'shop/web', 'command': 'other', 'port': 80, 'role': 'bank'");
+        settle();
+
+        assertThat(commands()).contains("other");
+        assertThat(report("shop").path("endpoints")).isEmpty();
+        assertThat(report("shop").path("message").asText()).contains("Its ID is in use in another role");
     }
 
     @Test
@@ -295,6 +495,47 @@ class OperatorTest {
                 .allSatisfy(agent -> assertThat(agent.tasks()).hasSize(1));
     }
 
+    @Test
+    void shouldAskBeforeAPoolVacatesAMachine() {
+        var resources = Resources.of(4, 4096, 1024).with(Resources.PORTS, Value.Ranges.of(31_000, 31_999));
+        var rented = cluster.addAgent("rented", resources, Map.of(MachineAttributes.MACHINE, "m-1"));
+        var owned = cluster.agents().subList(0, 3);
+        owned.forEach(SimulatedAgent::lose);
+        run("shop", "", WEB);
+        owned.forEach(SimulatedAgent::comeBack);
+        prepared = false;
+
+        Runnable vacate = () -> {
+            for (int i = 0; i < 4; i++) {
+                cluster.post(SERVICES + "/@vacate?machine=m-1", "");
+                cluster.advance(Duration.ofSeconds(30));
+            }
+        };
+        vacate.run();
+
+        assertThat(rented.tasks()).hasSize(1);
+        assertThat(status("stops").asText()).isEqualTo("MOVE");
+        prepared = true;
+        vacate.run();
+        assertThat(rented.tasks()).isEmpty();
+    }
+
+    @Test
+    void shouldAskBeforeADrainStopsAnInstanceThatRunsOnEveryAgent() {
+        run("shop", "", WEB.replace("'port'", "'everyAgent': true, 'port'"));
+        var agent = task("web").agent();
+        prepared = false;
+
+        cluster.drain(agent, Duration.ofMinutes(10));
+        cluster.advance(Duration.ofMinutes(2));
+
+        assertThat(agent.tasks()).hasSize(1);
+        assertThat(status("stops").asText()).isEqualTo("DRAIN");
+        prepared = true;
+        cluster.advance(Duration.ofMinutes(1));
+        assertThat(agent.tasks()).isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource({"web", "db"})
     void shouldEndADrainAtItsDeadlineIfTheOwnerNeverAgrees(String command) {
@@ -346,10 +587,29 @@ class OperatorTest {
     }
 
     private SimulatedResponse submit(String id, String fields, String... children) {
-        return cluster.put(
-                STACKS,
-                json("{'moorage': 1, 'kind': 'stack', 'id': '%s', %s 'children': [%s]}"
-                        .formatted(id, fields, String.join(",", children))));
+        return cluster.put(STACKS, stack(id, fields, children));
+    }
+
+    private static String stack(String id, String fields, String... children) {
+        return json("{'moorage': 1, 'kind': 'stack', 'id': '%s', %s 'children': [%s]}"
+                .formatted(id, fields, String.join(",", children)));
+    }
+
+    /** Returns the field with which the operator declares its new children only after the submission. */
+    private String later() {
+        return "'notBefore': '%s',".formatted(cluster.now().plusSeconds(10));
+    }
+
+    private void service(String fields) {
+        var response = cluster.put(SERVICES, json("{'moorage': 1, 'kind': 'service', %s}".formatted(fields)));
+        assertThat(response.status()).as(response.body()).isLessThan(300);
+    }
+
+    private static void assertRefused(SimulatedResponse response, String cause) {
+        assertThat(response.status()).as(response.body()).isEqualTo(422);
+        assertThat(response.json().path("message").asText())
+                .startsWith("Cannot change stack 'shop': ")
+                .contains(cause);
     }
 
     private void run(String id, String fields, String... children) {

@@ -10,6 +10,7 @@ import io.moorage.workload.operator.FieldInfo;
 import io.moorage.workload.operator.Operator;
 import io.moorage.workload.operator.Outcome;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +27,9 @@ public final class StackOperator extends Operator<StackOperator.Stack, StackOper
 
             @FieldInfo("How the operator behaves.") Optional<Mode> mode,
 
+            @FieldInfo("The time until which the operator keeps its previous children.")
+            Optional<String> notBefore,
+
             @FieldInfo(value = "The time between probes, or 0s for none.", byDefault = "0s")
             Duration probeEvery) {
         public Stack {
@@ -40,6 +44,7 @@ public final class StackOperator extends Operator<StackOperator.Stack, StackOper
         TAKE_OVER,
         THROW,
         NEST,
+        CHURN,
         PUBLISH
     }
 
@@ -52,12 +57,21 @@ public final class StackOperator extends Operator<StackOperator.Stack, StackOper
 
     @Override
     protected List<Action> actions() {
-        return List.of(action("greet", "Print a greeting in the first instance.")
-                .withParameters(Field.text("name", "The name to greet.").byDefault("world")));
+        return List.of(
+                action("greet", "Print a greeting in the first instance.")
+                        .withParameters(Field.text("name", "The name to greet.").byDefault("world")),
+                action("pass", "Run an action on the first child.")
+                        .withParameters(Field.text("name", "The action.").required()));
     }
 
     @Override
     protected Status reconcile(Stack stack, Status status, Context context) {
+        var start = stack.notBefore().map(Instant::parse).filter(context.now()::isBefore);
+        if (start.isPresent()) {
+            context.children().forEach(child -> context.child(child.kind(), child.id(), child.definition()));
+            context.askAgainAfter(Duration.between(context.now(), start.get()));
+            return status;
+        }
         for (var json : stack.children()) {
             var child =
                     context.child(json.path("kind").asText(), json.path("id").asText(), json);
@@ -66,13 +80,17 @@ public final class StackOperator extends Operator<StackOperator.Stack, StackOper
                     case REVERT -> context.revert(child);
                     case TAKE_OVER -> context.takeOver(child);
                     case THROW -> throw new IllegalStateException("broken");
-                    case NEST -> {}
+                    case NEST, CHURN -> {}
                     case PUBLISH -> context.publish("", 80, child.instances());
                 }
             });
         }
         if (stack.mode().equals(Optional.of(Mode.NEST))) {
             context.child("stack", context.id() + "/n", Map.of("mode", "nest"));
+        }
+        if (stack.mode().equals(Optional.of(Mode.CHURN))) {
+            var labels = Map.of("at", context.now().toString());
+            context.child("service", "churn", Map.of("command", "serve", "instances", 0, "labels", labels));
         }
         for (int i = 0; i < stack.padding(); i++) {
             context.child("service", "padding/p" + i, Map.of("command", "serve", "instances", 0));
@@ -85,6 +103,14 @@ public final class StackOperator extends Operator<StackOperator.Stack, StackOper
                 .flatMap(arguments -> first.flatMap(
                         one -> context.run(one, "echo", arguments.path("name").asText())))
                 .ifPresent(outcome -> context.report("greet", Action.Result.done(outcome.output())));
+        context.requested("pass")
+                .flatMap(arguments -> context.act(
+                        context.children().getFirst(), arguments.path("name").asText(), Map.of()))
+                .ifPresent(outcome -> context.report(
+                        "pass",
+                        outcome.succeeded()
+                                ? Action.Result.done(outcome.output())
+                                : Action.Result.failed(outcome.error())));
         var tasks = instances.stream().map(one -> one.task().value()).toList();
         return new Status(
                 tasks,

@@ -18,6 +18,9 @@ public record ChildMessage(
     /** The parameter that lists the names of a child's owners, the nearest last. */
     public static final String OWNERS = "owners";
 
+    /** The refusal of a child that exists in another role, whose owner must not be shown. */
+    public static final String OTHER_ROLE = "Its ID is in use in another role. Choose another ID.";
+
     /** What the operator requests. */
     public enum Type {
         /** Adds the children to the feed, and returns its {@link ChildChanges} without reports. */

@@ -1,6 +1,8 @@
 package io.moorage.workload.child;
 
 import io.moorage.api.Experimental;
+import io.moorage.api.Role;
+import io.moorage.api.tenancy.ServiceProtection;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -20,6 +22,11 @@ public record Owner(String kind, String id) {
         return ofSource(source)
                 .map(owner -> "%s '%s'".formatted(owner.kind, owner.id))
                 .orElse("the folder '%s'".formatted(source));
+    }
+
+    /** Returns whether a child may run in a role: its owner's, or the one that workloads with volumes get in place of {@code *}. */
+    public static boolean allowsRole(Role owner, Role child) {
+        return child.equals(owner) || (owner.equals(Role.DEFAULT) && !ServiceProtection.covers(child));
     }
 
     /** Returns the value of the field {@code source} in the definitions of its children. */

@@ -2,6 +2,7 @@ package io.moorage.workload.operator;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
+import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoEvent;
@@ -9,6 +10,7 @@ import io.moorage.api.tenancy.Requester;
 import io.moorage.workload.Turn;
 import io.moorage.workload.child.ChildMessage;
 import io.moorage.workload.child.Owner;
+import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Parsed;
 import io.moorage.workload.json.RecordMapper;
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -46,7 +49,12 @@ final class ChildCalls {
             return status < 300;
         }
 
-        /** Returns whether the same request may succeed soon. Status 501 means that no plugin serves the kind. */
+        /** Returns whether no plugin serves the kind. */
+        boolean unserved() {
+            return status == 501;
+        }
+
+        /** Returns whether the same request may succeed soon. */
         boolean temporary() {
             return status > 501;
         }
@@ -104,6 +112,31 @@ final class ChildCalls {
                 caller,
                 new ChildMessage(type, child.owner(), List.of(child.id()), parameters, body),
                 callback);
+    }
+
+    /** Submits a child with its owner's role and its submitter's rights. */
+    void submit(OwnerRecord record, ChildRecord child, boolean dryRun, Consumer<Reply> callback) {
+        var definition =
+                JsonText.object().put(FieldTable.MARKER, FieldTable.VERSION).put("kind", child.kind());
+        child.definition().forEachEntry(definition::set);
+        definition.remove("role");
+        if (!record.role().equals(Role.DEFAULT)) {
+            definition.put("role", record.role().value());
+        }
+        definition.put("id", child.id()).put("source", owner(child.owner()).source());
+        var parameters = new TreeMap<>(
+                Map.of("force", List.of("true"), ChildMessage.OWNERS, owners(child.owner(), record)));
+        parameters.put("dryRun", List.of(Boolean.toString(dryRun)));
+        if (child.takeOver()) {
+            parameters.put("takeOver", List.of("true"));
+        }
+        send(child, record.submitter().toRequester(), ChildMessage.Type.SUBMIT, parameters, definition, callback);
+    }
+
+    /** Returns the names of a workload's owners, followed by its own. */
+    List<String> owners(String id, OwnerRecord record) {
+        return Stream.concat(record.owners().stream(), Stream.of(owner(id).name()))
+                .toList();
     }
 
     /** Runs a command. The reply has the fields {@code exitCode}, {@code output} and {@code error}. */

@@ -1,9 +1,9 @@
 package io.moorage.workload.operator;
 
 import io.moorage.api.Role;
+import io.moorage.api.TaskState;
 import io.moorage.workload.child.ChildMessage;
 import io.moorage.workload.child.Owner;
-import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.kind.Workload;
 import io.moorage.workload.operator.ChildRecord.Phase;
@@ -16,9 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Makes the children of one workload what its operator has declared. All changed definitions pass a dry run before any is stored, so a
@@ -28,6 +25,11 @@ final class ChildUpdates {
     private static final Duration RETRY = Duration.ofMillis(500);
     private static final Duration RETRY_REFUSED = Duration.ofSeconds(15);
 
+    /** A child that changes in every call, or that two owners fight over, is submitted about ten times, and then once a second. */
+    private static final Duration CHANGE_EVERY = Duration.ofSeconds(1);
+
+    private static final Duration CHANGE_CREDIT = CHANGE_EVERY.multipliedBy(9);
+
     private final String owner;
     private final Children children;
     private final ChildCalls calls;
@@ -35,6 +37,9 @@ final class ChildUpdates {
 
     /** The dry runs of the declaration that is not stored yet. */
     private final Map<ChildRecord, Optional<ChildCalls.Reply>> checks = new HashMap<>();
+
+    /** When each recently changed child may change again. */
+    private final Map<String, Instant> nextChangeAt = new HashMap<>();
 
     private Optional<List<DeclaredChild>> declared = Optional.empty();
     private Optional<String> refusal = Optional.empty();
@@ -58,6 +63,7 @@ final class ChildUpdates {
     /** Forgets the verdicts on earlier requests, because the user or the definition has changed. */
     void reset() {
         checks.clear();
+        nextChangeAt.clear();
         declared = Optional.empty();
         refusal = Optional.empty();
         failure = Optional.empty();
@@ -93,15 +99,22 @@ final class ChildUpdates {
     }
 
     private void review(OwnerRecord record, List<DeclaredChild> wanted, Instant now) {
-        var problem = OutputRules.refusal(wanted, owners(record), record.role());
+        var problem = refusal(record, wanted);
         if (problem.isPresent()) {
             refusal = problem;
+            checkAgainAt(now.plus(RETRY_REFUSED));
             return;
         }
-        var changed = wanted.stream()
-                .filter(this::needsSubmission)
-                .map(this::toRecord)
-                .toList();
+        var changed = changed(wanted);
+        nextChangeAt.values().removeIf(at -> at.plus(CHANGE_EVERY).isBefore(now.minus(CHANGE_CREDIT)));
+        var heldUntil = changed.stream()
+                .map(child -> nextChangeAt.getOrDefault(child.name(), now))
+                .filter(now::isBefore)
+                .findFirst();
+        if (heldUntil.isPresent()) {
+            checkAgainAt(heldUntil.get());
+            return;
+        }
         checks.keySet().retainAll(Set.copyOf(changed));
         changed.stream().filter(child -> !checks.containsKey(child)).forEach(child -> check(record, child));
         for (var child : changed) {
@@ -115,26 +128,42 @@ final class ChildUpdates {
                         ? refusal
                         : Optional.of(
                                 OutputRules.refusal(child.name(), reply.get().message()));
-                checkAt = checkAt.equals(Instant.MAX) ? now.plus(temporary ? RETRY : RETRY_REFUSED) : checkAt;
+                checkAgainAt(now.plus(temporary ? RETRY : RETRY_REFUSED));
                 return;
             }
         }
+        refusal = Optional.empty();
+        store(wanted, changed);
+        changed.forEach(child -> nextChangeAt.merge(
+                child.name(), now.minus(CHANGE_CREDIT), (at, first) -> at.plus(CHANGE_EVERY)));
+    }
+
+    private void checkAgainAt(Instant at) {
+        checkAt = at.isBefore(checkAt) ? at : checkAt;
+    }
+
+    /** Returns why the children are refused, as far as that is known without a dry run. */
+    Optional<String> refusal(OwnerRecord record, List<DeclaredChild> wanted) {
         // Another workload of this kind may have stored the child, but not submitted it yet.
-        refusal = changed.stream()
-                .filter(child -> !child.takeOver())
-                .flatMap(child -> children.find(child.name()).stream())
-                .filter(other -> !other.owner().equals(owner))
-                .findFirst()
-                .map(other -> OutputRules.refusal(
-                        other.name(),
-                        "It belongs to %s."
-                                .formatted(Owner.describeSource(
-                                        calls.owner(other.owner()).source()))));
-        if (refusal.isEmpty()) {
-            store(wanted, changed);
-        } else if (checkAt.equals(Instant.MAX)) {
-            checkAt = now.plus(RETRY_REFUSED);
-        }
+        return OutputRules.refusal(wanted, calls.owners(owner, record), record.role())
+                .or(() -> wanted.stream()
+                        .flatMap(child -> children.find(child.name()).stream()
+                                .filter(other -> !other.owner().equals(owner) && !child.takeOver()))
+                        .findFirst()
+                        .map(other -> OutputRules.refusal(other.name(), describeOwner(other, record.role()))));
+    }
+
+    private String describeOwner(ChildRecord other, Role role) {
+        return children.ownersRole(other).equals(role)
+                ? "It belongs to %s. Remove it, or choose another ID."
+                        .formatted(Owner.describeSource(
+                                calls.owner(other.owner()).source()))
+                : ChildMessage.OTHER_ROLE;
+    }
+
+    /** Returns the children that must be submitted. */
+    List<ChildRecord> changed(List<DeclaredChild> wanted) {
+        return wanted.stream().filter(this::needsSubmission).map(this::toRecord).toList();
     }
 
     private boolean needsSubmission(DeclaredChild wanted) {
@@ -155,7 +184,7 @@ final class ChildUpdates {
 
     private void check(OwnerRecord record, ChildRecord child) {
         checks.put(child, Optional.empty());
-        submit(record, child, true, reply -> {
+        calls.submit(record, child, true, reply -> {
             checks.replace(child, Optional.of(reply));
             onChange.run();
         });
@@ -186,7 +215,7 @@ final class ChildUpdates {
                 all.stream().filter(child -> child.phase() == Phase.SUBMITTING).findFirst();
         if (next.isPresent()) {
             sending = true;
-            submit(record, next.get(), false, reply -> finish(next.get(), reply, reply.ok(), Phase.SUBMITTED));
+            calls.submit(record, next.get(), false, reply -> finish(next.get(), reply, reply.ok(), Phase.SUBMITTED));
             return;
         }
         for (var child : all.reversed()) {
@@ -202,11 +231,11 @@ final class ChildUpdates {
         }
     }
 
-    /** A kind may keep a finished workload in its list. */
+    /** A kind may keep a finished workload in its list. The agent of an unreachable task may never return. */
     private boolean isGone(ChildRecord child) {
         var seen = children.view(child, Set.of());
         return children.isFresh(child)
-                && seen.instances().isEmpty()
+                && seen.instances().stream().allMatch(instance -> instance.state() == TaskState.TASK_UNREACHABLE)
                 && (!seen.exists() || seen.state() != Workload.State.STOPPING);
     }
 
@@ -218,14 +247,7 @@ final class ChildUpdates {
                 ChildMessage.Type.REMOVE,
                 Map.of("force", List.of("true")),
                 JsonText.object(),
-                reply -> {
-                    finish(child, reply, reply.ok() || reply.status() == 404 || reply.status() == 501, Phase.REMOVED);
-                    if (reply.status() == 501) { // Its plugin was removed, so no report will come.
-                        children.find(child.name())
-                                .filter(now -> !now.declared())
-                                .ifPresent(children::remove);
-                    }
-                });
+                reply -> finish(child, reply, reply.ok() || reply.status() == 404 || reply.unserved(), Phase.REMOVED));
     }
 
     private void finish(ChildRecord sent, ChildCalls.Reply reply, boolean done, Phase next) {
@@ -243,27 +265,5 @@ final class ChildUpdates {
             failure = Optional.of(OutputRules.refusal(sent.name(), reply.message()));
         }
         onChange.run();
-    }
-
-    private void submit(OwnerRecord record, ChildRecord child, boolean dryRun, Consumer<ChildCalls.Reply> callback) {
-        var definition =
-                JsonText.object().put(FieldTable.MARKER, FieldTable.VERSION).put("kind", child.kind());
-        if (!record.role().equals(Role.DEFAULT)) {
-            definition.put("role", record.role().value());
-        }
-        child.definition().forEachEntry(definition::set);
-        definition.put("id", child.id()).put("source", calls.owner(owner).source());
-        var parameters = new TreeMap<>(Map.of("force", List.of("true"), ChildMessage.OWNERS, owners(record)));
-        parameters.put("dryRun", List.of(Boolean.toString(dryRun)));
-        if (child.takeOver()) {
-            parameters.put("takeOver", List.of("true"));
-        }
-        calls.send(child, record.submitter().toRequester(), ChildMessage.Type.SUBMIT, parameters, definition, callback);
-    }
-
-    private List<String> owners(OwnerRecord record) {
-        return Stream.concat(
-                        record.owners().stream(), Stream.of(calls.owner(owner).name()))
-                .toList();
     }
 }

@@ -42,6 +42,10 @@ final class ChildWatch {
     private boolean watchInFlight;
     private boolean pollInFlight;
     private boolean failed;
+
+    /** Whether the kind's plugin has been removed, and with it the children. */
+    private boolean unserved;
+
     private Instant retryAt = Instant.MIN;
 
     /** @param onChange gets the ID of a child whose report has arrived */
@@ -77,7 +81,7 @@ final class ChildWatch {
     }
 
     boolean isFresh(String id) {
-        return !unread.contains(id) && !reading.contains(id) && !awaited.containsKey(id);
+        return unserved || (!unread.contains(id) && !reading.contains(id) && !awaited.containsKey(id));
     }
 
     /** Sends the calls that are due, and returns when to call it again. */
@@ -168,6 +172,16 @@ final class ChildWatch {
     }
 
     private void send(ChildMessage.Type type, List<String> ids, JsonNode body, Consumer<ChildCalls.Reply> callback) {
-        calls.send(kind, Requester.UNRESTRICTED, new ChildMessage(type, "", ids, Map.of(), body), callback);
+        calls.send(kind, Requester.UNRESTRICTED, new ChildMessage(type, "", ids, Map.of(), body), reply -> {
+            if (reply.unserved() && !unserved) {
+                for (var id : List.copyOf(watched)) {
+                    refresh(id);
+                    reports.put(id, ChildReport.absent(id));
+                    onChange.accept(id);
+                }
+            }
+            unserved = reply.unserved() || (unserved && !reply.ok());
+            callback.accept(reply);
+        });
     }
 }

@@ -1,8 +1,10 @@
 package io.moorage.workload.operator;
 
+import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.workload.child.ChildInstance;
 import io.moorage.workload.child.ChildReport;
+import io.moorage.workload.child.Owner;
 import io.moorage.workload.kind.Workload;
 import io.moorage.workload.state.StateTable;
 import java.time.Instant;
@@ -15,17 +17,25 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** The stored children of all workloads of one operator, with their latest reports. */
 final class Children {
     private final StateTable<ChildRecord> table;
     private final ChildCalls calls;
+    private final Function<String, Role> roles;
     private final Consumer<String> onChange;
     private final Map<String, Set<String>> namesByOwner = new HashMap<>();
     private final Map<String, ChildWatch> watches = new TreeMap<>();
 
-    /** @param onChange gets the ID of a workload of which a child has changed */
-    Children(StateTable<ChildRecord> table, ChildCalls calls, Consumer<String> onChange) {
+    /**
+     * Loads the stored children.
+     *
+     * @param roles returns the role of a workload that has children
+     * @param onChange gets the ID of a workload of which a child has changed
+     */
+    Children(StateTable<ChildRecord> table, ChildCalls calls, Function<String, Role> roles, Consumer<String> onChange) {
+        this.roles = roles;
         this.table = table;
         this.calls = calls;
         this.onChange = onChange;
@@ -81,9 +91,18 @@ final class Children {
         return watch(child).isFresh(child.id());
     }
 
-    /** Returns the latest report of a child that exists and still has its owner. */
+    /** Returns the latest report of a child that exists and still has its owner, and that owner's role. */
     Optional<ChildReport> report(ChildRecord child) {
-        return watch(child).report(child.id()).filter(report -> report.owner().equals(Optional.of(child.owner())));
+        var role = ownersRole(child);
+        return watch(child)
+                .report(child.id())
+                .filter(report -> report.owner().equals(Optional.of(child.owner()))
+                        && Owner.allowsRole(
+                                role, new Role(report.report().path("role").asText(role.value()))));
+    }
+
+    Role ownersRole(ChildRecord child) {
+        return roles.apply(child.owner());
     }
 
     List<ChildInstance> instances(ChildRecord child) {

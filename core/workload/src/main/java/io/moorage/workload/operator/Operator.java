@@ -16,7 +16,7 @@ import java.util.List;
  * children. {@code moor plugin new operator} creates such a project.
  *
  * <p>The methods must not block, and must keep nothing in fields: only the status survives a failover. If one throws, nothing changes,
- * the workload shows the error, and the call is repeated later.
+ * the workload shows the error, and the call is repeated later. They are also called to check a submission, and that result is discarded.
  *
  * @param <D> the definition. Its components, each with a {@link FieldInfo}, are the fields of the kind. Its constructor may throw
  *     {@link IllegalArgumentException} to reject a definition. {@code moor scale} changes an {@code int instances}.

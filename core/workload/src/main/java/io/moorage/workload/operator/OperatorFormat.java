@@ -19,14 +19,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Reads and stores the definitions of an operator's workloads. */
-record OperatorFormat(OperatorState state, FieldTable table) implements KindFormat {
+record OperatorFormat(OperatorState state, SubmissionChecks checks, FieldTable table) implements KindFormat {
     /** The field that {@code moor scale} changes. */
     static final String INSTANCES = "instances";
 
     private static final int DEFINITION_BYTES_MAX = 768 * 1024;
 
-    OperatorFormat(OperatorState state) {
-        this(state, new FieldTable(state.kind().name(), Field.merge(state.kind().fields(), NotifyField.FIELD)));
+    OperatorFormat(OperatorState state, SubmissionChecks checks) {
+        this(state, checks, new FieldTable(state.kind().name(), Field.merge(state.kind().fields(), NotifyField.FIELD)));
     }
 
     @Override
@@ -39,20 +39,19 @@ record OperatorFormat(OperatorState state, FieldTable table) implements KindForm
         var definition = values.json().deepCopy().put("id", change.id());
         check(change, definition);
         var submitter = OwnerRecord.Submitter.of(change.turn().caller());
-        return new Prepared(definition, () -> {
-            var before = state.find(change.id());
-            var owners = change.call().parameters(ChildMessage.OWNERS);
-            // A person's change of a child keeps its owners.
-            var above = before.filter(old ->
-                            owners.isEmpty() && old.definition().path("source").equals(definition.path("source")))
-                    .map(OwnerRecord::owners)
-                    .orElse(owners);
-            store(
-                    change.id(),
-                    before.map(old -> old.withDefinition(definition, submitter, above))
-                            .orElseGet(() ->
-                                    new OwnerRecord(definition, submitter, above, false, false, Map.of(), Map.of())));
-        });
+        var before = state.find(change.id());
+        var owners = change.call().parameters(ChildMessage.OWNERS);
+        // A person's change of a child keeps its owners.
+        var above = before.filter(old ->
+                        owners.isEmpty() && old.definition().path("source").equals(definition.path("source")))
+                .map(OwnerRecord::owners)
+                .orElse(owners);
+        var next = before.map(old -> old.withDefinition(definition, submitter, above))
+                .orElseGet(() -> new OwnerRecord(definition, submitter, above, false, false, Map.of(), Map.of()));
+        if (values.isValid()) {
+            checks.require(change.id(), next, change.turn().now());
+        }
+        return new Prepared(definition, () -> store(change.id(), next));
     }
 
     void scale(Change change, int count) {
@@ -64,7 +63,9 @@ record OperatorFormat(OperatorState state, FieldTable table) implements KindForm
             throw RejectedException.invalid(problems);
         }
         check(change, definition);
-        store(change.id(), before.withDefinition(definition, before.submitter(), before.owners()));
+        var next = before.withDefinition(definition, before.submitter(), before.owners());
+        checks.require(change.id(), next, change.turn().now());
+        store(change.id(), next);
     }
 
     @Override

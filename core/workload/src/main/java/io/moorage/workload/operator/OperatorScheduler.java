@@ -32,6 +32,7 @@ final class OperatorScheduler extends KindScheduler {
     private static final Pattern ID = Pattern.compile("[a-z0-9]([a-z0-9-]*[a-z0-9])?(/[a-z0-9]([a-z0-9-]*[a-z0-9])?)*");
 
     private final OperatorState state;
+    private final SubmissionChecks checks;
     private final OperatorFormat format;
     private final Alarms<String> alarms = new Alarms<>();
     private final WakeTimer timer = new WakeTimer();
@@ -40,7 +41,8 @@ final class OperatorScheduler extends KindScheduler {
     OperatorScheduler(Start start, OperatorKind kind) {
         super(start);
         state = new OperatorState(start, kind, describeOperator(kind.name()).framework());
-        format = new OperatorFormat(state);
+        checks = new SubmissionChecks(state);
+        format = new OperatorFormat(state, checks);
     }
 
     static SchedulerDescription describeOperator(String kind) {
@@ -60,6 +62,12 @@ final class OperatorScheduler extends KindScheduler {
     }
 
     @Override
+    protected boolean takeRequest(Turn turn, SchedulerEvent.Requested requested) {
+        checks.handle(turn, requested, this::answer);
+        return true;
+    }
+
+    @Override
     protected void onIoEvent(Turn turn, IoEvent event) {
         state.calls().on(event);
     }
@@ -68,6 +76,7 @@ final class OperatorScheduler extends KindScheduler {
     @Override
     protected void settle(Turn turn) {
         var now = turn.now();
+        timer.wakeAt(turn, checks.settle(turn, this::answer));
         if (subscribed) {
             for (var due = alarms.due(now); due.isPresent(); due = alarms.due(now)) {
                 alarms.set(due.get(), Optional.empty());

@@ -1,6 +1,7 @@
 package io.moorage.workload.operator;
 
 import io.moorage.api.FrameworkInfo;
+import io.moorage.api.Role;
 import io.moorage.api.scheduler.Start;
 import io.moorage.workload.Turn;
 import io.moorage.workload.state.StateStore;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** The workloads of one operator: what is stored about them, and which of them this turn has touched. */
 final class OperatorState {
@@ -30,7 +32,8 @@ final class OperatorState {
         owners = store.table("owners", OwnerRecord.class);
         statuses = store.table("statuses", StatusRecord.class);
         calls = new ChildCalls(kind.name());
-        children = new Children(store.table("children", ChildRecord.class), calls, id -> {
+        Function<String, Role> roles = id -> find(id).orElseThrow().role();
+        children = new Children(store.table("children", ChildRecord.class), calls, roles, id -> {
             if (find(id).isPresent()) {
                 reconciler(id).inputChanged();
             }

@@ -33,16 +33,16 @@ final class OutputRules {
     /** Returns why no part of an output can be used. */
     static Optional<String> problem(OperatorOutput output) {
         if (bytes(output.status()) > STATUS_BYTES_MAX) {
-            return Optional.of("its status exceeds %d bytes".formatted(STATUS_BYTES_MAX));
+            return Optional.of("its status exceeds %d bytes.".formatted(STATUS_BYTES_MAX));
         }
         if (output.requests().size() > REQUESTS_MAX) {
-            return Optional.of("it requests more than %d commands and actions".formatted(REQUESTS_MAX));
+            return Optional.of("it requests more than %d commands and actions.".formatted(REQUESTS_MAX));
         }
         if (output.addresses().stream()
                         .mapToInt(address -> 1 + address.to().size())
                         .sum()
                 > ADDRESSES_MAX) {
-            return Optional.of("it publishes more than %d addresses".formatted(ADDRESSES_MAX));
+            return Optional.of("it publishes more than %d addresses.".formatted(ADDRESSES_MAX));
         }
         return Optional.empty();
     }
@@ -94,10 +94,9 @@ final class OutputRules {
         if (!child.definition().isObject() || size > DEFINITION_BYTES_MAX) {
             return Optional.of("Its definition must be an object of at most %d bytes.".formatted(DEFINITION_BYTES_MAX));
         }
-        var named = child.definition().path("role").asText(role.value());
-        return (named + "/").startsWith(role.value() + "/")
+        return child.definition().path("role").asText(role.value()).equals(role.value())
                 ? Optional.empty()
-                : Optional.of("Its role must be its owner's, '%s', or below it.".formatted(role.value()));
+                : Optional.of("Its role must be its owner's, '%s'.".formatted(role.value()));
     }
 
     private static int bytes(JsonNode json) {

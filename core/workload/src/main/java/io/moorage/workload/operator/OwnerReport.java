@@ -50,7 +50,10 @@ record OwnerReport(OperatorState state, String id, OwnerRecord owner) {
 
     private Progress progress(Reconciler reconciler, List<ChildRecord> records) {
         if (owner.removing()) {
-            return new Progress(Workload.State.STOPPING, reconciler.failure().orElse(""));
+            var waiting = records.isEmpty()
+                    ? ""
+                    : "Removing %s.".formatted(records.getLast().name());
+            return new Progress(Workload.State.STOPPING, reconciler.failure().orElse(waiting));
         }
         if (reconciler.failure().isPresent()) {
             return new Progress(Workload.State.FAILED, reconciler.failure().get());

@@ -6,6 +6,7 @@ import io.moorage.workload.child.ChildInstance;
 import io.moorage.workload.child.ChildMessage;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.kind.Action;
+import io.moorage.workload.kind.RejectedException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Calls the operator for one workload when its input changes, and carries out the output. */
@@ -121,12 +123,41 @@ final class Reconciler {
                 List.of(callAt, updateAt, requests.advance(caller, now), sweepRequests.advance(caller, now)));
     }
 
+    /**
+     * Calls the operator with a record that is not stored, and returns the children that would be submitted.
+     *
+     * @param rejection turns the cause of a failure or a refusal into the exception to throw
+     */
+    List<ChildRecord> preview(OwnerRecord next, Instant now, Function<String, RejectedException> rejection) {
+        if (unknownChild().isPresent()) {
+            return List.of();
+        }
+        OperatorOutput planned;
+        try {
+            planned = state.kind().function().apply(input(next, Optional.empty(), now));
+        } catch (RuntimeException e) {
+            if (!(e instanceof OperatorFailedException)) {
+                LOG.log(System.Logger.Level.ERROR, "The operator failed for '%s'.".formatted(id), e);
+            }
+            throw rejection.apply(describe(e));
+        }
+        var cause = OutputRules.problem(planned).or(() -> updates.refusal(next, planned.children()));
+        if (cause.isPresent()) {
+            throw rejection.apply(cause.get());
+        }
+        return updates.changed(planned.children());
+    }
+
+    private static String describe(RuntimeException thrown) {
+        return "its operator failed with %s."
+                .formatted(thrown instanceof OperatorFailedException ? thrown.getMessage() : thrown);
+    }
+
     private void call(Instant now, BiConsumer<String, Action.Result> actionReports) {
         try {
-            accept(state.kind().function().apply(input(now)), now, actionReports);
+            accept(state.kind().function().apply(input(record(), updates.refusal(), now)), now, actionReports);
         } catch (RuntimeException e) {
-            var thrown = e instanceof OperatorFailedException ? e.getMessage() : e.toString();
-            var cause = Optional.of("its operator failed with %s.".formatted(thrown));
+            var cause = Optional.of(describe(e));
             if (!cause.equals(error)) {
                 LOG.log(System.Logger.Level.ERROR, "The operator failed for '%s'.".formatted(id), e);
             }
@@ -135,7 +166,7 @@ final class Reconciler {
         }
     }
 
-    private OperatorInput input(Instant now) {
+    private OperatorInput input(OwnerRecord record, Optional<String> refusal, Instant now) {
         var children = state.children().of(id);
         allowed.retainAll(children.stream()
                 .flatMap(child -> state.children().instances(child).stream())
@@ -144,20 +175,20 @@ final class Reconciler {
                 .collect(Collectors.toSet()));
         return new OperatorInput(
                 id,
-                record().role(),
+                record.role(),
                 now,
-                record().definition().deepCopy(),
+                record.definition().deepCopy(),
                 state.status(id).map(StatusRecord::status),
                 children.stream()
                         .map(child -> state.children().view(child, allowed))
                         .toList(),
                 requests.results(),
-                record().actions(),
-                updates.refusal());
+                record.actions(),
+                refusal);
     }
 
     private void accept(OperatorOutput next, Instant now, BiConsumer<String, Action.Result> actionReports) {
-        error = OutputRules.problem(next).map(problem -> problem + ".");
+        error = OutputRules.problem(next);
         if (error.isPresent()) {
             callAt = now.plus(RETRY_FAILED);
             return;

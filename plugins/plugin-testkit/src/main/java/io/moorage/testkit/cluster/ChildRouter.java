@@ -18,7 +18,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Plays the master's part in operators' calls about their children. No plugin is trusted. */
+/** Plays the master's part in operators' calls about their children. */
 final class ChildRouter {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
     private static final Duration COMMAND_TIME = Duration.ofMillis(20);
@@ -27,6 +27,7 @@ final class ChildRouter {
     private final Map<PluginId, WatchedFactory> plugins;
     private final Supplier<List<RunningTask>> tasks;
     private BiFunction<RunningTask, List<String>, CommandResult> commands = (task, command) -> new CommandResult(0, "");
+    private boolean trusted;
 
     ChildRouter(SimCluster cluster, Map<PluginId, WatchedFactory> plugins, Supplier<List<RunningTask>> tasks) {
         this.cluster = cluster;
@@ -36,6 +37,10 @@ final class ChildRouter {
 
     void runCommandsWith(BiFunction<RunningTask, List<String>, CommandResult> function) {
         commands = function;
+    }
+
+    void trust() {
+        trusted = true;
     }
 
     /** Returns the plugin that serves a path. */
@@ -52,7 +57,7 @@ final class ChildRouter {
         if (call instanceof IoCall.CallChild child) {
             send(
                     child.kind(),
-                    child.toRequest(false),
+                    child.toRequest(trusted),
                     response -> results.accept(new IoEvent.HttpResponded(child.id(), response)));
         } else if (call instanceof IoCall.RunInChild run) {
             send(

@@ -174,6 +174,12 @@ public final class SimulatedCluster {
         router.runCommandsWith(function);
     }
 
+    /** Lets operators take over workloads from now on, as {@code --trust} does. */
+    @Experimental(since = "0.6")
+    public void trustOperators() {
+        router.trust();
+    }
+
     /**
      * Starts to drain an agent, as {@code moor drain} does. Tasks that are still there at the deadline are killed.
      *
