@@ -217,6 +217,23 @@ class OperatorTest {
     }
 
     @Test
+    void shouldLetNoTakeOverCloseACycle() {
+        cluster.trustOperators();
+        var inner = "{'kind': 'stack', 'id': 'inner', 'children': [%s]}".formatted(WEB);
+        run("outer", "", inner);
+
+        assertRefused(
+                submit("shop", "'mode': 'take-over',", "{'kind': 'stack', 'id': 'outer', 'children': [%s]}".formatted(inner)),
+                "its child 'stack:inner' may have children too");
+        run("shop", "'mode': 'take-over',", inner);
+
+        assertThat(report("inner").path("owner").asText()).isEqualTo("stack:shop");
+        assertThat(submit("inner", "'mode': 'take-over',", "{'kind': 'stack', 'id': 'shop'}")
+                        .body())
+                .contains("stack:shop owns stack:inner owns stack:shop");
+    }
+
+    @Test
     void shouldRefuseARollbackToChildrenThatAreNoLongerFree() {
         run("shop", "", DB, WEB);
         run("shop", "", DB);

@@ -94,7 +94,10 @@ public final class Context {
         reverted.add(child.name());
     }
 
-    /** Lets a declared child be an existing workload of another owner, or of none. The plugin must be bundled or have {@code --trust}. */
+    /**
+     * Lets a declared child be an existing workload in the same role, of another owner or of none. The plugin must be bundled or have
+     * {@code --trust}. The workload must have no grandchildren. A volume's move asks only about the instances that start afterwards.
+     */
     @Experimental(since = "0.6")
     public void takeOver(Child child) {
         takenOver.add(child.name());

@@ -46,6 +46,9 @@ record OperatorFormat(OperatorState state, SubmissionChecks checks, FieldTable t
                         owners.isEmpty() && old.definition().path("source").equals(definition.path("source")))
                 .map(OwnerRecord::owners)
                 .orElse(owners);
+        if (before.filter(old -> !old.owners().containsAll(above)).isPresent()) {
+            checkTakeOver(change.id());
+        }
         var next = before.map(old -> old.withDefinition(definition, submitter, above))
                 .orElseGet(() -> new OwnerRecord(definition, submitter, above, false, false, Map.of(), Map.of()));
         if (values.isValid()) {
@@ -76,6 +79,22 @@ record OperatorFormat(OperatorState state, SubmissionChecks checks, FieldTable t
     @Override
     public boolean needsRestart(Turn turn, String id) {
         return state.find(id).isPresent() && state.reconciler(id).failure().isPresent();
+    }
+
+    /** A child learns the owners above it when it is submitted. It could close a cycle through one that is added later. */
+    private void checkTakeOver(String id) {
+        var children = state.children();
+        children.of(id).stream()
+                .filter(child -> children.report(child)
+                        .map(found -> found.report().has("status"))
+                        .orElse(true))
+                .findFirst()
+                .ifPresent(child -> {
+                    throw new RejectedException(
+                            409,
+                            "Cannot take over %s '%s': its child '%s' may have children too. Take over that child instead."
+                                    .formatted(table.kind(), id, child.name()));
+                });
     }
 
     private void store(String id, OwnerRecord owner) {
