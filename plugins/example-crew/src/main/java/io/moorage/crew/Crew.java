@@ -45,6 +45,9 @@ record Crew(
         var role = VolumeSpec.roleFor(change.role());
         var task = change.admit(TaskFields.read(json, name -> name.startsWith("CREW_")));
         json.json().put("role", role.value()).put("user", task.user().orElse(null));
+        if (task.options().confined()) {
+            json.json().put("confined", true);
+        }
         return new Crew(
                 role,
                 json.text("head"),

@@ -15,6 +15,8 @@ import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.api.scheduler.Start;
+import io.moorage.api.tenancy.Requester;
+import io.moorage.api.tenancy.RoleUser;
 import io.moorage.workload.Turn;
 import io.moorage.workload.format.Field;
 import io.moorage.workload.format.FieldTable;
@@ -126,6 +128,19 @@ class SupervisedKindTest {
         host.settle(5);
 
         assertThat(task().taskId()).isNotEqualTo(before);
+    }
+
+    @Test
+    void shouldConfineANewWorkloadOfTheDefaultRoleAndKeepThat() {
+        host.actAs(Requester.UNRESTRICTED.confiningDefaultRole(true));
+        put("'command': 'serve'");
+        host.restartQuietly();
+
+        host.actAs(Requester.UNRESTRICTED);
+        put("'command': 'update'");
+
+        assertThat(task().command().value()).isEqualTo("update");
+        assertThat(task().command().user()).contains(RoleUser.DEFAULT);
     }
 
     private Response put(String fields) {

@@ -45,7 +45,17 @@ public record Requester(
      */
     @Experimental(since = "0.6")
     public Requester keepingConfinement() {
-        return new Requester(principal, roles, policy, users.confiningDefaultRole(false));
+        return confiningDefaultRole(false);
+    }
+
+    /**
+     * Returns a copy with another {@link UserAcl#confinesDefaultRole}.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    public Requester confiningDefaultRole(boolean confines) {
+        return new Requester(principal, roles, policy, users.confiningDefaultRole(confines));
     }
 
     /** Returns whether the caller may see and change the role's workloads. */

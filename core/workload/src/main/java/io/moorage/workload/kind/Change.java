@@ -14,10 +14,16 @@ import java.util.Optional;
  * An authorized request to create, update, scale or remove one workload.
  *
  * @param role the role in which the workload runs
+ * @param confines whether {@link #admit} confines tasks of a default role, as it does in a new or already confined workload
  */
 @Stable
 public record Change(
-        Turn turn, String id, Role role, @Experimental Call call) {
+        Turn turn, String id, Role role, @Experimental Call call, @Experimental boolean confines) {
+    /** Creates a change that adds no confinement. */
+    public Change(Turn turn, String id, Role role, Call call) {
+        this(turn, id, role, call, false);
+    }
+
     /** Returns whether the user asked to override a change in progress. */
     public boolean force() {
         return call.flag("force", false);
@@ -28,14 +34,13 @@ public record Change(
         return call.flag("purge", false);
     }
 
-    /** Returns the specification to store, with its default user, or rejects its parameters or policy violations. */
+    /** Returns the specification to store, with its default user and its confinement, or rejects its parameters or policy violations. */
     public TaskSpec admit(TaskSpec spec) {
         ParameterProblem.find(spec).ifPresent(problem -> {
             throw new RejectedException(422, problem.message());
         });
-        // Without the stored specification, an update would count as a new workload and change its user.
         var admission = Admission.of(
-                turn.caller().keepingConfinement(), spec.withIdentity(role, spec.user()), Optional.empty());
+                turn.caller().confiningDefaultRole(confines), spec.withIdentity(role, spec.user()), Optional.empty());
         if (admission.rejection().isPresent()) {
             throw new RejectedException(403, admission.rejection().get());
         }

@@ -20,6 +20,7 @@ import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Problems;
 import io.moorage.workload.mount.VolumeUses;
 import io.moorage.workload.notify.Notifier;
+import io.moorage.workload.spec.Confinement;
 import io.moorage.workload.spec.NotifyField;
 import io.moorage.workload.spec.NotifySpec;
 import io.moorage.workload.spec.Origin;
@@ -54,7 +55,7 @@ record FormatRoutes(WorkloadKind kind, KindFormat format, Optional<Notifier> not
             definition.json().put("role", role.value());
         }
         keepSource(id, definition.json(), before);
-        var prepared = prepare(new Change(turn, id, role, call), definition);
+        var prepared = prepare(new Change(turn, id, role, call, confines(json, before)), definition);
         requireValid(problems);
         var after = complete(format, prepared.definition());
         // A rollback names the workload in its path, and changes nothing about who shares its volumes.
@@ -90,6 +91,15 @@ record FormatRoutes(WorkloadKind kind, KindFormat format, Optional<Notifier> not
             result.set("after", after);
         }
         return Answer.json(before.isEmpty() && !dryRun ? 201 : 200, result);
+    }
+
+    /** An update keeps the decision, because another user could not use the workload's files. A kind needs the field to store it. */
+    private boolean confines(ObjectNode json, Optional<KindFormat.Described> before) {
+        var field = Confinement.FIELD.name();
+        return before.map(old -> old.definition().findValues(field).stream().anyMatch(JsonNode::booleanValue))
+                .orElseGet(() -> turn.caller().users().confinesDefaultRole()
+                        && table(format, json).rows().stream()
+                                .anyMatch(row -> row.path().equals(field) || row.path().endsWith("." + field)));
     }
 
     private Submission submission() {
