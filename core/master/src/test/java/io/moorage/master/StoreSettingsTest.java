@@ -151,6 +151,7 @@ class StoreSettingsTest {
             Await.eventually("the pass is done", () -> Files.exists(home.resolve("m/store-encrypted")));
 
             assertThat(home.resolve("a").resolve(CHECKPOINT)).doesNotExist();
+            assertThat(home.resolve("a").resolve(longName)).doesNotExist();
             assertThat(home.resolve("a/checkpoints/directories/engine")).doesNotExist();
             for (var key : List.of(CHECKPOINT, longName)) {
                 assertThat(bundles(master).read(key, 0, 999)).asString(UTF_8).isEqualTo(key);

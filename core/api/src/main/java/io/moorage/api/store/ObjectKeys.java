@@ -7,7 +7,11 @@ import java.util.regex.Pattern;
 @Experimental
 public final class ObjectKeys {
     private static final String NAME = "[\\w-][\\w.-]{0,199}";
-    private static final Pattern KEY = Pattern.compile(NAME + "(?:/" + NAME + "){0,7}");
+
+    /** The master's suffix for an encrypted object, which does not count towards the length of a name. */
+    private static final String ENCRYPTED = "(?:\\.[0-9a-f]{8}\\.enc)";
+
+    private static final Pattern KEY = Pattern.compile(NAME + "(?:/" + NAME + "){0,7}" + ENCRYPTED + "?");
 
     private ObjectKeys() {}
 

@@ -111,7 +111,7 @@ public final class BundleStore {
                 for (var file : files(ownDirectory.resolve(directory))) {
                     var key = ownDirectory.relativize(file).toString();
                     try (var in = Files.newInputStream(file)) {
-                        (EncryptedStore.canEncrypt(key) ? store : raw).put(key, in, Files.size(file));
+                        (EncryptedStore.isEncrypted(key) ? raw : store).put(key, in, Files.size(file));
                     } catch (NoSuchFileException movedWithTheDefaultStore) {
                         continue;
                     }

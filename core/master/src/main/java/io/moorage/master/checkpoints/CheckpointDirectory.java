@@ -31,7 +31,7 @@ record CheckpointDirectory(Role role, String id) {
     String key(String file) {
         if (file.contains("/") || !ObjectKeys.isValid(file)) {
             throw new IllegalArgumentException(
-                    "A file's name has 1 to 187 letters, digits, dots, hyphens and underscores, and does not start with a dot.");
+                    "A file's name has 1 to 200 letters, digits, dots, hyphens and underscores, and does not start with a dot.");
         }
         return key() + "/" + file;
     }

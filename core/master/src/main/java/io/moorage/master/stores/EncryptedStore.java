@@ -66,12 +66,8 @@ public final class EncryptedStore implements ObjectStore {
         return store instanceof EncryptedStore encrypted ? encrypted.raw : store;
     }
 
-    /** Returns false for a key in the store {@link #below} that is encrypted already, or too long for the suffix. */
-    public static boolean canEncrypt(String storedKey) {
-        return !isEncrypted(storedKey) && ObjectKeys.isValid(storedKey + ".00000000.enc");
-    }
-
-    private static boolean isEncrypted(String storedKey) {
+    /** Returns whether a key in the store {@link #below} is that of an encrypted object. */
+    public static boolean isEncrypted(String storedKey) {
         return ENCRYPTED.matcher(storedKey).matches();
     }
 
@@ -107,7 +103,7 @@ public final class EncryptedStore implements ObjectStore {
         keyWait.await();
         boolean complete = true;
         for (var entry : raw.list(directory)) {
-            if (!canEncrypt(entry.key())) {
+            if (isEncrypted(entry.key())) {
                 continue;
             }
             if (mayWrite.getAsBoolean() && encrypts.getAsBoolean() && writes.tryExclusive(entry.key())) {
@@ -158,7 +154,7 @@ public final class EncryptedStore implements ObjectStore {
         var target = encrypts.getAsBoolean() ? encrypted(key, keys.currentId()) : new Form(key, Optional.empty());
         if (!ObjectKeys.isValid(target.key()) || isEncrypted(key)) {
             throw new IllegalArgumentException(
-                    "Cannot store '%s': a name has at most 187 characters, and must not end like '.0123abcd.enc'. Rename it."
+                    "Cannot store '%s': a name has at most 200 characters, and must not end like '.0123abcd.enc'. Rename it."
                             .formatted(key));
         }
         if (target.cipher().isEmpty()) {

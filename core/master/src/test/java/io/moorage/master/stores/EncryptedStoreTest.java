@@ -156,18 +156,18 @@ class EncryptedStoreTest {
     void shouldStoreNothingOfAShortContentOrUnderAnAmbiguousName() {
         assertThatThrownBy(() -> store.put("a/b", new ByteArrayInputStream(random(5)), 6))
                 .isInstanceOf(EOFException.class);
-        for (var key : List.of("a/b.0123abcd.enc", "a/" + "n".repeat(188))) {
-            assertThatThrownBy(() -> put(store, key, random(1))).hasMessageContaining("187 characters");
+        for (var key : List.of("a/b.0123abcd.enc", "a/" + "n".repeat(201))) {
+            assertThatThrownBy(() -> put(store, key, random(1))).hasMessageContaining("200 characters");
         }
         assertThat(raw.objects).isEmpty();
     }
 
     @Test
     void shouldConvertOlderObjectsAndLoseNoneToAnInterruption() throws Exception {
-        var tooLong = "a/" + "x".repeat(188);
+        var longest = "a/" + "x".repeat(200);
         put(raw, "a/big", random(3 * BLOCK + 7));
         put(raw, "a/empty", random(0));
-        put(raw, tooLong, random(1));
+        put(raw, longest, random(1));
         raw.afterPut = key -> {
             throw new IOException("The master has crashed.");
         };
@@ -178,10 +178,10 @@ class EncryptedStoreTest {
         assertThat(store.convert("a", () -> false)).isFalse();
         assertThat(store.convert("a", () -> true)).isTrue();
 
-        assertThat(raw.objects.keySet()).hasSize(3).allMatch(key -> key.endsWith(".enc") || key.equals(tooLong));
+        assertThat(raw.objects.keySet()).hasSize(3).allMatch(key -> key.endsWith(".enc"));
         assertThat(store.read("a/big", 0, 4 * BLOCK)).isEqualTo(random(3 * BLOCK + 7));
         assertThat(store.read("a/empty", 0, 1)).isEmpty();
-        assertThat(store.read(tooLong, 0, 9)).isEqualTo(random(1));
+        assertThat(store.read(longest, 0, 9)).isEqualTo(random(1));
     }
 
     @Test

@@ -6,8 +6,7 @@ import java.util.regex.Pattern;
 
 /** Maps paths to the names in a flat directory. The name of a path starts with the names of its parents. */
 final class FileNames {
-    /** The store adds a suffix to the name of an encrypted object. */
-    static final int LENGTH_MAX = 187;
+    static final int LENGTH_MAX = 200;
 
     private static final Pattern ESCAPE = Pattern.compile("_(?:[_s]|x[0-9a-f]{4})");
 
