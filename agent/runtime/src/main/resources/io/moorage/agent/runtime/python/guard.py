@@ -65,7 +65,7 @@ def resolve(url: urllib.parse.SplitResult) -> list[str]:
 
 def connect(url: urllib.parse.SplitResult) -> socket.socket:
     """Connects to a checked address, because resolving the name again could give another."""
-    failure: OSError = NotGrantedError()
+    failure: OSError = NotGrantedError(url)
     for address in resolve(url):
         if allows(url, address):
             try:
@@ -79,10 +79,11 @@ def connect_through(proxy: urllib.parse.SplitResult, url: urllib.parse.SplitResu
     # The proxy may know names that this host does not.
     with contextlib.suppress(socket.gaierror):
         if not all(allows(url, address) for address in resolve(url)):
-            raise NotGrantedError
+            raise NotGrantedError(url)
     if proxy.scheme not in ("http", "https"):
         raise OSError("a team's proxy must be an http or https URL")
-    plain = socket.create_connection((proxy.hostname, port_of(proxy)), CONNECT_SECONDS_MAX)
+    # The team chooses its proxy, which could be any service of the host.
+    plain = connect(proxy._replace(path=""))
     if proxy.scheme == "http":
         return plain
     return ssl.create_default_context().wrap_socket(plain, server_hostname=proxy.hostname)
@@ -119,9 +120,9 @@ class Relay(http.server.BaseHTTPRequestHandler):
         proxy = proxy_for(url)
         try:
             server = connect_through(proxy, url) if proxy else connect(url)
-        except NotGrantedError:
+        except NotGrantedError as error:
             cause = "it is a loopback or link-local address. Ask an operator to grant it in 'local_urls'"
-            self.reject(403, url, cause)
+            self.reject(403, error.args[0], cause)
         except OSError as error:
             self.reject(502, url, str(error))
         else:

@@ -70,6 +70,13 @@ class DownloadProxyTest {
     }
 
     @Test
+    void shouldNeedAGrantForAProxyOnLoopback() throws Exception {
+        assertThat(curl(url + "/simple", Map.of("http_proxy", url + "/simple"), url + "/simple"))
+                .contains("'local_urls'", "status 403");
+        assertThat(requests).isEmpty();
+    }
+
+    @Test
     void shouldServeNobodyWithoutItsPassword() throws Exception {
         assertThat(curl(url, Map.of(), "--proxy ${http_proxy#*@} " + url)).isEqualTo("status 407");
     }
