@@ -10,6 +10,7 @@ import io.moorage.engine.command.tokens.JoinHandler;
 import io.moorage.master.backup.BackupConfig;
 import io.moorage.master.identity.Caller;
 import io.moorage.master.identity.JoinRecord;
+import io.moorage.master.identity.RuleKind;
 import io.moorage.master.rules.RuleRoutes;
 import io.moorage.master.server.Answers;
 import io.moorage.master.server.Call;
@@ -29,6 +30,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The routes that {@code moor setup} calls on a joining host. Only the holder of the cluster secret can create their tokens.
@@ -117,18 +119,24 @@ public record SetupRoutes(
         });
     }
 
+    /** Omits the rule files that the registry has. A reload of their copies would bring back old passwords and grants. */
     private void respondWithSecret(Call<?, SetupApi.MasterSetup> call, BackupConfig shared) {
+        var stored = call.published().state().decided().rules().files();
+        var flags = new HashMap<>(shared.flags());
+        Stream.of(RuleKind.values())
+                .filter(kind -> stored.containsKey(kind.key()))
+                .forEach(kind -> flags.remove(kind.flag().substring("--".length())));
         call.master()
                 .vertx()
                 .executeBlocking(
                         () -> {
                             var files = new HashMap<String, String>();
                             for (var file : shared.files().entrySet()) {
-                                if (!RENEWED_FILES.contains(file.getKey())) {
+                                if (flags.containsKey(file.getKey()) && !RENEWED_FILES.contains(file.getKey())) {
                                     files.put(file.getKey(), UserText.read(file.getValue()));
                                 }
                             }
-                            return new SetupApi.MasterSetup(secret.orElseThrow().encoded(), shared.flags(), files);
+                            return new SetupApi.MasterSetup(secret.orElseThrow().encoded(), flags, files);
                         },
                         false)
                 .onSuccess(call::respond)

@@ -201,12 +201,10 @@ class SetupEndToEndTest {
                     .json();
             PROCESSES.add(host.start(result.at("/services/0")));
             assertThat(host.config("master"))
-                    .doesNotContainKey("history-days")
+                    .doesNotContainKeys("history-days", "acls")
                     .containsEntry("backups", first.config("master").get("backups"));
-            assertThat(Path.of(host.config("master").get("acls")))
-                    .startsWith(host.root)
-                    .hasContent("{\"permissive\": true}");
         }
+        assertThat(ok(first.run("rules", "show", "acls")).output()).contains("permissive");
         assertThat(ok(first.run("settings")).output()).containsPattern("history-days +7 ");
 
         Await.atMost(Duration.ofMinutes(3))
