@@ -18,6 +18,12 @@ public record RuntimeStatus(String name, boolean available, String warning) {
     /** Not a runtime, but listed as missing in an offer whose role needs the protection of services. */
     public static final String FIREWALL = "firewall";
 
+    /** Not a runtime, but listed as missing for every agent without a working firewall, whatever the role and the policy. */
+    public static final String PORT_FILTER = "port-filter";
+
+    /** Not a runtime, but listed as missing for a {@code ClusterAgent} with neither a working firewall nor the address 127.0.0.1. */
+    public static final String CLOSED_PORTS = "closed-ports";
+
     /** Not a runtime, but listed as missing in the offers of an agent that cannot install Python environments. */
     public static final String PYTHON = "python";
 

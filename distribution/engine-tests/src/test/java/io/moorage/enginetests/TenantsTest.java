@@ -68,7 +68,11 @@ class TenantsTest {
         red = cluster.tenant("red");
         blue = cluster.tenant("blue");
         var example = "examples/custom-engine.yaml";
-        assertThat(red.start("moor run " + example).expect(1)).contains("moor plugin install firewall");
+        red.run("moor run --detach " + example);
+        Await.atMost(Shell.TIMEOUT)
+                .until(
+                        "the engine to wait for a firewall",
+                        () -> red.run("moor explain files").contains("moor plugin install firewall"));
         red.run("moor rm files --purge --yes");
         for (var host : cluster.hosts) {
             host.run("moor plugin install firewall --data $HOME/agent");

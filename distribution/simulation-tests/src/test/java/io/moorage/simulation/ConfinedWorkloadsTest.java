@@ -2,6 +2,7 @@ package io.moorage.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.api.RuntimeStatus;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.tenancy.LaunchPolicy;
@@ -10,6 +11,7 @@ import io.moorage.api.tenancy.RoleUser;
 import io.moorage.api.tenancy.ServiceProtection;
 import io.moorage.api.tenancy.UserAcl;
 import io.moorage.batch.BatchSchedulerFactory;
+import io.moorage.crew.CrewSchedulerFactory;
 import io.moorage.cron.CronSchedulerFactory;
 import io.moorage.service.ServiceSchedulerFactory;
 import io.moorage.testkit.SchedulerHost;
@@ -41,6 +43,7 @@ class ConfinedWorkloadsTest {
         batch   | 'kind':'job','command':'x'                                      | ROLE closed
         batch   | 'kind':'workflow','steps':{'a':{'command':'x'},'b':{'image':'i'}} | ROLE closed, none closed
         cron    | 'kind':'job','schedule':'* * * * *','command':'x'               | ROLE closed
+        crew    | 'kind':'crew','head':'x','worker':'y'                           | ROLE closed, ROLE closed
         """)
     void shouldConfineANewWorkloadAlsoAfterARestart(String kind, String fields, String expected) {
         use(kind);
@@ -60,6 +63,7 @@ class ConfinedWorkloadsTest {
         service | 'kind':'service','command':'%s'
         service | 'kind':'service','containers':{'a':{'command':'%s'}}
         cron    | 'kind':'job','schedule':'* * * * *','command':'%s'
+        crew    | 'kind':'crew','head':'%s','worker':'y','instances':0
         """)
     void shouldKeepTheDecisionThroughAnUpdate(String kind, String fields) {
         for (boolean confined : List.of(false, true)) {
@@ -109,6 +113,17 @@ class ConfinedWorkloadsTest {
     }
 
     @Test
+    void shouldPlaceARequestForProtectionOnlyOnAnAgentWithAFirewall() {
+        host.setMissingRuntimes(host.addAgent("open", 8), RuntimeStatus.PORT_FILTER);
+        accept(WITHOUT_TLS, "'kind':'service','command':'x','env':{'MOORAGE_PROTECT_PORTS':'true'}");
+        host.settle(5);
+        assertThat(host.live()).isEmpty();
+
+        assertThat(tasks()).isEqualTo("none open");
+        assertThat(host.live().getFirst().info().agentId().value()).isEqualTo("a");
+    }
+
+    @Test
     void shouldNeedNoGrantBeyondRoot() {
         var onlyRoot = withTls(new UserAcl(true, Map.of("root", true), false, false));
         var onlyAnn = withTls(new UserAcl(true, Map.of("ann", true), false, false));
@@ -127,6 +142,7 @@ class ConfinedWorkloadsTest {
                 switch (kind) {
                     case "batch" -> new BatchSchedulerFactory();
                     case "cron" -> new CronSchedulerFactory();
+                    case "crew" -> new CrewSchedulerFactory();
                     default -> new ServiceSchedulerFactory();
                 },
                 1);

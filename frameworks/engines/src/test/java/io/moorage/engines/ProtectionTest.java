@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Blob;
 import io.moorage.api.Role;
+import io.moorage.api.RuntimeStatus;
 import io.moorage.api.SecretReference;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.Requester;
@@ -73,6 +74,31 @@ class ProtectionTest {
             assertThat(task.info().command().user()).contains(RoleUser.DEFAULT);
             assertThat(task.info().command().environment()).containsKeys("ENGINE_CLOSED", "MOORAGE_PROTECT_PORTS");
         });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"'user': 'ann'", "'user': 'ann', 'protected': true"})
+    void shouldWaitForAnAgentThatCanCloseItsPorts(String fields) {
+        engine.host.allowHeldOffers();
+        var agents = engine.host.agentIds();
+        agents.forEach(id -> engine.host.setMissingRuntimes(id, RuntimeStatus.PORT_FILTER, RuntimeStatus.CLOSED_PORTS));
+
+        engine.start(fields);
+        assertThat(engine.host.live()).isEmpty();
+        assertThat(engine.host.get(EngineHost.PATH + "/c").toString()).contains("no working firewall plugin");
+
+        engine.host.setMissingRuntimes(agents.getLast());
+        engine.converge();
+        assertThat(engine.host.tasksOn(agents.getLast())).hasSize(3);
+    }
+
+    @Test
+    void shouldNotAskForAFirewallThatALoopbackAgentLacks() {
+        engine.host.agentIds().forEach(id -> engine.host.setMissingRuntimes(id, RuntimeStatus.PORT_FILTER));
+
+        engine.start("'user': 'ann'");
+
+        assertThat(engine.env("head-0")).containsKey("ENGINE_CLOSED").doesNotContainKey("MOORAGE_PROTECT_PORTS");
     }
 
     @Test

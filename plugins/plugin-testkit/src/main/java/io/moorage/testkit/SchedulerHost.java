@@ -155,6 +155,12 @@ public final class SchedulerHost {
         return id;
     }
 
+    /** Sets what an agent lacks, by the names in {@link io.moorage.api.RuntimeStatus}. */
+    public void setMissingRuntimes(AgentId id, String... names) {
+        agent(id).missing = List.of(names);
+        announce(List.of(id));
+    }
+
     /** Delivers the waiting events, followed by the state of these agents if the scheduler has opted in. */
     private void announce(Collection<AgentId> ids) {
         volumes.publish();

@@ -28,6 +28,7 @@ final class SimAgent {
     final SortedMap<String, Value> attributes;
     Optional<FaultDomain> domain = Optional.empty();
     VolumeSupport volumeSupport = VolumeSupport.COPIES;
+    List<String> missing = List.of();
     boolean up = true;
     boolean drained;
     boolean gone;
@@ -47,7 +48,7 @@ final class SimAgent {
     /** Returns the agent's entry in the set of agents, which has only those that are up. */
     Optional<ClusterAgent> describe() {
         var state = drained ? ClusterAgent.State.DRAINED : ClusterAgent.State.ACTIVE;
-        return up ? Optional.of(new ClusterAgent(id, host, attributes, domain, List.of(), state)) : Optional.empty();
+        return up ? Optional.of(new ClusterAgent(id, host, attributes, domain, missing, state)) : Optional.empty();
     }
 
     AgentInfo info() {
@@ -66,7 +67,7 @@ final class SimAgent {
                 attributes,
                 domain,
                 unavailability,
-                List.of(),
+                missing,
                 List.of(),
                 Optional.of(total),
                 Collections.emptySortedMap(),

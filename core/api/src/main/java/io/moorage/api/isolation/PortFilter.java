@@ -4,6 +4,7 @@ import io.moorage.api.Experimental;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -15,6 +16,9 @@ import java.util.UUID;
 public interface PortFilter extends Isolator {
     /** The ID of the shipped plugin, which is built into a root agent with TLS. */
     String PLUGIN = "firewall";
+
+    /** With the value {@code true}, a task's ports are closed to other users, and it starts only where a filter works. */
+    String REQUEST_VARIABLE = "MOORAGE_PROTECT_PORTS";
 
     /**
      * The DSCP value with which the agent marks the SYN of a health check, and of a connection that it has authorized
@@ -39,6 +43,11 @@ public interface PortFilter extends Isolator {
      * half is that port, and the connection's destination is another host port of the container.
      */
     int OTHER_PORT_MARK = 0x4d00_0000;
+
+    /** Returns whether a task's variables have the {@link #REQUEST_VARIABLE}. */
+    static boolean isRequested(Map<String, String> variables) {
+        return "true".equals(variables.get(REQUEST_VARIABLE));
+    }
 
     /** Returns the name of a filter's table in nftables. Several agents can share a host, so each has its own. */
     static String tableOf(String stateDirectory) {

@@ -33,7 +33,8 @@ final class Eligibility {
             Optional<String> hostname,
             SortedMap<String, Value> attributes,
             Optional<FaultDomain> domain,
-            boolean hasGpus) {}
+            boolean hasGpus,
+            boolean filtersPorts) {}
 
     /** Claimants of which rules ask the same. */
     private static final class Group {
@@ -167,7 +168,8 @@ final class Eligibility {
                 hostnameReaders > 0 ? Optional.of(agent.hostname()) : Optional.empty(),
                 agent.attributes(),
                 agent.domain(),
-                agent.hasGpus());
+                agent.hasGpus(),
+                agent.filtersPorts());
     }
 
     void remove(int slot) {

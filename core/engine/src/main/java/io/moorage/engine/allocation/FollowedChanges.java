@@ -41,6 +41,7 @@ import io.moorage.engine.change.LiveChange.TaskForgotten;
 import io.moorage.engine.change.LiveChange.TaskUpdated;
 import io.moorage.engine.change.LiveChange.TasksLaunched;
 import io.moorage.engine.change.MadeOffer;
+import io.moorage.engine.rule.OfferRule.AgentTest;
 import io.moorage.engine.rule.OfferRules;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.LiveAgent;
@@ -101,6 +102,10 @@ final class FollowedChanges {
                     if (!revocable.wanted().isEmpty()) {
                         agents.allDue();
                     }
+                } else if (durable instanceof DurableChange.RulesChanged
+                        || durable instanceof DurableChange.TokenIssued
+                        || durable instanceof DurableChange.TokenRevoked) {
+                    after.live().frameworks().values().forEach(one -> askTests(one.id(), one.info(), after));
                 } else if (durable instanceof DurableChange.AgentDeactivated c) {
                     withhold(c.agentId(), after);
                 } else if (durable instanceof DurableChange.AgentDrainStarted c) {
@@ -129,7 +134,7 @@ final class FollowedChanges {
             case LiveChange.ReclaimEstimated c ->
                 before.agent(c.agentId()).ifPresent(agent -> agents.tasksChanged(agent.slot()));
             case AgentRemoved c -> before.agent(c.agentId()).ifPresent(this::agentRemoved);
-            case FrameworkConnected c -> frameworkConnected(c);
+            case FrameworkConnected c -> frameworkConnected(c, after);
             case FrameworkUpdated c -> frameworkUpdated(c, after);
             case FrameworkDropped c -> wantNothing(c.frameworkId());
             case FrameworkRemoved c -> {
@@ -325,10 +330,10 @@ final class FollowedChanges {
         }
     }
 
-    private void frameworkConnected(FrameworkConnected change) {
+    private void frameworkConnected(FrameworkConnected change, ClusterState after) {
         wantNothing(change.frameworkId());
         change.info().roles().forEach(role -> want(change.frameworkId(), role, true));
-        askRules(change.frameworkId(), change.info());
+        askRules(change.frameworkId(), change.info(), after);
     }
 
     private void forget(int claimant) {
@@ -347,10 +352,23 @@ final class FollowedChanges {
         }
     }
 
-    private void askRules(FrameworkId id, FrameworkInfo info) {
+    private void askTests(FrameworkId id, FrameworkInfo info, ClusterState after) {
         claimants.of(id).forEach(claimant -> {
             var role = claimants.claimant(claimant).role();
-            eligibility.ask(claimant, info.roles().contains(role) ? rules.tests(info, role) : List.of());
+            var tests = info.roles().contains(role)
+                    ? rules.forClaimant(after.decided(), id, role).tests(info, role)
+                    : List.<AgentTest>of();
+            if (!tests.containsAll(eligibility.asked(claimant))) {
+                agents.allDue();
+            }
+            eligibility.ask(claimant, tests);
+        });
+    }
+
+    private void askRules(FrameworkId id, FrameworkInfo info, ClusterState after) {
+        askTests(id, info, after);
+        claimants.of(id).forEach(claimant -> {
+            var role = claimants.claimant(claimant).role();
             slices.want(claimant, info.offerTerms(role).slice());
             known.say(claimant, info.capabilities());
             revocable.want(claimant, RevocableLedger.wantedBy(info, role));
@@ -374,7 +392,7 @@ final class FollowedChanges {
                 .ifPresent(framework -> roles.stream()
                         .filter(role -> !framework.suppressed().contains(role))
                         .forEach(role -> want(id, role, true)));
-        askRules(id, change.info());
+        askRules(id, change.info(), after);
         agents.allDue();
     }
 

@@ -127,7 +127,9 @@ final class IndexCheck {
             for (var role : framework.info().roles()) {
                 int claimant = index.claimants().find(framework.id(), role);
                 if (claimant >= 0 && framework.connected()) {
-                    var tests = index.rules().tests(framework.info(), role);
+                    var tests = index.rules()
+                            .forClaimant(state.decided(), framework.id(), role)
+                            .tests(framework.info(), role);
                     state.agents().stream()
                             .flatMap(agent ->
                                     index.eligibility().problem(agent.slot(), agent.info(), claimant, tests).stream())

@@ -117,14 +117,16 @@ public record UnrenderedOffers(ClusterState state, List<Column> columns, List<Co
     }
 
     private List<String> missingRuntimes(AgentInfo agent, Role role) {
-        boolean firewall =
-                policy.serviceProtection().isEmpty() || !ServiceProtection.covers(role) || agent.filtersPorts();
+        boolean firewall = agent.filtersPorts();
         if (firewall && agent.capabilities().containsAll(RuntimeStatus.CAPABILITIES)) {
             return agent.missingRuntimes();
         }
         var missing = new ArrayList<>(agent.missingRuntimes());
         if (!firewall) {
-            missing.add(RuntimeStatus.FIREWALL);
+            missing.add(RuntimeStatus.PORT_FILTER);
+            if (policy.serviceProtection().isPresent() && ServiceProtection.covers(role)) {
+                missing.add(RuntimeStatus.FIREWALL);
+            }
         }
         RuntimeStatus.CAPABILITIES.stream()
                 .filter(name -> !agent.capabilities().contains(name))

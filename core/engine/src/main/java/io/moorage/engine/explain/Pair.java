@@ -112,10 +112,12 @@ final class Pair {
 
     /** The rule about frameworks and agents that keeps them apart, if one does. */
     Optional<OfferRule> barring() {
+        var claimant = review.claimant();
         return review.barred(agent.slot())
                 ? framework()
                         .flatMap(framework -> review.rules()
-                                .refusal(framework, review.claimant().role(), agent.info()))
+                                .forClaimant(explained.state().decided(), claimant.frameworkId(), claimant.role())
+                                .refusal(framework, claimant.role(), agent.info()))
                 : Optional.empty();
     }
 

@@ -13,6 +13,7 @@ final class RevocableRules {
             new Barred("gpus"),
             new Barred("interruptible"),
             new Barred("offer constraints"),
+            new Barred("firewall"),
             new NotLending(),
             new NoDeviceFits(true),
             new TooLittleIdle(),

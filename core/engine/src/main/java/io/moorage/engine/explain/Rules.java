@@ -12,6 +12,7 @@ final class Rules {
             new Barred("gpus"),
             new Barred("interruptible"),
             new Barred("offer constraints"),
+            new Barred("firewall"),
             new AgentTooSmall(),
             new NoDeviceFits(true),
             new TooMuchReserved(),

@@ -2,15 +2,18 @@ package io.moorage.engine.rule;
 
 import com.google.re2j.PatternSyntaxException;
 import io.moorage.api.AgentInfo;
+import io.moorage.api.FrameworkId;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.OfferConstraints;
 import io.moorage.api.Role;
 import io.moorage.engine.AllocationConfig;
 import io.moorage.engine.rule.OfferRule.AgentTest;
+import io.moorage.engine.state.Decided;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The rules that a master keeps, in the order in which they are told. */
 public record OfferRules(List<OfferRule> all) {
@@ -27,6 +30,14 @@ public record OfferRules(List<OfferRule> all) {
         rules.add(new InterruptibleRule());
         rules.add(new ConstraintRule());
         return new OfferRules(rules);
+    }
+
+    /** Adds the rule that depends on the launch policy and the tokens, if it applies to a framework in this role. */
+    public OfferRules forClaimant(Decided decided, FrameworkId id, Role role) {
+        return FirewallRule.appliesTo(decided, id, role)
+                ? new OfferRules(Stream.concat(all.stream(), Stream.of(new FirewallRule()))
+                        .toList())
+                : this;
     }
 
     /** What they ask of agents for a framework in that role; equal for claimants to whom the same applies. */

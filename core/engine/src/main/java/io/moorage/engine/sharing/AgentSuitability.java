@@ -70,10 +70,9 @@ public record AgentSuitability(OfferRules rules, boolean protectsServices) {
 
     /** A framework that names runtimes also declines an agent that cannot enforce {@code protect_services}. */
     private boolean isProtected(AgentNeeds needs, AgentInfo agent) {
-        return !protectsServices
-                || needs.runtimes.isEmpty()
-                || !ServiceProtection.covers(needs.role)
-                || agent.filtersPorts();
+        boolean needed = needs.runtimes.contains(RuntimeStatus.PORT_FILTER)
+                || (protectsServices && !needs.runtimes.isEmpty() && ServiceProtection.covers(needs.role));
+        return !needed || agent.filtersPorts();
     }
 
     /** Returns whether a task of this size fits the agent when nothing else runs there. */

@@ -106,9 +106,14 @@ record ImplicitDemand(Role role, Resources owed, Resources unoffered, List<Wanti
     Work work(ClusterSnapshot cluster, Predicate<AgentId> permitted, Resources size, int count) {
         var demand = Demand.of("guarantee", role, Shape.of(size, count), cluster.now);
         var work = new Work(cluster, new Waiting(wanting.getFirst().id(), demand, 0, cluster.now), 0);
+        var tests = wanting.stream()
+                .map(one -> cluster.suitability
+                        .rules()
+                        .forClaimant(cluster.view.decided(), one.id(), one.role())
+                        .tests(one.framework(), one.role()))
+                .toList();
         work.guaranteeOn = Optional.of(agent -> permitted.test(agent.id())
-                && wanting.stream()
-                        .anyMatch(one -> cluster.suitability.mayBeOffered(one.framework(), one.role(), agent.info())));
+                && tests.stream().anyMatch(own -> own.stream().allMatch(test -> test.passes(agent.info()))));
         return work;
     }
 }

@@ -102,8 +102,14 @@ final class AgentSetEvents {
         var info = agent.info();
         var state = state(view.decided().agent(agent.id()).orElseThrow(), agent);
         var missing = new ArrayList<>(info.missingRuntimes());
-        if (view.launchPolicy().serviceProtection().isPresent() && !info.filtersPorts()) {
-            missing.add(RuntimeStatus.FIREWALL);
+        if (!info.filtersPorts()) {
+            missing.add(RuntimeStatus.PORT_FILTER);
+            if (!info.ip().equals("127.0.0.1")) {
+                missing.add(RuntimeStatus.CLOSED_PORTS);
+            }
+            if (view.launchPolicy().serviceProtection().isPresent()) {
+                missing.add(RuntimeStatus.FIREWALL);
+            }
         }
         return new ClusterAgent(agent.id(), info.hostname(), info.attributes(), info.domain(), missing, state);
     }

@@ -39,8 +39,8 @@ final class DefaultProtection {
     }
 
     private static boolean hasTeams(Decided decided) {
-        return decided.plugins().values().stream()
-                .flatMap(plugin -> plugin.frameworkId().flatMap(decided::framework).stream())
+        return decided.frameworks().values().stream()
+                .filter(framework -> framework.tornDownAt().isEmpty())
                 .flatMap(framework -> framework.info().roles().stream())
                 .anyMatch(ServiceProtection::covers);
     }

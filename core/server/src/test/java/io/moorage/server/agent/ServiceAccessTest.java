@@ -3,7 +3,16 @@ package io.moorage.server.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.agent.runtime.discovery.AddressBook;
+import io.moorage.api.AgentId;
+import io.moorage.api.ContainerId;
+import io.moorage.api.ContainerInfo;
+import io.moorage.api.FrameworkId;
+import io.moorage.api.Resources;
 import io.moorage.api.Role;
+import io.moorage.api.TaskId;
+import io.moorage.api.TaskInfo;
+import io.moorage.api.Value;
+import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.tenancy.RoleUser;
 import io.moorage.api.tenancy.ServiceProtection;
@@ -11,12 +20,41 @@ import io.moorage.link.ToAgent.Protection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ServiceAccessTest {
     private static final Role WATCH = new Role("watch");
+
+    @ParameterizedTest
+    @CsvSource({"BRIDGE, 1", "BRIDGE, 0", "HOST, 1"})
+    void shouldCloseAContainerOfTheDefaultRoleOnlyIfItIsConfined(ContainerInfo.Network network, int ports) {
+        var setting = new ServiceProtection(List.of(), List.of("10.0.0.8"));
+        var members = List.of(new Protection.Member(Role.DEFAULT, "7"), new Protection.Member(new Role("blue"), "8"));
+        var rules = new ServiceAccess(new AddressBook());
+        rules.receive(new Protection(Optional.of(setting), members, true));
+
+        var access = rules.of(container(network, ports, Map.of(ServiceProtection.CONFINED_VARIABLE, "true")))
+                .orElseThrow();
+
+        assertThat(access.users())
+                .containsExactly(7, RoleUser.id(RoleUser.DEFAULT).orElseThrow());
+        assertThat(access.ingressAddresses()).containsExactly("10.0.0.8");
+        assertThat(rules.of(container(network, ports, Map.of()))).isEmpty();
+    }
+
+    private static ContainerConfig container(ContainerInfo.Network network, int ports, Map<String, String> variables) {
+        var resources = Resources.of(1, 32, 0);
+        var task = TaskInfo.builder(new TaskId("db"), new AgentId("a"))
+                .resources(ports == 0 ? resources : resources.with(Resources.PORTS, Value.Ranges.of(31_000, 31_000)))
+                .container(Optional.of(new ContainerInfo("db", network, List.of(), List.of(), List.of(), false, false)))
+                .build();
+        return new ContainerConfig(
+                new ContainerId("c"), new FrameworkId("f"), task, "/sandbox", new TreeMap<>(variables), "token");
+    }
 
     @ParameterizedTest
     @ValueSource(strings = {"PORT_", "EP_HOST_"})

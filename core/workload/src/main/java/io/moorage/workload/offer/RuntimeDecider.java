@@ -2,6 +2,7 @@ package io.moorage.workload.offer;
 
 import io.moorage.api.Internal;
 import io.moorage.api.RuntimeStatus;
+import io.moorage.api.isolation.PortFilter;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -30,6 +31,12 @@ public final class RuntimeDecider<W> implements Decider<W> {
                     Verdict.Reason.CONSTRAINT,
                     "agent %s has no working firewall plugin, which 'protect_services' needs: run it as root, with nftables"
                             .formatted(offer.label()));
+        }
+        if (!offer.hasRuntime(RuntimeStatus.PORT_FILTER) && runtimes.apply(work).contains(RuntimeStatus.PORT_FILTER)) {
+            return new Verdict.No(
+                    Verdict.Reason.CONSTRAINT,
+                    "agent %s has no working firewall plugin, which %s needs: run 'moor plugin install firewall' there"
+                            .formatted(offer.label(), PortFilter.REQUEST_VARIABLE));
         }
         if (!offer.hasRuntime(RuntimeStatus.PYTHON) && runtimes.apply(work).contains(RuntimeStatus.PYTHON)) {
             return new Verdict.No(

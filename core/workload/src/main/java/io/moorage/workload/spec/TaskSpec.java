@@ -8,6 +8,7 @@ import io.moorage.api.Role;
 import io.moorage.api.RuntimeStatus;
 import io.moorage.api.SecretReference;
 import io.moorage.api.Stable;
+import io.moorage.api.isolation.PortFilter;
 import io.moorage.api.tenancy.ImageUser;
 import io.moorage.api.tenancy.RoleUser;
 import io.moorage.api.tenancy.ServiceProtection;
@@ -249,7 +250,11 @@ public record TaskSpec(
                     : List.of(RuntimeStatus.PROCESS, RuntimeStatus.BUILDS);
         }
         var runtime = image().isPresent() ? RuntimeStatus.DOCKER : RuntimeStatus.PROCESS;
-        return options().python().isPresent() ? List.of(runtime, RuntimeStatus.PYTHON) : List.of(runtime);
+        var needed = options().python().isPresent() ? List.of(runtime, RuntimeStatus.PYTHON) : List.of(runtime);
+        return PortFilter.isRequested(env)
+                ? Stream.concat(needed.stream(), Stream.of(RuntimeStatus.PORT_FILTER))
+                        .toList()
+                : needed;
     }
 
     /** Returns the sorted names of all secrets that the tasks use, including those in templates. */

@@ -1,7 +1,10 @@
 package io.moorage.engines.cluster;
 
+import io.moorage.api.AgentId;
 import io.moorage.api.Blob;
 import io.moorage.api.TaskId;
+import io.moorage.api.scheduler.ClusterAgent;
+import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.engines.model.ClusterReader;
 import io.moorage.engines.model.ClusterSpec;
 import io.moorage.engines.model.Component;
@@ -60,6 +63,7 @@ public final class Clusters implements VolumeOwner {
     /** The separate demands that each task has reported, by component. Not stored, because tasks repeat them. */
     private final Map<TaskId, Map<String, Integer>> demands = new HashMap<>();
 
+    private final Map<AgentId, ClusterAgent> agents = new HashMap<>();
     private final Set<String> changed = new TreeSet<>();
     private final Mailboxes mailboxes = new Mailboxes(this);
 
@@ -379,6 +383,19 @@ public final class Clusters implements VolumeOwner {
 
     ImagePins images() {
         return images;
+    }
+
+    void followAgents(SchedulerEvent event) {
+        if (event instanceof SchedulerEvent.Subscribed) {
+            agents.clear();
+        } else if (event instanceof SchedulerEvent.AgentsChanged changed) {
+            changed.removed().forEach(agents::remove);
+            changed.agents().forEach(agent -> agents.put(agent.id(), agent));
+        }
+    }
+
+    Map<AgentId, ClusterAgent> agents() {
+        return agents;
     }
 
     Mailboxes mailboxes() {

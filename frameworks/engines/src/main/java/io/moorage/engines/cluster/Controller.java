@@ -69,7 +69,7 @@ public final class Controller implements EventDispatcher.Planner, GangLauncher {
     }
 
     public void on(Turn turn, SchedulerEvent event) {
-        spread.on(event);
+        clusters.followAgents(event);
         if (event instanceof SchedulerEvent.AgentsChanged) {
             waiting.keySet().forEach(clusters::markChanged);
         }

@@ -4,7 +4,6 @@ import io.moorage.api.AgentId;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.machine.MachineAttributes;
 import io.moorage.api.scheduler.ClusterAgent;
-import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.engines.model.Component;
 import io.moorage.workload.Turn;
 import io.moorage.workload.gang.Gang;
@@ -29,20 +28,12 @@ final class HostSpread {
 
     private final Clusters clusters;
     private final HomeRegion home;
-    private final Map<AgentId, ClusterAgent> agents = new HashMap<>();
+    private final Map<AgentId, ClusterAgent> agents;
 
     HostSpread(Clusters clusters, HomeRegion home) {
         this.clusters = clusters;
         this.home = home;
-    }
-
-    void on(SchedulerEvent event) {
-        if (event instanceof SchedulerEvent.Subscribed) {
-            agents.clear();
-        } else if (event instanceof SchedulerEvent.AgentsChanged changed) {
-            changed.removed().forEach(agents::remove);
-            changed.agents().forEach(agent -> agents.put(agent.id(), agent));
-        }
+        agents = clusters.agents();
     }
 
     /** Adds a constraint to the launches that create such volumes. One of them waits at a time, so that the next counts it. */

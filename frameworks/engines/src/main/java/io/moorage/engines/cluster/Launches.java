@@ -83,13 +83,15 @@ record Launches(Clusters clusters, Cluster cluster, InstanceVolumes volumes) {
     private Member member(Component component, int index) {
         var key = cluster.key(component.name(), index);
         var history = clusters.history(cluster.id(), component.name());
+        var excluded = new HashMap<>(PortProtection.unprotected(
+                cluster, clusters.spec(cluster), component, clusters.agents().values()));
+        history.setupErrors().forEach(error -> excluded.put(error.agentId(), "had a setup error"));
         return cluster.member(
                         component,
                         index,
                         component.revocable() && clusters.evictions().of(key) < Evictions.MAX,
                         volumes.isPersistent(component, index))
                 .withPreferredPorts(history.ports())
-                .withExcludedAgents(history.setupErrors().stream()
-                        .collect(Collectors.toMap(ComponentHistory.Failure::agentId, error -> "had a setup error")));
+                .withExcludedAgents(excluded);
     }
 }

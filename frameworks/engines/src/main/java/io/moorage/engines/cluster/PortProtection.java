@@ -1,9 +1,15 @@
 package io.moorage.engines.cluster;
 
+import io.moorage.api.AgentId;
+import io.moorage.api.RuntimeStatus;
+import io.moorage.api.isolation.PortFilter;
+import io.moorage.api.scheduler.ClusterAgent;
 import io.moorage.engines.model.ClusterSpec;
+import io.moorage.engines.model.Component;
 import io.moorage.engines.model.Placeholders;
 import io.moorage.workload.kind.RejectedException;
 import io.moorage.workload.spec.TaskSpec;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * What keeps strangers from a cluster's ports. The supervisor checks it on each agent, before it starts the engine.
@@ -22,11 +29,13 @@ public record PortProtection(boolean firewall, boolean closed) {
     private static final PortProtection FIREWALL = new PortProtection(true, false);
     private static final PortProtection CLOSED = new PortProtection(false, true);
     private static final PortProtection OPEN = new PortProtection(false, false);
-    private static final String REQUEST = "MOORAGE_PROTECT_PORTS";
+    private static final String REQUEST = PortFilter.REQUEST_VARIABLE;
     private static final String CONFIRMATION = "MOORAGE_PORTS_PROTECTED";
     private static final String ALLOW = "MOORAGE_PROTECT_ALLOW";
     private static final String EXTRA_PORTS = "MOORAGE_PROTECT_EXTRA_PORTS";
     private static final String OPEN_PORTS = "MOORAGE_PROTECT_OPEN_PORTS";
+    private static final String NO_FIREWALL =
+            "has no working firewall plugin to close the engine's ports: run 'moor plugin install firewall' there, or set 'protected' to false";
     private static final int ENTRIES_MAX = 32;
     private static final String OCTET = "(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])";
     private static final Pattern NETWORK = Pattern.compile("%1$s(\\.%1$s){3}(/(3[0-2]|[12]?[0-9]))?".formatted(OCTET));
@@ -69,10 +78,28 @@ public record PortProtection(boolean firewall, boolean closed) {
         return equals(OPEN);
     }
 
+    /**
+     * Returns the agents on which a component must not run until they have a firewall, with the reason. If no firewall could protect
+     * it, waiting would not help, so its task fails instead.
+     */
+    static Map<AgentId, String> unprotected(
+            Cluster cluster, ClusterSpec spec, Component component, Collection<ClusterAgent> agents) {
+        boolean authenticates =
+                alwaysAuthenticates(spec) || component.program().hooks().containsKey("authenticates");
+        if (!cluster.protect() && (authenticates || !requestsFirewall(cluster, spec))) {
+            return Map.of();
+        }
+        var needed = cluster.protect() ? RuntimeStatus.PORT_FILTER : RuntimeStatus.CLOSED_PORTS;
+        return agents.stream()
+                .filter(agent -> agent.missingRuntimes().contains(needed))
+                .collect(Collectors.toMap(ClusterAgent::id, agent -> NO_FIREWALL));
+    }
+
     /** Returns the variables with which a task asks the agent and the supervisor for its protection. */
-    static Map<String, String> variables(Cluster cluster, ClusterSpec spec) {
+    static Map<String, String> variables(Cluster cluster, ClusterSpec spec, Optional<ClusterAgent> agent) {
         var variables = new TreeMap<String, String>();
-        if (requestsFirewall(cluster, spec)) {
+        boolean filters = agent.stream().noneMatch(known -> known.missingRuntimes().contains(RuntimeStatus.PORT_FILTER));
+        if (cluster.protect() || (filters && requestsFirewall(cluster, spec))) {
             variables.put(REQUEST, "true");
         }
         if (cluster.closed() && hasPorts(spec)) {

@@ -46,7 +46,8 @@ record TaskFactory(Clusters clusters, Cluster cluster, Component component) {
                 history.readyDigest().isEmpty());
         variables.putAll(Variables.ownAddress(component, place.ip(), place.ports()));
         dependencies().forEach(other -> variables.putAll(other.address()));
-        variables.putAll(PortProtection.variables(cluster, spec));
+        variables.putAll(PortProtection.variables(
+                cluster, spec, Optional.ofNullable(clusters.agents().get(place.agentId()))));
         var terms = terms();
         variables.putAll(variables(terms));
         var gracePeriod = gracePeriod(place);

@@ -39,7 +39,7 @@ import org.pf4j.Extension;
 /** Tags the connections of tasks with their user, and keeps protected ports from other users. */
 @Extension
 public final class FirewallIsolator implements PortFilter, Configurable {
-    /** Set in a task whose ports are protected. An agent without this plugin ignores the request, so a task checks it. */
+    /** Set in a task whose ports are protected. */
     static final String CONFIRMATION = "MOORAGE_PORTS_PROTECTED";
 
     /** Set in a task whose fixed ports are protected too, so that it can choose ports that other hosts reach. */

@@ -2,6 +2,7 @@ package io.moorage.plugin.firewall;
 
 import io.moorage.api.Value.Range;
 import io.moorage.api.Value.Ranges;
+import io.moorage.api.isolation.PortFilter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
  * @param openPorts present if all the user's fixed ports are protected, except these
  */
 record Protection(Ranges extraPorts, List<String> allowed, Optional<Ranges> openPorts) {
-    static final String REQUEST = "MOORAGE_PROTECT_PORTS";
+    static final String REQUEST = PortFilter.REQUEST_VARIABLE;
     static final String EXTRA_PORTS = "MOORAGE_PROTECT_EXTRA_PORTS";
     static final String OPEN_PORTS = "MOORAGE_PROTECT_OPEN_PORTS";
     static final String ALLOW = "MOORAGE_PROTECT_ALLOW";

@@ -6,6 +6,7 @@ import io.moorage.api.StatusReason;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
 import io.moorage.api.discovery.ServiceAddresses;
+import io.moorage.api.isolation.PortFilter;
 import io.moorage.api.scheduler.SchedulerCall.Convert;
 import io.moorage.api.scheduler.SchedulerCall.Launch;
 import io.moorage.api.scheduler.SchedulerCall.LaunchGroup;
@@ -14,6 +15,7 @@ import io.moorage.api.tenancy.HostAccess;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.LaunchRules;
 import io.moorage.api.tenancy.Requester;
+import io.moorage.api.tenancy.ServiceProtection;
 import io.moorage.engine.command.Outbox;
 import io.moorage.engine.command.Result;
 import io.moorage.engine.command.View;
@@ -31,7 +33,8 @@ import java.util.stream.Stream;
 /** Applies the launch policy to the operations of one accept. */
 final class LaunchAuthorization {
     private static final String NO_FIREWALL =
-            "Cannot start a protected task: the agent has no working firewall plugin, which 'protect_services' needs. Run 'moor doctor'.";
+            "Cannot start a protected task: the agent has no working firewall plugin, which 'protect_services' and %s need. Run 'moor doctor'."
+                    .formatted(PortFilter.REQUEST_VARIABLE);
 
     private final View view;
     private final Result.Draft draft;
@@ -75,9 +78,7 @@ final class LaunchAuthorization {
 
     /** Returns the allowed operations with default users filled in, and reports TASK_ERROR for the other tasks. */
     List<Operation> filter(List<Operation> requested) {
-        var operations = view.launchPolicy().serviceProtection().isEmpty()
-                ? requested
-                : requested.stream().flatMap(this::behindFirewall).toList();
+        var operations = requested.stream().flatMap(this::behindFirewall).toList();
         if (requester.rules(role).isEmpty()) {
             return operations;
         }
@@ -112,10 +113,21 @@ final class LaunchAuthorization {
     }
 
     private boolean lacksFirewall(TaskInfo task) {
-        return (task.container().flatMap(ContainerInfo::imageUser).isPresent() || launchesProtectedService())
+        return needsFirewall(task)
                 && view.agent(task.agentId())
                         .filter(agent -> !agent.info().filtersPorts())
                         .isPresent();
+    }
+
+    private boolean needsFirewall(TaskInfo task) {
+        if (PortFilter.isRequested(task.command().environment())) {
+            return true;
+        }
+        return view.launchPolicy().serviceProtection().isPresent()
+                && (task.container().flatMap(ContainerInfo::imageUser).isPresent()
+                        || launchesProtectedService()
+                        || (ServiceProtection.covers(role)
+                                && requester.hostGrants(role, List.of(task)).isPresent()));
     }
 
     private boolean launchesProtectedService() {

@@ -159,9 +159,11 @@ class AgentSetTest {
     @Test
     void shouldReportAnAgentThatCannotProtectServicesWhileThePolicyAsksForIt() {
         scene.protectServices(true);
-        assertThat(latest().agents().getFirst().missingRuntimes()).containsExactly(RuntimeStatus.FIREWALL);
+        assertThat(latest().agents().getFirst().missingRuntimes())
+                .containsExactly(RuntimeStatus.PORT_FILTER, RuntimeStatus.CLOSED_PORTS, RuntimeStatus.FIREWALL);
 
         scene.protectServices(false);
-        assertThat(latest().agents().getFirst().missingRuntimes()).isEmpty();
+        assertThat(latest().agents().getFirst().missingRuntimes())
+                .containsExactly(RuntimeStatus.PORT_FILTER, RuntimeStatus.CLOSED_PORTS);
     }
 }
