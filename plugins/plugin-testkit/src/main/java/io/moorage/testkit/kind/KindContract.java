@@ -222,7 +222,6 @@ public abstract class KindContract {
         assertThat(versions()).as("A new workload inherits no versions").hasSize(1);
     }
 
-    /** Runs an action, and follows it to its end. */
     /** Returns whether the kind omits a verb, which it must then reject. */
     private boolean isRejectedAsOmitted(String verb) {
         if (verbs().contains(verb)) {
@@ -232,6 +231,7 @@ public abstract class KindContract {
         return true;
     }
 
+    /** Runs an action, and follows it to its end. */
     private void succeed(String action, String arguments) {
         var number = ok(act(action, arguments)).path("run");
         await(
