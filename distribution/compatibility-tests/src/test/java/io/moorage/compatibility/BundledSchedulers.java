@@ -52,15 +52,15 @@ final class BundledSchedulers {
         if (json.has("notify")) {
             host(kind).grantNotifications(destination.isTextual() ? destination.asText() : "https://chat.example.org");
         }
-        if (definition.isNative()) {
+        if (OlderKind.of(definition).isEmpty()) {
             put(definition, "");
-        } else if (definition.isStored()) {
+        } else if (definition.has(Definition.Trait.STORED_ONLY)) {
             send(
                     kind,
                     "PUT",
                     "/moorage/v1/batch/_stored/" + definition.id(),
                     json.deepCopy().without("kind"));
-        } else if (definition.readsSharedFields()) {
+        } else if (definition.has(Definition.Trait.UPLOADS_FILES)) {
             send(kind, "POST", path(kind), json);
         } else {
             send(

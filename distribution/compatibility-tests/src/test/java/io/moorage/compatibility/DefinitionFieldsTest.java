@@ -9,7 +9,7 @@ import io.moorage.api.Role;
 import io.moorage.batch.model.StoredDefinition;
 import io.moorage.batch.model.WorkflowReader;
 import io.moorage.cli.workload.definition.Definition;
-import io.moorage.cli.workload.definition.FieldDescriptions;
+import io.moorage.cli.workload.importers.FieldDescriptions;
 import io.moorage.cron.model.JobReader;
 import io.moorage.engines.model.ClusterReader;
 import io.moorage.pools.model.PoolReader;

@@ -60,7 +60,7 @@ class DocumentedDefinitionsTest {
 
         assertThat(definitions)
                 .as("%s", file)
-                .allMatch(one -> one.isNative() != file.name().startsWith("docs/start/from-mesos.md"));
+                .allMatch(one -> OlderKind.of(one).isEmpty() != file.name().startsWith("docs/start/from-mesos.md"));
         start(file, definitions);
     }
 

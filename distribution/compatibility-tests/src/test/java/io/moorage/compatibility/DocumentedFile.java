@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.moorage.api.bundle.BundleManifest;
 import io.moorage.cli.workload.definition.Definition;
-import io.moorage.cli.workload.definition.DefinitionFile;
 import io.moorage.cli.workload.definition.PassedVariables;
+import io.moorage.cli.workload.importers.DefinitionFile;
 import io.moorage.cli.workload.prepare.Preparations;
 import java.util.ArrayList;
 import java.util.List;

@@ -32,11 +32,13 @@ public final class CompletionScript {
                 moor.addSubcommand(name, launcherCommand(name));
             } else if (name.equals("help")) {
                 moor.addSubcommand(name, new CommandLine(new CommandLine.HelpCommand()));
-            } else if (name.equals("batch run")) {
-                moor.subcommands().getOrDefault("batch", command).addSubcommand("run", copy(command.getCommandSpec()));
+            } else if (name.contains(" ")) {
+                var words = name.split(" ", 2);
+                moor.subcommands().getOrDefault(words[0], command).addSubcommand(words[1], copy(command.getCommandSpec()));
             } else {
                 var spec = command.getCommandSpec();
-                moor.addSubcommand(name, name.equals("batch") ? actionsAsSubcommands(spec) : copy(spec));
+                boolean hasSubcommand = commands.keySet().stream().anyMatch(other -> other.startsWith(name + " "));
+                moor.addSubcommand(name, hasSubcommand ? actionsAsSubcommands(spec) : copy(spec));
             }
         }
         String script = AutoComplete.bash("moor", new CommandLine(moor))

@@ -48,10 +48,10 @@ public final class TrainingRun {
         var file = Files.writeString(surroundings.home().resolve("web.yaml"), "id: web\ncmd: sleep 60\ncpus: 0.2\n");
         var directory = Files.createDirectories(surroundings.home().resolve("workdir"));
         Files.writeString(directory.resolve(".gitignore"), "*.log\n");
-        var inFormat = Files.writeString(
+        var current = Files.writeString(
                 surroundings.home().resolve("native.yaml"),
                 "moorage: 1\nkind: service\nid: web\ncommand: sleep 60\nport: 80\nmem: 64MiB\n");
-        var paths = Map.of("NATIVE", inFormat.toString(), "FILE", file.toString(), "DIR", directory.toString());
+        var paths = Map.of("NATIVE", current.toString(), "FILE", file.toString(), "DIR", directory.toString());
         var failed = Stream.<String>builder();
         for (var url : urls) {
             var address = MasterAddress.parse(url, "the training run");

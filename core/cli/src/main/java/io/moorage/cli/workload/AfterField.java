@@ -34,25 +34,25 @@ final class AfterField {
         prerequisites = new Prerequisites(definitions);
     }
 
-    /** Returns the definitions that others wait for. Call it before {@link #resolve}, which removes references. */
+    /** Returns the definitions that others wait for.  */
     Set<Definition> prerequisitesOf(List<Definition> definitions) {
         var found = Collections.newSetFromMap(new IdentityHashMap<Definition, Boolean>());
         definitions.stream()
-                .filter(Definition::isNative)
                 .forEach(definition -> definition
-                        .prerequisites()
+                        .links()
+                        .after()
                         .forEach(reference -> found.addAll(prerequisites.find(definition, reference))));
         return found;
     }
 
     /** Leaves only the references that the framework handles. */
     Waits resolve(Definition definition) {
-        if (!definition.isNative() || definition.prerequisites().isEmpty()) {
+        if (definition.links().after().isEmpty()) {
             return Waits.NONE;
         }
         var waits = new Waits(new ArrayList<>(), new ArrayList<>());
         var kept = definition.json().arrayNode();
-        for (var reference : definition.prerequisites()) {
+        for (var reference : definition.links().after()) {
             var siblings = prerequisites.find(definition, reference);
             var existing = siblings.isEmpty() ? existing(definition, reference) : List.<WorkloadReport>of();
             var kinds = Stream.concat(

@@ -7,7 +7,7 @@ import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.volumes.VolumeCommands;
 import io.moorage.cli.workdir.Git;
-import io.moorage.cli.workload.definition.DefinitionDirectory;
+import io.moorage.cli.workload.directory.DefinitionDirectory;
 import io.moorage.cli.workload.kind.KindClient;
 import io.moorage.cli.workload.kind.NativeRun;
 import io.moorage.cli.workload.kind.Submission;

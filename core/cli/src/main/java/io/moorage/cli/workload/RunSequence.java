@@ -5,6 +5,7 @@ import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Outage;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.workload.definition.Definition;
+import io.moorage.cli.workload.importers.OlderKind;
 import io.moorage.cli.workload.kind.BundledKind;
 import io.moorage.cli.workload.kind.ChangeOptions;
 import io.moorage.cli.workload.kind.KindClient;
@@ -95,7 +96,7 @@ final class RunSequence {
     private static Submission submission(MasterClient master, RunRequest request) {
         var definition = request.definition();
         var bundled = new WorkloadResolver(master).bundled(definition.kindName());
-        if (definition.isNative()) {
+        if (OlderKind.of(definition).isEmpty()) {
             return new NativeRun(
                     KindClient.named(master, definition.kindName()),
                     request,
@@ -103,8 +104,8 @@ final class RunSequence {
         }
         var hooks = bundled.map(BundledKind::runHooks).orElse(RunHooks.NONE);
         return bundled.filter(kind -> !definition.namesKind()
-                        || definition.isStored()
-                        || definition.kind() == Definition.Kind.SERVICE)
+                        || definition.has(Definition.Trait.STORED_ONLY)
+                        || definition.notation() == OlderKind.SERVICE)
                 .map(kind -> kind.submission(request))
                 .orElseGet(() -> definition.kindName().equals("pod")
                         ? Pod.submission(master, request)
@@ -165,7 +166,7 @@ final class RunSequence {
     }
 
     private Consumer<Runnable> repeating(Definition definition) {
-        return definition.runsAtEachSubmission() ? Runnable::run : this::repeat;
+        return definition.has(Definition.Trait.RUNS_AT_EACH_SUBMISSION) ? Runnable::run : this::repeat;
     }
 
     private void repeat(Runnable step) {

@@ -12,10 +12,10 @@ import io.moorage.cli.text.Words;
 import io.moorage.cli.workload.batch.PreparationJobs;
 import io.moorage.cli.workload.compose.ComposeRun;
 import io.moorage.cli.workload.definition.Definition;
-import io.moorage.cli.workload.definition.DefinitionDirectory;
-import io.moorage.cli.workload.definition.DefinitionFile;
 import io.moorage.cli.workload.definition.PassedVariables;
 import io.moorage.cli.workload.definition.VariableOptions;
+import io.moorage.cli.workload.directory.DefinitionDirectory;
+import io.moorage.cli.workload.importers.DefinitionFile;
 import io.moorage.cli.workload.kind.ChangeOptions;
 import io.moorage.cli.workload.kind.Submission;
 import io.moorage.cli.workload.prepare.Preparations;
@@ -115,7 +115,7 @@ public final class RunVerb extends AskingVerb {
         var compose = new ComposeRun(this, file, values.orElse(Map.of()), takeOver);
         var definitions = UserFile.read(file, text -> DefinitionFile.parse(file, text, values, this::warn, compose));
         if (options.force()
-                && definitions.stream().allMatch(definition -> definition.kind() == Definition.Kind.BATCH)) {
+                && definitions.stream().allMatch(definition -> definition.has(Definition.Trait.CREATED_ONCE))) {
             throw FailedException.usage(
                     "Cannot use '--force' with '%s'.".formatted(file),
                     "The file defines a batch job, and batch jobs have no deployments.",
@@ -179,9 +179,10 @@ public final class RunVerb extends AskingVerb {
                 .anyMatch(result -> !result.path("exists").asBoolean()
                         || result.path("changed").asBoolean()
                         || !result.path("changes").isEmpty());
-        if (!differs && definitions.stream().allMatch(Definition::isNative)) {
+        // Only the master knows what an omitted field would change.
+        if (!differs && results.stream().allMatch(result -> result.has("changed"))) {
             say("No changes.");
-        } else if (definitions.stream().anyMatch(definition -> definition.kind() != Definition.Kind.BATCH)) {
+        } else if (definitions.stream().anyMatch(definition -> !definition.has(Definition.Trait.CREATED_ONCE))) {
             say("To apply: moor run " + file + variables.asArguments() + (replace ? " --replace" : "")
                     + (options.force() ? " --force" : "") + (prune ? " --prune" : "") + (takeOver ? " --take-over" : "")
                     + source.map(" --source '%s'"::formatted).orElse("") + sameMaster());
@@ -197,7 +198,7 @@ public final class RunVerb extends AskingVerb {
 
     private RunSequence sequence(List<Definition> definitions) throws InterruptedException {
         definitions.stream()
-                .filter(Definition::isNative)
+                .filter(definition -> definition.has(Definition.Trait.PASSES_VARIABLES))
                 .forEach(definition ->
                         PassedVariables.expand(definition.json(), surroundings().environment(), this::warn));
         new Preparations(this, master(), new PreparationJobs(this, master()), dryRun, replace).resolve(definitions);

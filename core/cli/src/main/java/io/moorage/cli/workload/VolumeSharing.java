@@ -4,7 +4,6 @@ import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.workload.definition.Definition;
 import io.moorage.workload.mount.VolumeUses;
-import io.moorage.workload.spec.TaskFields;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,6 +37,6 @@ final class VolumeSharing {
     }
 
     private static List<String> volumes(Definition definition) {
-        return definition.isNative() ? TaskFields.volumeNames(definition.json()).toList() : List.of();
+        return definition.links().volumes();
     }
 }

@@ -2,7 +2,7 @@ package io.moorage.cli.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.cli.workload.definition.DefinitionFile;
+import io.moorage.cli.workload.importers.DefinitionFile;
 import io.moorage.workload.format.bundled.BundledFields;
 import java.io.IOException;
 import java.nio.file.Path;

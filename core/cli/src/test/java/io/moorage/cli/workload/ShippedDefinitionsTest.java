@@ -2,8 +2,8 @@ package io.moorage.cli.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.cli.workload.definition.Definition;
-import io.moorage.cli.workload.definition.DefinitionFile;
+import io.moorage.cli.workload.importers.DefinitionFile;
+import io.moorage.cli.workload.importers.OlderKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ class ShippedDefinitionsTest {
             assertThat(DefinitionFile.parse(file.toString(), text, Optional.of(Map.of()), warning -> {}))
                     .as("%s", file)
                     .isNotEmpty()
-                    .allMatch(Definition::isNative);
+                    .allMatch(definition -> OlderKind.of(definition).isEmpty());
         }
     }
 

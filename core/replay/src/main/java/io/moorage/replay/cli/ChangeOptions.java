@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.UserFile;
 import io.moorage.cli.workload.definition.Definition;
-import io.moorage.cli.workload.definition.DefinitionFile;
+import io.moorage.cli.workload.importers.DefinitionFile;
 import io.moorage.protocol.json.RecordReader;
 import io.moorage.replay.cluster.ReplayException;
 import io.moorage.replay.history.History;
@@ -147,7 +147,7 @@ final class ChangeOptions {
                 .filter(JsonNode::isObject)
                 .forEach(type -> ((ObjectNode) type).remove("settings"));
         try {
-            return definition.isNative()
+            return OlderKind.of(definition).isEmpty()
                     ? History.Pool.of(BundledFields.pool().read(definition.json()))
                     : RecordReader.REQUEST.read(json, History.Pool.class);
         } catch (IllegalArgumentException e) {

@@ -1,6 +1,6 @@
 package io.moorage.launcher.manual;
 
-import io.moorage.cli.workload.definition.FieldDescriptions;
+import io.moorage.cli.workload.importers.FieldDescriptions;
 import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.format.bundled.BundledFields;
 import io.moorage.workload.spec.TaskFields;

@@ -8,6 +8,7 @@ import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.tasks.client.PlacedTask;
 import io.moorage.cli.tasks.client.Sandbox;
 import io.moorage.cli.text.Table;
+import io.moorage.cli.workload.definition.Definition;
 import io.moorage.cli.workload.kind.BundledKind;
 import io.moorage.cli.workload.kind.Listing;
 import io.moorage.cli.workload.kind.NativeRun;
@@ -70,7 +71,7 @@ public record BatchJobs(MasterClient master) implements BundledKind {
 
     @Override
     public Submission submission(RunRequest request) {
-        return request.definition().isStored()
+        return request.definition().has(Definition.Trait.STORED_ONLY)
                 ? new StoredSubmission(new StoredDefinitions(master), request)
                 : new BatchRun(this, request);
     }

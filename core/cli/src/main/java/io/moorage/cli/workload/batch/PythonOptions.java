@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.command.Verb;
-import io.moorage.cli.workload.definition.Definition;
+import io.moorage.cli.workload.definition.NativeSyntax;
 import io.moorage.cli.workload.prepare.Preparations;
 import io.moorage.codec.text.SourceMap;
 import io.moorage.workload.spec.PythonSpec;
@@ -54,7 +54,7 @@ final class PythonOptions {
             python.setAll(earlier.<ObjectNode>deepCopy().retain("source", "lock"));
         }
         // A file name without a directory makes paths relative to the current one.
-        var definition = new Definition(Definition.Kind.OTHER, job, "moor batch run", new SourceMap(), List.of());
+        var definition = NativeSyntax.of(job, "moor batch run", new SourceMap());
         new Preparations(verb, master, new PreparationJobs(verb, master), false, false).resolve(List.of(definition));
     }
 }

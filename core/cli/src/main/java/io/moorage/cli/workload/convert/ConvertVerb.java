@@ -11,7 +11,6 @@ import io.moorage.cli.command.Failures;
 import io.moorage.cli.workload.WorkloadResolver;
 import io.moorage.cli.workload.batch.StoredDefinitions;
 import io.moorage.cli.workload.compose.ComposeRun;
-import io.moorage.cli.workload.definition.FileTemplate;
 import io.moorage.cli.workload.definition.VariableOptions;
 import io.moorage.cli.workload.definition.YamlWriter;
 import io.moorage.cli.workload.kind.KindClient;

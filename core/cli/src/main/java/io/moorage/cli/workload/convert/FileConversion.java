@@ -8,9 +8,9 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.workload.definition.Definition;
-import io.moorage.cli.workload.definition.FileTemplate;
 import io.moorage.cli.workload.definition.Rejections;
 import io.moorage.cli.workload.definition.ServicePaths;
+import io.moorage.cli.workload.importers.OlderKind;
 import io.moorage.cli.workload.kind.KindClient;
 import io.moorage.codec.text.InvalidTextException;
 import io.moorage.workload.spec.PythonSpec;
@@ -113,7 +113,7 @@ final class FileConversion {
                 .toList();
         for (int i = 0; i < all.size(); i++) {
             var definition = definitions.get(i);
-            if (!definition.isNative() && definition.kindName().matches("service|pod")) {
+            if (OlderKind.of(definition).isPresent() && definition.has(Definition.Trait.PATH_ID)) {
                 GroupSettings.apply(
                         all.get(i).definition(),
                         definition.groups(),
@@ -125,13 +125,13 @@ final class FileConversion {
 
     private Converted convert(Definition definition) {
         var json = definition.json().deepCopy();
-        var passed = definition.kind() == Definition.Kind.OTHER ? json.remove("passEnv") : null;
+        var passed = definition.has(Definition.Trait.PASSES_VARIABLES) ? json.remove("passEnv") : null;
         // In the older syntax, the master reads only an environment that the CLI has resolved.
-        var python = definition.kind() == Definition.Kind.BATCH && !definition.isNative()
+        var python = definition.notation() == OlderKind.BATCH
                 ? json.remove(PythonSpec.NAME)
                 : null;
         var directories = new HashMap<String, String>();
-        for (var holder : definition.readsSharedFields() ? Definition.localWorkdirs(json) : List.<ObjectNode>of()) {
+        for (var holder : definition.has(Definition.Trait.UPLOADS_FILES) ? Definition.localWorkdirs(json) : List.<ObjectNode>of()) {
             var path = holder.get(SharedFields.WORKDIR).asText();
             var standIn = BundleManifest.idOf(UUID.nameUUIDFromBytes(path.getBytes(StandardCharsets.UTF_8))
                     .toString()

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * Replaces {@code ${var.NAME}} in the values of a parsed file. It makes one pass over the parsed values, so an inserted
  * value can neither change the structure nor be expanded again.
  */
-final class DefinitionVariables {
+public final class DefinitionVariables {
     static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_-]*");
 
     /** Limits the characters that variables insert into one file. */
@@ -43,19 +43,19 @@ final class DefinitionVariables {
             Set.of("env", "labels", "args", "cmd", "command", "image", "version", "files");
 
     /** A reference to a variable, as it is written. */
-    record Reference(String name, String text, Optional<String> byDefault) {}
+    public record Reference(String name, String text, Optional<String> byDefault) {}
 
     private final Map<String, String> values;
     private final Set<String> used = new HashSet<>();
     private final SortedMap<String, String> usedInIds = new TreeMap<>();
     private long inserted;
 
-    DefinitionVariables(Map<String, String> values) {
+    public DefinitionVariables(Map<String, String> values) {
         this.values = new TreeMap<>(values);
     }
 
     /** Returns the first reference to each variable in the documents' values. */
-    static Collection<Reference> references(List<JsonNode> documents) {
+    public static Collection<Reference> references(List<JsonNode> documents) {
         var references = new LinkedHashMap<String, Reference>();
         documents.stream()
                 .flatMap(DefinitionVariables::texts)
@@ -75,23 +75,23 @@ final class DefinitionVariables {
     }
 
     /** Returns text from which substitution gives the original. */
-    static String escape(String text) {
+    public static String escape(String text) {
         int end = text.lastIndexOf('}') + 1;
         return REFERENCE.matcher(text.substring(0, end)).replaceAll("\\$$0") + text.substring(end);
     }
 
     /** Returns the sorted names that nothing has referred to. */
-    List<String> unused() {
+    public List<String> unused() {
         return values.keySet().stream().filter(name -> !used.contains(name)).toList();
     }
 
     /** Returns the values that have become part of the ID of a definition in the format {@code moorage: 1}. */
-    SortedMap<String, String> usedInIds() {
+    public SortedMap<String, String> usedInIds() {
         return usedInIds;
     }
 
     /** Returns warnings about references and values that are probably mistakes. Call it before substituting. */
-    List<String> cautions(List<JsonNode> documents) {
+    public List<String> cautions(List<JsonNode> documents) {
         var references = documents.stream()
                 .flatMap(document -> WRONG_CASE.matcher(Json.compact(document)).results())
                 .map(reference -> "'%s}' is sent as text. To refer to a variable, write 'var' in lower case."
@@ -107,7 +107,7 @@ final class DefinitionVariables {
     }
 
     /** Changes a document in place. The file's text is used only to find the line of an error. */
-    void substitute(JsonNode document, SourceMap source, String text) {
+    public void substitute(JsonNode document, SourceMap source, String text) {
         substitute(document, new Position(source, text, 1, false, false, false));
     }
 

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * An unquoted YAML value, or the value of a variable. It stays text, exactly as written, unless its field takes a number
  * or a boolean.
  */
-final class PlainScalar extends TextNode {
+public final class PlainScalar extends TextNode {
     private static final long serialVersionUID = 1L;
 
     /** Excludes leading zeros: 010 is eight in YAML 1.1 and ten in YAML 1.2. */
@@ -23,11 +23,11 @@ final class PlainScalar extends TextNode {
         super(text);
     }
 
-    JsonNode toNumber() {
+    public JsonNode toNumber() {
         return NUMBER.matcher(asText()).matches() ? DecimalNode.valueOf(new BigDecimal(asText())) : this;
     }
 
-    JsonNode toBoolean() {
+    public JsonNode toBoolean() {
         return switch (asText().toLowerCase(Locale.ROOT)) {
             case "true", "yes", "on" -> BooleanNode.TRUE;
             case "false", "no", "off" -> BooleanNode.FALSE;

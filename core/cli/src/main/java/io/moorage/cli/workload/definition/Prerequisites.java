@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the definitions that others of the same command depend on. In the format {@code moorage: 1}, they can be of any kind. */
+/** Finds the definitions that others of the same command depend on. They can be of any kind. */
 public final class Prerequisites {
     private final Map<String, List<Definition>> byId;
     private final List<Definition> services;
@@ -18,15 +18,15 @@ public final class Prerequisites {
     /** Returns the definitions that must precede this one.  */
     public List<Definition> of(Definition dependent) {
         return Stream.concat(
-                        dependent.prerequisites().stream(),
-                        dependent.scheduledAfter().stream().map("cron:"::concat))
+                        dependent.links().after().stream(),
+                        dependent.prerequisites().stream().map(id -> dependent.kindName() + ":" + id))
                 .flatMap(reference -> find(dependent, reference).stream())
                 .toList();
     }
 
     /** Resolves {@code ID} or {@code KIND:ID}. A plain ID means the dependent's own kind if that has it, and otherwise all kinds that do. */
     public List<Definition> find(Definition dependent, String reference) {
-        int colon = dependent.isNative() ? reference.indexOf(':') : -1;
+        int colon = reference.indexOf(':');
         var id = reference.substring(colon + 1);
         var kind = reference.substring(0, Math.max(0, colon));
         var named = byId.getOrDefault(relative(id), List.of()).stream()
@@ -40,7 +40,7 @@ public final class Prerequisites {
                     .filter(members -> !members.isEmpty())
                     .findFirst()
                     .orElse(List.of());
-            if (kind.equals("service") || (kind.isEmpty() && !found.isEmpty())) {
+            if (kind.equals(dependent.kindName()) || (kind.isEmpty() && !found.isEmpty())) {
                 return found;
             }
             named = named.stream().filter(other -> !other.hasPathId()).toList();
@@ -54,7 +54,7 @@ public final class Prerequisites {
         var own = named.stream()
                 .filter(other -> other.kindName().equals(dependent.kindName()))
                 .toList();
-        return own.isEmpty() && dependent.isNative() ? named : own;
+        return own.isEmpty() ? named : own;
     }
 
     /** Returns the paths that a service's reference to another can mean. Only a plain name, or one that starts with a dot, is relative. */

@@ -6,20 +6,17 @@ import java.util.List;
 import java.util.function.BiFunction;
 
 /** Orders definitions so that each follows its prerequisites. Rejects duplicates and cycles. */
-final class SubmissionOrder {
-    /** In the format {@code moorage: 1}, a job without a schedule replaces the scheduled one with its ID. */
+public final class SubmissionOrder {
     private record Key(String kind, String id) {
         Key(Definition definition) {
-            this(
-                    definition.isNative() && definition.kindName().equals("cron") ? "batch" : definition.kindName(),
-                    definition.id());
+            this(definition.namespace(), definition.id());
         }
     }
 
     private SubmissionOrder() {}
 
     /** {@code error} creates the exception for a definition and a cause. */
-    static List<Definition> sort(List<Definition> definitions, BiFunction<Definition, String, RuntimeException> error) {
+    public static List<Definition> sort(List<Definition> definitions, BiFunction<Definition, String, RuntimeException> error) {
         var remaining = new LinkedHashMap<Key, Definition>();
         for (var definition : definitions) {
             var earlier = remaining.put(new Key(definition), definition);

@@ -38,7 +38,7 @@ import org.snakeyaml.engine.v2.scanner.StreamReader;
  * Builds JSON trees from YAML. It works on parser events because a YAML loader would guess the types of unquoted
  * values and lose their spelling and line. An alias is expanded by reading its anchor's events again.
  */
-final class YamlReader {
+public final class YamlReader {
     /** Limits how many values aliases may add to a file. */
     private static final int EXPANSION_MAX = 1_000_000;
 
@@ -80,7 +80,7 @@ final class YamlReader {
     }
 
     /** Returns the documents that are not empty. */
-    static List<JsonNode> parseAll(String text, SourceMap source) {
+    public static List<JsonNode> parseAll(String text, SourceMap source) {
         var reader = new YamlReader(text, source);
         try {
             reader.scan(text);

@@ -9,7 +9,6 @@ import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.command.LossConfirmation;
 import io.moorage.cli.command.Verb;
-import io.moorage.workload.format.FieldTable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -117,9 +116,6 @@ public record KindClient(MasterClient master, String name, String plugin, String
     }
 
     public Answer submit(JsonNode definition, boolean dryRun, boolean force, boolean replace) {
-        if (FieldTable.selects(definition)) {
-            return put("dryRun=%b&force=%b".formatted(dryRun, force), definition);
-        }
         return master.post(
                 path("") + "?dryRun=%b&force=%b&replace=%b".formatted(dryRun, force, replace), Optional.of(definition));
     }

@@ -6,7 +6,6 @@ import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.command.Verb;
 import io.moorage.cli.volumes.VolumeCommands;
 import io.moorage.cli.workload.definition.Definition;
-import io.moorage.cli.workload.definition.PassedVariables;
 import io.moorage.cli.workload.definition.Rejections;
 import java.util.HashSet;
 import java.util.Optional;
@@ -32,9 +31,6 @@ public final class KindRun implements Submission {
         this.request = request;
         verb = request.verb();
         definition = request.definition();
-        if (definition.kind() == Definition.Kind.OTHER) {
-            PassedVariables.expand(definition.json(), verb.surroundings().environment(), verb::warn);
-        }
         kind = KindClient.named(master, definition.kindName());
         volumes = new VolumeCommands(verb, master);
         id = definition.id();

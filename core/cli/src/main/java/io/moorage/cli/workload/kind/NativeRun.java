@@ -86,11 +86,12 @@ public final class NativeRun implements Submission {
     public void validate() {
         var json = definition.json().deepCopy();
         var restored = Json.object();
-        if (kind.name().equals("batch") && omitPending(json, definition.prerequisites())) {
-            definition.prerequisites().forEach(restored.putArray("after")::add);
+        var after = Json.texts(json.path("after"));
+        if (kind.name().equals("batch") && omitPending(json, after)) {
+            after.forEach(restored.putArray("after")::add);
         }
         if (json.path("schedule") instanceof ObjectNode schedule
-                && omitPending(schedule, definition.scheduledAfter())) {
+                && omitPending(schedule, definition.prerequisites())) {
             restored.set("schedule", complete().path("schedule"));
             if (!schedule.has("after")) {
                 schedule.put("at", "@daily");

@@ -10,7 +10,7 @@ import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.command.Verb;
 import io.moorage.cli.workdir.BuildContext;
-import io.moorage.cli.workload.definition.Definition;
+import io.moorage.cli.workload.definition.NativeSyntax;
 import io.moorage.codec.text.SourceMap;
 import io.moorage.protocol.api.BundleApi;
 import io.moorage.workload.spec.BuildField;
@@ -34,7 +34,7 @@ public final class Builds implements Preparation {
             throws InterruptedException {
         var path = directory.toAbsolutePath().normalize();
         var task = Json.object().put("id", String.valueOf(path.getFileName())).put(FIELD, path.toString());
-        var definition = new Definition(Definition.Kind.BATCH, task, path.toString(), new SourceMap(), List.of());
+        var definition = NativeSyntax.of(task, path.toString(), new SourceMap());
         new Builds().prepare(task, new Destination(verb, master, jobs, definition, role, false));
         return task.get(IMAGE).asText();
     }

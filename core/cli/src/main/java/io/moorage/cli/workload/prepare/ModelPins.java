@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.ModelSource;
 import io.moorage.cli.client.FailedException;
+import io.moorage.cli.workload.definition.Definition;
 import io.moorage.trust.model.ModelRepository;
 import io.moorage.trust.model.Retries;
 import io.moorage.workload.spec.ModelSpec;
@@ -29,6 +30,11 @@ final class ModelPins implements Preparation {
     private final Map<JsonNode, String> pins = new HashMap<>();
 
     @Override
+    public Definition.Trait trait() {
+        return Definition.Trait.PINS_MODELS;
+    }
+
+    @Override
     public boolean appliesTo(ObjectNode task) {
         return task.path(ModelSpec.NAME).isObject()
                 && task.path(ModelSpec.NAME).valueStream().anyMatch(ModelPins::isOpen);
@@ -51,9 +57,6 @@ final class ModelPins implements Preparation {
 
     @Override
     public void prepare(ObjectNode task, Destination to) throws InterruptedException {
-        if (!to.definition().isNative()) {
-            return;
-        }
         var account = new ModelAccount(to.verb().surroundings());
         for (var entry : openEntries(task)) {
             account.addDefaults(entry);

@@ -2,6 +2,7 @@ package io.moorage.cli.workload.prepare;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.bundle.BundleManifest;
+import io.moorage.cli.workload.definition.Definition;
 
 /**
  * One kind of local input in a task's fields. A task is a definition, or one of its steps, containers or components. One
@@ -10,6 +11,11 @@ import io.moorage.api.bundle.BundleManifest;
 public interface Preparation {
     /** A valid ID that names no bundle. */
     String PLACEHOLDER = BundleManifest.idOf("0".repeat(64));
+
+    /** Returns what a definition must declare to have this input prepared. */
+    default Definition.Trait trait() {
+        return Definition.Trait.UPLOADS_FILES;
+    }
 
     /** Returns whether the task has such an input. */
     boolean appliesTo(ObjectNode task);

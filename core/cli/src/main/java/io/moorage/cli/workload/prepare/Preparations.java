@@ -58,26 +58,28 @@ public final class Preparations {
         }
         for (var destination : destinations) {
             for (var preparation : all) {
-                for (var task : tasks(destination.definition().json(), preparation)) {
-                    preparation.prepare(task, destination);
+                if (destination.definition().has(preparation.trait())) {
+                    for (var task : tasks(destination.definition().json(), preparation)) {
+                        preparation.prepare(task, destination);
+                    }
                 }
             }
         }
     }
 
     private boolean hasLocalInputs(Definition definition) {
-        if (!definition.readsSharedFields() || needed(definition).isEmpty()) {
+        if (needed(definition).isEmpty()) {
             return false;
         }
         // A plugin that accepts the path has a field of this name for another purpose.
-        return definition.kind() != Definition.Kind.OTHER
-                || definition.isNative()
+        return !definition.has(Definition.Trait.MAY_OWN_PATHS)
                 || !dryRun(definition, definition.json()).ok();
     }
 
     private List<Preparation> needed(Definition definition) {
         return all.stream()
-                .filter(preparation -> !tasks(definition.json(), preparation).isEmpty())
+                .filter(preparation -> definition.has(preparation.trait())
+                        && !tasks(definition.json(), preparation).isEmpty())
                 .toList();
     }
 
@@ -93,23 +95,23 @@ public final class Preparations {
      */
     private String role(Definition definition, boolean alone) {
         var named = definition.json().path("role");
-        if (definition.isStored() && named.isTextual()) {
-            return named.asText();
+        if (definition.has(Definition.Trait.STORED_ONLY)) {
+            return named.isTextual() ? named.asText() : storedRole(definition);
         }
-        var probe = definition.json().deepCopy();
-        if (definition.isNative()) {
-            probe.remove(List.of("after", "source"));
-        }
+        var probe = definition.notation().standalone(definition.json());
         stub(probe);
-        var known = definition.isStored()
-                ? master.get(MasterClient.path("/moorage/v1/batch/_stored", definition.id()))
-                : dryRun(definition, probe);
+        var known = dryRun(definition, probe);
         if (alone && known.invalid() && needed(definition).stream().anyMatch(Preparation::isSlow)) {
             Rejections.check(
                     known, definition, "Cannot run '%s'.".formatted(definition.file()), "Fix the file and retry.");
         }
         var role = known.json().has("role") ? known.json().get("role") : named;
         return role.isTextual() ? role.asText() : LocalBundle.defaultRole(master);
+    }
+
+    private String storedRole(Definition definition) {
+        var stored = KindClient.named(master, definition.kindName()).view(definition.id(), "definition");
+        return stored.ok() ? stored.json().at("/complete/role").asText("*") : LocalBundle.defaultRole(master);
     }
 
     private Answer dryRun(Definition definition, JsonNode json) {

@@ -6,8 +6,6 @@ import io.moorage.api.FetchUri;
 import io.moorage.api.PythonEnvironment;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.workload.definition.Definition;
-import io.moorage.cli.workload.definition.Rejections;
-import io.moorage.cli.workload.kind.KindClient;
 import io.moorage.workload.format.bundled.BundledFields;
 import io.moorage.workload.spec.PythonSpec;
 import java.util.List;
@@ -36,21 +34,15 @@ record PythonJobs(ObjectNode definition, ObjectNode task, String role) {
     /** Other expressions may need the ports or variables of the workload itself. */
     private static final Pattern OTHER_EXPRESSION = Pattern.compile("\\{\\{(?!\\s*secret\\s)");
 
-    /** Has the master convert a batch definition in the older syntax. */
     static PythonJobs of(ObjectNode task, Destination to) {
         var given = to.definition();
-        if (given.isNative()) {
-            return new PythonJobs(given.json(), task, to.role());
-        }
         var probe = given.json().deepCopy();
         Preparations.stub(probe);
-        var converted = Rejections.check(
-                        KindClient.named(to.master(), "batch").put("convert=true", probe),
-                        given,
-                        "Cannot run '%s'.".formatted(given.file()),
-                        "Fix the file and retry.")
-                .json()
-                .withObjectProperty("complete");
+        var translated = given.notation().translate(to.master(), given, probe);
+        if (translated.isEmpty()) {
+            return new PythonJobs(given.json(), task, to.role());
+        }
+        var converted = translated.get();
         var requirements = task.at("/python/requirements");
         var user = Definition.tasks(converted).stream()
                 .filter(one -> one.at("/python/requirements").equals(requirements))
@@ -80,8 +72,7 @@ record PythonJobs(ObjectNode definition, ObjectNode task, String role) {
         job.set(PythonSpec.NAME, python);
         job.withObjectProperty("env").put(PythonEnvironment.TRIAL_VARIABLE, "true");
         boolean hasParts = task.equals(definition)
-                && (Definition.tasks(task).size() > 1
-                        || definition.path("kind").asText().equals("engine"));
+                && (Definition.tasks(task).size() > 1 || task.has("template"));
         field("mem").ifPresent(mem -> job.set("mem", mem));
         return hasParts && !job.has("mem") ? job.put("mem", PARTS_MEM) : job;
     }

@@ -44,6 +44,11 @@ final class PythonLocks implements Preparation {
     }
 
     @Override
+    public Definition.Trait trait() {
+        return Definition.Trait.LOCKS_PYTHON;
+    }
+
+    @Override
     public boolean appliesTo(ObjectNode task) {
         var python = task.path(PythonSpec.NAME);
         return python.isTextual() || (python.path(REQUIREMENTS).isTextual() && !python.hasNonNull(LOCK));
@@ -56,9 +61,6 @@ final class PythonLocks implements Preparation {
 
     @Override
     public void prepare(ObjectNode task, Destination to) throws InterruptedException {
-        if (!to.definition().isNative() && to.definition().kind() != Definition.Kind.BATCH) {
-            return;
-        }
         var given = Inputs.of(task.get(PythonSpec.NAME)).requirements();
         var file = to.path(task, PythonSpec.NAME, given);
         var python = expand(task);

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.workload.definition.Definition;
-import io.moorage.cli.workload.definition.DefinitionFile;
+import io.moorage.cli.workload.importers.DefinitionFile;
 import io.moorage.codec.text.InvalidTextException;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.workload.definition.DefinitionFile;
+import io.moorage.cli.workload.importers.DefinitionFile;
 import io.moorage.workload.format.bundled.BundledFields;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.moorage.cli.workload.importers.DefinitionFile;
+import io.moorage.cli.workload.importers.OlderKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -77,7 +79,7 @@ class NativeSyntaxTest {
     void shouldReadOlderDocumentsOfTheSameFileAsBefore() {
         var definitions = parse(WEB + "CMD: x\n---\nid: old\ncmd: echo ${var.A}\n");
 
-        assertThat(definitions).extracting(Definition::isNative).containsExactly(true, false);
+        assertThat(definitions).extracting(definition -> OlderKind.of(definition).isEmpty()).containsExactly(true, false);
         assertThat(warnings).singleElement().asString().contains("as text");
     }
 

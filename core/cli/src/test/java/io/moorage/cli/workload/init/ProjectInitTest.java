@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.Terminal;
-import io.moorage.cli.workload.definition.DefinitionFile;
+import io.moorage.cli.workload.importers.DefinitionFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -46,6 +46,16 @@ public final class BundledFields {
         return all().stream().filter(table -> table.kind().equals(kind)).findFirst();
     }
 
+    /** Returns whether the IDs of a kind are paths, to which the IDs in {@code after} can be relative. */
+    public static boolean hasPathId(String kind) {
+        return kind.equals(service().kind());
+    }
+
+    /** Returns the JSON pointers to the fields of a kind that can name local files. Each is a text or a list. */
+    public static List<String> localFiles(String kind) {
+        return kind.equals(engine().kind()) ? List.of("/job/jar", "/job/sql", "/job/libraries") : List.of();
+    }
+
     /** Returns the KIND of the route {@code /moorage/v1/workloads/KIND} that accepts a definition in the format. */
     public static String route(JsonNode definition) {
         var kind = definition.path("kind").asText();

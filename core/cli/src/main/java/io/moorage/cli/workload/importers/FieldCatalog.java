@@ -1,10 +1,13 @@
-package io.moorage.cli.workload.definition;
+package io.moorage.cli.workload.importers;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.moorage.cli.client.Json;
+import io.moorage.cli.workload.definition.Definition;
+import io.moorage.cli.workload.definition.NativeSyntax;
+import io.moorage.cli.workload.definition.PlainScalar;
 import io.moorage.codec.text.SourceMap;
 import io.moorage.codec.text.UserText;
 import io.moorage.workload.format.Spelling;
@@ -35,11 +38,11 @@ record FieldCatalog(SourceMap source, BiConsumer<Integer, String> warnings) {
                     + "|forcePullImage|privileged|executable|extract)\\.");
 
     /** Converts the definition's values in place and reports its unknown keys. */
-    void apply(Definition.Kind kind, ObjectNode definition) {
+    void apply(OlderKind kind, ObjectNode definition) {
         var fields = FIELDS.path(kind.name().toLowerCase(Locale.ROOT));
         definition
                 .properties()
-                .removeIf(field -> isExtension(field.getKey())
+                .removeIf(field -> NativeSyntax.isExtension(field.getKey())
                         || fields.path(field.getKey()).asText().equals("output"));
         for (var key : List.of("kind", "id", "role")) {
             if (definition.get(key) instanceof PlainScalar plain) {
@@ -52,7 +55,7 @@ record FieldCatalog(SourceMap source, BiConsumer<Integer, String> warnings) {
     /** Warns about each key of the object that is not among the known ones. */
     void checkKeys(JsonNode object, List<String> known, String prefix) {
         object.fieldNames().forEachRemaining(key -> {
-            if (!known.contains(key) && !isExtension(key)) {
+            if (!known.contains(key) && !NativeSyntax.isExtension(key)) {
                 // A group whose member list is misspelled is read as a service.
                 var advice = Stream.concat(
                                 known.stream(),
@@ -75,12 +78,7 @@ record FieldCatalog(SourceMap source, BiConsumer<Integer, String> warnings) {
                                 "Key '%s%s' is case-sensitive. Did you mean '%s'?".formatted(prefix, key, right))));
     }
 
-    /** Returns whether the key is reserved for YAML anchors and editor settings. */
-    static boolean isExtension(String key) {
-        return key.startsWith("x-") || key.equals("$schema");
-    }
-
-    private JsonNode convert(Definition.Kind kind, JsonNode value, JsonNode type, String prefix) {
+    private JsonNode convert(OlderKind kind, JsonNode value, JsonNode type, String prefix) {
         if (value instanceof ArrayNode array) {
             for (int i = 0; i < array.size(); i++) {
                 array.set(i, convert(kind, array.get(i), type, prefix));
@@ -107,7 +105,7 @@ record FieldCatalog(SourceMap source, BiConsumer<Integer, String> warnings) {
                             ? plain.toBoolean()
                             : plain.toNumber();
             };
-        } else if ((kind == Definition.Kind.CRON || prefix.contains("matrix."))
+        } else if ((kind == OlderKind.CRON || prefix.contains("matrix."))
                 && value.isNumber()
                 && type.asText().equals("text")) {
             // The API accepts a number here, but would shorten 1.10 to 1.1.
@@ -117,7 +115,7 @@ record FieldCatalog(SourceMap source, BiConsumer<Integer, String> warnings) {
     }
 
     private static JsonNode load() {
-        try (var in = Objects.requireNonNull(FieldCatalog.class.getResourceAsStream("fields.json"))) {
+        try (var in = Objects.requireNonNull(Definition.class.getResourceAsStream("fields.json"))) {
             var fields = Json.read(UserText.read(in));
             // A workflow's step also has the fields of a job.
             fields.withObject("/batch/steps")

@@ -1,8 +1,13 @@
-package io.moorage.cli.workload.definition;
+package io.moorage.cli.workload.importers;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.Json;
+import io.moorage.cli.workload.definition.Definition;
+import io.moorage.cli.workload.definition.DefinitionVariables;
+import io.moorage.cli.workload.definition.NativeSyntax;
+import io.moorage.cli.workload.definition.SubmissionOrder;
+import io.moorage.cli.workload.definition.YamlReader;
 import io.moorage.codec.text.InvalidTextException;
 import io.moorage.codec.text.SourceMap;
 import io.moorage.codec.text.UserJson;
@@ -70,18 +75,18 @@ public final class DefinitionFile {
     }
 
     /** Parses one file of a directory, whose files share their variables. Returns nothing unless it is in the format {@code moorage: 1}. */
-    static List<Definition> parseNative(
+    public static List<Definition> parseNative(
             String file, String text, DefinitionVariables variables, Consumer<String> warnings) {
         var reader = new DefinitionFile(file, warnings);
         var documents = documents(file, text, reader.source);
-        if (documents.stream().noneMatch(DefinitionFile::isNative)) {
+        if (documents.stream().noneMatch(DefinitionFile::hasMarker)) {
             return List.of();
         }
         reader.reportDuplicates(true);
         reader.substitute(documents, variables, text);
         documents.forEach(document -> reader.collect(document, "", 1));
         for (var definition : reader.definitions) {
-            if (!definition.isNative()) {
+            if (OlderKind.of(definition).isPresent()) {
                 throw new InvalidTextException(
                         definition.line(),
                         "the definition lacks 'moorage: 1', which a directory requires; see 'moor convert'");
@@ -96,9 +101,9 @@ public final class DefinitionFile {
         return json ? UserJson.parseAll(text, source) : YamlReader.parseAll(text, source);
     }
 
-    private static boolean isNative(JsonNode document) {
+    private static boolean hasMarker(JsonNode document) {
         return document.isArray()
-                ? document.valueStream().anyMatch(DefinitionFile::isNative)
+                ? document.valueStream().anyMatch(DefinitionFile::hasMarker)
                 : FieldTable.selects(document);
     }
 
@@ -124,18 +129,18 @@ public final class DefinitionFile {
 
     private List<Definition> read(String text, Optional<Map<String, String>> values, Translator translator) {
         var documents = documents(file, text, source);
-        reportDuplicates(documents.stream().anyMatch(DefinitionFile::isNative));
+        reportDuplicates(documents.stream().anyMatch(DefinitionFile::hasMarker));
         var translated = translator.translate(documents, source);
         if (translated.isPresent()) {
             collect(translated.get(), "", 1);
             return List.copyOf(definitions);
         }
         var filled = documents.stream()
-                .filter(document -> values.isPresent() || isNative(document))
+                .filter(document -> values.isPresent() || hasMarker(document))
                 .toList();
         if (values.isEmpty()
                 && documents.stream()
-                        .filter(document -> !isNative(document))
+                        .filter(document -> !hasMarker(document))
                         .anyMatch(document -> Json.compact(document).contains("${var."))) {
             warnings.accept("%s is sent with its ${var.NAME} as text. To fill variables, pass --var or --vars."
                     .formatted(file));
@@ -162,8 +167,8 @@ public final class DefinitionFile {
                 throw new InvalidTextException(
                         line, "a group cannot contain the format 'moorage: 1'; write the full path in 'id'");
             }
-            NativeSyntax.prepare(object, source);
-            definitions.add(new Definition(Definition.Kind.OTHER, object, file, source, List.of()));
+            MixedSyntax.rejectOlderKind(object, source);
+            definitions.add(NativeSyntax.read(object, file, source));
         } else if (node.path("kind").isTextual()) {
             // The output of 'moor describe -o json' wraps the definition.
             add(
@@ -220,39 +225,39 @@ public final class DefinitionFile {
         if (json.path("kind").isTextual() && !json.has("apiVersion")) {
             json.put("kind", json.get("kind").asText().toLowerCase(Locale.ROOT));
         }
-        var kind = Definition.Kind.of(json);
-        var definition = new Definition(kind, json, file, source, List.copyOf(enclosingGroups));
-        if (definition.hasPathId() && json.has("revocable")) {
+        var kind = OlderKind.recognize(json);
+        var definition = kind.read(json, file, source, List.copyOf(enclosingGroups));
+        if (definition.has(Definition.Trait.PATH_ID) && json.has("revocable")) {
             warn(
                     source.line(json, "revocable"),
                     "'revocable' is ignored: services always run on regular resources. It applies to batch jobs, cron jobs and the workers of engines.");
             json.remove("revocable");
         }
-        NativeSyntax.rejectImageSources(definition);
-        NativeSyntax.misplacedKey(definition)
+        MixedSyntax.rejectImageSources(definition);
+        MixedSyntax.misplacedKey(definition)
                 .ifPresent(key -> warn(
                         source.line(json, key),
                         "This '%s' belongs to the format 'moorage: 1', but the definition is read in the older syntax. Add the line 'moorage: 1'."
                                 .formatted(key)));
         catalog.apply(kind, json);
         IgnoredSettings.report(definition, this::warn);
-        if (kind == Definition.Kind.POD && !enclosingGroups.isEmpty()) {
+        if (kind == OlderKind.POD && !enclosingGroups.isEmpty()) {
             warn(
                     definition.line(),
                     "A pod is submitted without its group's settings. Use PUT /v2/groups to apply them.");
         }
-        if (definition.hasPathId()) {
+        if (definition.has(Definition.Trait.PATH_ID)) {
             if (!json.path("id").isTextual() || json.get("id").asText().isBlank()) {
                 throw new InvalidTextException(definition.line(), "a service needs an 'id', such as \"/web\"");
             }
             if (!group.isEmpty()) {
                 json.put("id", resolve(group, json.get("id").asText()));
             }
-        } else if (kind == Definition.Kind.CRON && !Definition.isTriggered(json)) {
+        } else if (kind == OlderKind.CRON && !OlderKind.isTriggered(json)) {
             throw new InvalidTextException(
                     definition.line(),
                     "a cron job needs 'schedule' or 'parents'; the schedule R1//P1D runs it once, now");
-        } else if (kind == Definition.Kind.CRON
+        } else if (kind == OlderKind.CRON
                 && !json.path("parents").isEmpty()
                 && !json.path("schedule").asText("").isEmpty()) {
             warn(source.line(json, "schedule"), "The 'schedule' is ignored because the job has 'parents'.");

@@ -1,4 +1,4 @@
-package io.moorage.cli.workload.definition;
+package io.moorage.cli.workload.importers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.UserFile;
+import io.moorage.cli.workload.definition.Definition;
 import io.moorage.codec.text.InvalidTextException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -56,7 +57,7 @@ class DefinitionFileTest {
             })
     void shouldFindEveryDefinition(String text) {
         assertThat(parse(text))
-                .allMatch(found -> found.kind() == Definition.Kind.SERVICE)
+                .allMatch(found -> found.notation() == OlderKind.SERVICE)
                 .extracting(Definition::id)
                 .containsExactly("/g/a", "/g/h/b");
         assertThat(warnings).isEmpty();

@@ -1,4 +1,4 @@
-package io.moorage.cli.workload.definition;
+package io.moorage.cli.workload.importers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,7 +1,11 @@
-package io.moorage.cli.workload.definition;
+package io.moorage.cli.workload.directory;
 
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.UserFile;
+import io.moorage.cli.workload.definition.Definition;
+import io.moorage.cli.workload.definition.DefinitionVariables;
+import io.moorage.cli.workload.definition.SubmissionOrder;
+import io.moorage.cli.workload.importers.DefinitionFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

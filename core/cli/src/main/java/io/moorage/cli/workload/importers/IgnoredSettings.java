@@ -1,6 +1,8 @@
-package io.moorage.cli.workload.definition;
+package io.moorage.cli.workload.importers;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.cli.workload.definition.Definition;
+import io.moorage.cli.workload.definition.Notation;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.Problems;
@@ -27,8 +29,8 @@ final class IgnoredSettings {
                             value -> value.isArray() || value.asText().equals("*"))));
 
     /** The fields that need a {@code kind}, each with the older fields that take precedence over it. */
-    private static final Map<Definition.Kind, Map<String, List<String>>> OLDER_SPELLINGS = Map.of(
-            Definition.Kind.SERVICE,
+    private static final Map<Notation, Map<String, List<String>>> OLDER_SPELLINGS = Map.of(
+            OlderKind.SERVICE,
             Map.of(
                     "command",
                     List.of("/cmd", "/args"),
@@ -36,9 +38,9 @@ final class IgnoredSettings {
                     List.of("/container/docker/image"),
                     "workdir",
                     List.of()),
-            Definition.Kind.POD,
+            OlderKind.POD,
             Map.of("workdir", List.of()),
-            Definition.Kind.CRON,
+            OlderKind.CRON,
             Map.of(
                     "env",
                     List.of(),
@@ -61,7 +63,7 @@ final class IgnoredSettings {
                 .filter(variables -> variables.has(""))
                 .forEach(variables -> warnings.accept(source.line(variables, ""), UNNAMED_VARIABLE));
         SHAPES.forEach((field, shape) -> {
-            if (definition.kind() != Definition.Kind.OTHER
+            if (definition.notation() != OlderKind.OTHER
                     && json.hasNonNull(field)
                     && !shape.test().test(json.get(field))) {
                 warnings.accept(
@@ -72,7 +74,7 @@ final class IgnoredSettings {
         reportNotify(definition, warnings);
         reportSharedFields(definition, warnings);
         reportEngineNetworks(definition, warnings);
-        if (definition.kind() != Definition.Kind.CRON) {
+        if (definition.notation() != OlderKind.CRON) {
             return;
         }
         for (var variable : json.path("environmentVariables")) {
@@ -115,7 +117,7 @@ final class IgnoredSettings {
 
     private static void reportSharedFields(Definition definition, BiConsumer<Integer, String> warnings) {
         var json = definition.json();
-        if (definition.kind() == Definition.Kind.POD && !definition.namesKind()) {
+        if (definition.notation() == OlderKind.POD && !definition.namesKind()) {
             json.path("containers")
                     .valueStream()
                     .filter(container -> container.hasNonNull("workdir"))
@@ -123,7 +125,7 @@ final class IgnoredSettings {
                             definition.source().line(container, "workdir"),
                             "'workdir' is ignored, because the definition has no 'kind'. Add 'kind: pod'."));
         }
-        OLDER_SPELLINGS.getOrDefault(definition.kind(), Map.of()).entrySet().stream()
+        OLDER_SPELLINGS.getOrDefault(definition.notation(), Map.of()).entrySet().stream()
                 .filter(field -> json.hasNonNull(field.getKey()))
                 .sorted(Map.Entry.comparingByKey())
                 .forEach(field -> {
@@ -138,7 +140,7 @@ final class IgnoredSettings {
                                         .formatted(
                                                 field.getKey(),
                                                 definition.kindName(),
-                                                definition.kind() == Definition.Kind.SERVICE
+                                                definition.notation() == OlderKind.SERVICE
                                                         ? ", or 'kind: batch' to run it once"
                                                         : ""));
                     } else if (older.isPresent()) {
@@ -155,7 +157,7 @@ final class IgnoredSettings {
     /** Uses the master's own reader, so that the warning and the master cannot disagree. */
     private static void reportNotify(Definition definition, BiConsumer<Integer, String> warnings) {
         var problems = new Problems(Dialect.NATIVE);
-        if (definition.kind() != Definition.Kind.OTHER) {
+        if (definition.notation() != OlderKind.OTHER) {
             NotifySpec.read(new Cursor(definition.json(), problems));
         }
         problems.all()

@@ -1,8 +1,11 @@
-package io.moorage.cli.workload.definition;
+package io.moorage.cli.workload.directory;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.workload.definition.Definition;
+import io.moorage.cli.workload.importers.DefinitionFile;
+import io.moorage.cli.workload.importers.OlderKind;
 import io.moorage.codec.text.InvalidTextException;
 import io.moorage.codec.text.SourceMap;
 import io.moorage.workload.format.FieldTable;
@@ -122,7 +125,9 @@ public final class SkippedFiles {
                     && Files.size(entry) <= IGNORED_BYTES_MAX;
             var text = searched ? DefinitionFiles.text(entry) : "";
             return text.contains(FieldTable.MARKER)
-                    ? parse(entry, text).stream().filter(Definition::isNative).toList()
+                    ? parse(entry, text).stream()
+                            .filter(definition -> OlderKind.of(definition).isEmpty())
+                            .toList()
                     : List.of();
         } catch (IOException unreadable) {
             return List.of();

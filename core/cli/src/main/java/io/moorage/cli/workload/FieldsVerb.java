@@ -1,4 +1,4 @@
-package io.moorage.cli.workload.definition;
+package io.moorage.cli.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.scheduler.SchedulerDescription;
@@ -8,6 +8,7 @@ import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
+import io.moorage.cli.workload.importers.FieldDescriptions;
 import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.format.JsonSchema;
 import io.moorage.workload.format.bundled.BundledFields;
@@ -100,8 +101,8 @@ public final class FieldsVerb extends AskingVerb {
                 "KIND is missing.",
                 "Name one of %s.".formatted(String.join(", ", new Kinds()))));
         var rows = older ? List.<FieldTable.Row>of() : selected(rows(name));
-        boolean isNative = !rows.isEmpty();
-        rows = isNative ? rows : selected(olderRows(name));
+        boolean current = !rows.isEmpty();
+        rows = current ? rows : selected(olderRows(name));
         if (rows.isEmpty()) {
             throw field.isEmpty()
                     ? FailedException.usage(
@@ -114,7 +115,7 @@ public final class FieldsVerb extends AskingVerb {
                             "Run 'moor fields %s' for that list, or 'moor fields task' for shared fields."
                                     .formatted(name));
         }
-        if (!isNative && !older) {
+        if (!current && !older) {
             note("These are fields of the older syntax, for definitions without 'moorage: 1'.");
         }
         print(name, rows);
@@ -163,13 +164,12 @@ public final class FieldsVerb extends AskingVerb {
     }
 
     private List<FieldTable.Row> rows(String name) {
-        if (name.equals("pool")) {
-            // The table does not know the settings of the bundled providers.
-            var settings = olderRows(name).stream().filter(row -> row.path().matches("(settings|secrets)\\..*"));
-            return Stream.concat(BundledFields.pool().rows().stream(), settings).toList();
-        }
+        // The table does not know the settings of the bundled providers.
+        var settings = olderRows(name).stream().filter(row -> row.path().matches("(settings|secrets)\\..*"));
         return BundledFields.find(name)
-                .map(FieldTable::rows)
+                .map(table -> table.rows().stream().anyMatch(row -> row.path().equals("provider"))
+                        ? Stream.concat(table.rows().stream(), settings).toList()
+                        : table.rows())
                 .orElseGet(() -> olderKind(name).isPresent()
                         ? List.of()
                         : fromMaster(name)

@@ -1,4 +1,4 @@
-package io.moorage.cli.workload.definition;
+package io.moorage.cli.workload.importers;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Json;

@@ -1,9 +1,13 @@
-package io.moorage.cli.workload.definition;
+package io.moorage.cli.workload.convert;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.moorage.api.bundle.BundleManifest;
 import io.moorage.cli.client.Json;
+import io.moorage.cli.workload.definition.Definition;
+import io.moorage.cli.workload.definition.DefinitionVariables;
+import io.moorage.cli.workload.definition.YamlWriter;
+import io.moorage.cli.workload.importers.DefinitionFile;
 import io.moorage.codec.text.InvalidTextException;
 import io.moorage.codec.text.SourceMap;
 import java.math.BigInteger;

@@ -1,4 +1,4 @@
-package io.moorage.cli.workload.definition;
+package io.moorage.cli.workload.directory;
 
 import io.moorage.codec.text.UserText;
 import java.io.IOException;
