@@ -31,4 +31,77 @@ class BatchKindTest {
         assertThat(host.live()).isEmpty();
         assertThat(host.get(KIND).path("workloads")).isEmpty();
     }
+
+    @Test
+    void shouldReportProgressAndTheResult() {
+        var host = new BatchHost(1);
+        host.addAgent("a", 4);
+        host.submit("{'id':'sweep','command':'work','array':2,'cpus':1,'retry':{'attempts':1}}");
+        host.offer();
+        host.start();
+        var tasks = host.live();
+        host.exit(tasks.getFirst(), 0);
+        assertThat(host.world().get(ONE).path("message").asText()).startsWith("1 of 2 done, 1 active");
+        assertThat(host.world().get(KIND).at("/workloads/0/columns/DONE").asText())
+                .isEqualTo("1/2");
+
+        host.exit(tasks.getLast(), 7);
+
+        var report = host.world().get(ONE);
+        assertThat(report.at("/result/summary").asText()).isEqualTo("1 of 2 tasks in 'sweep' failed.");
+        assertThat(report.at("/result/cause").asText()).contains("exited with code 7");
+        assertThat(report.at("/failureLog/taskId").asText())
+                .isEqualTo(report.at("/status/lastFailures/0/taskId").asText())
+                .isNotEmpty();
+        assertThat(report.has("endedAt")).isTrue();
+        assertThat(BatchHost.json(host.world().request("POST", ONE + "?action=retry", "{}"))
+                        .at("/output/retried")
+                        .asInt())
+                .isEqualTo(1);
+    }
+
+    @Test
+    void shouldListAllRunningTasksOfALargeJobOnRequest() {
+        var host = new SchedulerHost(new BatchSchedulerFactory(), 1);
+        host.addAgent("a", 64);
+        host.request(
+                "POST",
+                KIND,
+                "{'kind':'batch','id':'sweep','command':'work','array':120,'concurrency':120,'cpus':0.1,'mem':32}");
+        host.settle(8);
+
+        assertThat(host.get(ONE).path("tasks")).hasSize(100);
+        assertThat(host.get(ONE).path("moreTasks").asBoolean()).isTrue();
+        assertThat(host.get(ONE + "?allTasks=true").path("tasks")).hasSize(120);
+    }
+
+    @Test
+    void shouldSuggestReuseForManyShortTasks() {
+        var host = new BatchHost(1);
+        host.addAgent("a", 4);
+        host.submit("{'id':'sweep','command':'work','array':500,'cpus':1}");
+        host.offer();
+        assertThat(host.world().get(ONE).has("advice")).isFalse();
+
+        for (int round = 0; round < 30; round++) {
+            host.start();
+            host.live().forEach(task -> host.exit(task, 0));
+            host.offer();
+        }
+
+        assertThat(host.world().get(ONE).path("advice").asText()).contains("\"reuse\": true");
+    }
+
+    @Test
+    void shouldReportAStoredDefinitionWithoutListingIt() {
+        var host = new SchedulerHost(new BatchSchedulerFactory(), 1);
+        host.request(
+                "PUT",
+                "/moorage/v1/batch/_stored/sweep",
+                "{'id':'sweep','tasks':['x'],'parameters':[{'name':'DAY'},{'name':'MODE','default':'fast'}]}");
+
+        assertThat(host.get(ONE).at("/result/summary").asText())
+                .isEqualTo("Run it with: moor batch dispatch sweep DAY=VALUE [MODE=fast]");
+        assertThat(host.get(KIND).path("workloads")).isEmpty();
+    }
 }

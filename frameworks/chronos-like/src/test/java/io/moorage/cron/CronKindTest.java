@@ -158,4 +158,16 @@ class CronKindTest {
                 .asString()
                 .contains("One hour old.");
     }
+
+    @Test
+    void shouldReportUpcomingRunsAndColumns() {
+        var host = host();
+        host.request("POST", KIND, DEFINITION.replace("2026", "2999"));
+
+        assertThat(host.get(ONE).at("/notes/0").asText()).startsWith("Next: 2999-01-01T00:00:01");
+        assertThat(host.get(ONE).path("lifetime").asText()).isEqualTo("recurring");
+        var columns = host.get(KIND).at("/workloads/0/columns");
+        assertThat(columns.path("STATE").asText()).isEqualTo("idle");
+        assertThat(columns.path("NEXT").asText()).startsWith("2999-01-01T00:00:01");
+    }
 }

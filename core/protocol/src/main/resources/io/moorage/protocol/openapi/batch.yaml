@@ -365,6 +365,7 @@ components:
         id: {type: string}
         role: {type: string}
         parameters: {type: array, items: {$ref: '#/components/schemas/BatchParameter'}}
+        usage: {type: string, description: 'The parameters as arguments, such as `DAY=VALUE [MODE=fast]`.'}
     WholeStoredBatch:
       allOf:
         - {$ref: '#/components/schemas/StoredBatch'}

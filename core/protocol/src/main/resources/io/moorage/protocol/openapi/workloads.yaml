@@ -91,6 +91,7 @@ paths:
           in: query
           description: 'Returns its definition in the format `moorage: 1`, its actions with their latest runs, its versions, or two versions to compare.'
           schema: {type: string, enum: [definition, actions, versions, diff]}
+        - {name: allTasks, in: query, description: Also lists the running tasks that a long report leaves out., schema: {type: boolean}}
         - {name: definitions, in: query, description: 'With `false`, `view=versions` omits the definitions.', schema: {type: boolean}}
         - {name: from, in: query, description: 'For `view=diff`, a version or the number of versions after it. The default is 1.', schema: {type: string}}
         - {name: to, in: query, description: 'Like `from`. The default is 0, the current version.', schema: {type: string}}
@@ -281,6 +282,8 @@ components:
         paused: {type: boolean, description: Present if a user has paused the workload.}
         children: {type: array, items: {$ref: '#/components/schemas/WorkloadChild'}}
         owner: {type: string, description: 'The workload that owns this one, as KIND:ID.'}
+        columns: {type: object, additionalProperties: {type: string}, description: 'The cells of its row in `moor ps`, by title.'}
+        status: {type: object, additionalProperties: true, description: The kind's own status.}
         notes: {type: array, items: {type: string}}
         components: {type: array, items: {$ref: '#/components/schemas/WorkloadComponent'}}
         revocable: {type: boolean, description: Present if the workload has revocable tasks.}
@@ -326,7 +329,23 @@ components:
                   evictions: {type: integer}
             waiting: {type: array, items: {$ref: '#/components/schemas/WaitingWork'}}
             definition: {$ref: '#/components/schemas/WorkloadDefinition'}
-            status: {type: object, additionalProperties: true, description: The status that an operator keeps.}
+            moreTasks: {type: boolean, description: Present if `allTasks` would list further tasks.}
+            lifetime: {type: string, enum: [finite, recurring]}
+            endedAt: {type: string, format: date-time}
+            latestRun: {$ref: '#/components/schemas/WorkloadName'}
+            advice: {type: string}
+            result:
+              type: object
+              properties: {summary: {type: string}, cause: {type: string}, remedy: {type: string}}
+            logs: {type: array, items: {$ref: '#/components/schemas/WorkloadLog'}, description: Replaces the logs of the tasks.}
+            failureLog: {$ref: '#/components/schemas/WorkloadLog'}
+    WorkloadLog:
+      type: object
+      required: [taskId, agentId, filePrefix]
+      properties:
+        taskId: {type: string}
+        agentId: {type: string}
+        filePrefix: {type: string, description: What precedes `stdout` and `stderr` in the sandbox.}
     WorkloadChild:
       type: object
       required: [kind, id, state, message, ready, desired]
@@ -432,6 +451,7 @@ components:
         startedAt: {type: string, format: date-time}
         finishedAt: {type: string, format: date-time}
         author: {type: string}
+        output: {type: object, additionalProperties: true, description: Values for scripts. Only the response that starts the run has them.}
     StartedAction:
       allOf: [{$ref: '#/components/schemas/WorkloadName'}, {$ref: '#/components/schemas/ActionRun'}]
     WorkloadVersions:

@@ -1,5 +1,6 @@
 package io.moorage.workload.kind;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Experimental;
 import io.moorage.api.Stable;
 import io.moorage.workload.Turn;
@@ -41,8 +42,20 @@ public final class Action {
         FAILED
     }
 
-    /** The state of one run of an action, with a sentence for the user. */
-    public record Result(State state, String message) {
+    /**
+     * The state of one run of an action, with a sentence for the user.
+     *
+     * @param output values for scripts. Only the response to the request that started the run has them.
+     */
+    public record Result(State state, String message, Optional<JsonNode> output) {
+        public Result(State state, String message) {
+            this(state, message, Optional.empty());
+        }
+
+        public Result withOutput(JsonNode values) {
+            return new Result(state, message, Optional.of(values));
+        }
+
         public static Result done(String message) {
             return new Result(State.SUCCEEDED, message);
         }

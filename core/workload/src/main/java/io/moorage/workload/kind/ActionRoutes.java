@@ -91,9 +91,9 @@ final class ActionRoutes {
             history.report(turn, change.id(), name, Action.Result.failed("Run %d replaced it.".formatted(number)));
             history.started(change.id(), run);
         });
-        return Answer.json(
-                result.state() == Action.State.RUNNING ? 202 : 200,
-                run.toJson().put("kind", change.call().resource()).put("id", change.id()));
+        var json = run.toJson().put("kind", change.call().resource()).put("id", change.id());
+        result.output().ifPresent(output -> json.set("output", output));
+        return Answer.json(result.state() == Action.State.RUNNING ? 202 : 200, json);
     }
 
     private List<Run> runs(Change change) {

@@ -144,7 +144,7 @@ public final class KindRoutes {
         var workload = find(id);
         var change = new Change(turn, id, workload.role(), call);
         return switch (call.method()) {
-            case "GET", "HEAD" -> Answer.json(200, report(id, workload));
+            case "GET", "HEAD" -> Answer.json(200, report(id, workload.withAllTasks(call.flag("allTasks", false))));
             // The JDK's HttpURLConnection cannot send PATCH.
             case "PATCH", "POST" ->
                 call.parameter("replace")
@@ -321,7 +321,7 @@ public final class KindRoutes {
         var json = JsonText.object();
         var list = json.putArray("workloads");
         for (var id : kind.ids()) {
-            kind.summary(turn, id)
+            kind.listed(turn, id)
                     .filter(this::visible)
                     .ifPresent(workload -> list.add(withOwner(id, workload.toJson(call.resource()))
                             .remove(List.of("tasks", "hints", "waiting", "definition"))));

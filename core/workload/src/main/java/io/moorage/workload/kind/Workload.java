@@ -47,6 +47,7 @@ public final class Workload {
     private long readyTotal;
     private long desiredTotal;
     private boolean complete = true;
+    private Optional<Runnable> moreTasks = Optional.empty();
 
     /** Starts a report. Callers that are confined to other roles do not see it. */
     public Workload(String id, Role role) {
@@ -203,7 +204,7 @@ public final class Workload {
     }
 
     /**
-     * Sets the status that an operator keeps. It must not contain secret values.
+     * Sets the kind's own status, for scripts. It must not contain secret values.
      *
      * @since 0.6
      */
@@ -239,6 +240,126 @@ public final class Workload {
         actions = provided;
         replacement = Optional.of(replace);
         return this;
+    }
+
+    /**
+     * Marks work that ends. {@code moor run} fails if it can never be placed, and does not repeat it once it has ended.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    public Workload finite(Optional<Instant> endedAt) {
+        json.put("lifetime", "finite");
+        endedAt.ifPresent(at -> json.put("endedAt", at.toString()));
+        return this;
+    }
+
+    /**
+     * Marks a workload whose tasks are separate runs. {@code moor logs --follow} ends with the current one.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    public Workload recurring() {
+        json.put("lifetime", "recurring");
+        return this;
+    }
+
+    /**
+     * Names the workload that is the latest run. Its tasks stand for those of this one.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    public Workload latestRun(String kind, String id) {
+        json.putObject("latestRun").put("kind", kind).put("id", id);
+        return this;
+    }
+
+    /**
+     * Sets the words with which {@code moor run} ends. The cause and the remedy are printed only for a failure.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    public Workload result(String summary, String cause, String remedy) {
+        json.withObjectProperty("result")
+                .put("summary", summary)
+                .put("cause", cause)
+                .put("remedy", remedy);
+        return this;
+    }
+
+    /**
+     * Sets a sentence that {@code moor run} prints once while it waits.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    public Workload advice(String text) {
+        json.put("advice", text);
+        return this;
+    }
+
+    /**
+     * Adds a cell to the workload's row. The kind then has a table of its own in {@code moor ps}, with these columns only.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    public Workload column(String title, String text) {
+        json.withObjectProperty("columns").put(title, text);
+        return this;
+    }
+
+    /**
+     * Adds a log that {@code moor logs} prints instead of those of the tasks.
+     *
+     * @param filePrefix what precedes {@code stdout} and {@code stderr} in the sandbox
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    public Workload log(TaskId task, AgentId agent, String filePrefix) {
+        writeLog(add("logs"), task, agent, filePrefix);
+        return this;
+    }
+
+    /**
+     * Names the {@link #log} whose last lines explain a failure. By default, it is that of the first failed task.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    public Workload failureLog(TaskId task, AgentId agent, String filePrefix) {
+        writeLog(json.putObject("failureLog"), task, agent, filePrefix);
+        return this;
+    }
+
+    /**
+     * Sets what adds the running tasks that a long report leaves out. It runs only for a request that needs them all.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    public Workload moreTasks(Runnable adder) {
+        moreTasks = Optional.of(adder);
+        return this;
+    }
+
+    /** Adds the {@link #moreTasks}, or else reports that there are some. */
+    Workload withAllTasks(boolean wanted) {
+        moreTasks.ifPresent(adder -> {
+            if (wanted) {
+                adder.run();
+            } else {
+                json.put("moreTasks", true);
+            }
+        });
+        return this;
+    }
+
+    private static void writeLog(ObjectNode log, TaskId task, AgentId agent, String filePrefix) {
+        log.put("taskId", task.value()).put("agentId", agent.value()).put("filePrefix", filePrefix);
     }
 
     String id() {

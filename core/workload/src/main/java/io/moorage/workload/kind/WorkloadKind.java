@@ -33,6 +33,16 @@ public interface WorkloadKind {
         return find(turn, id);
     }
 
+    /**
+     * Reports on a workload for {@code moor ps}. Override it to add {@link Workload#column columns} or a status to the {@link #summary}.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    default Optional<Workload> listed(Turn turn, String id) {
+        return summary(turn, id);
+    }
+
     /** Returns the row that the web UI lists. Override it to add a more precise status, columns or events. */
     @Experimental
     default Optional<ListEntry> listEntry(Turn turn, String id) {

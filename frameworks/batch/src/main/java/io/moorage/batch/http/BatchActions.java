@@ -10,6 +10,7 @@ import io.moorage.batch.model.JobLimits;
 import io.moorage.framework.http.Routes;
 import io.moorage.workload.format.Field;
 import io.moorage.workload.format.Values;
+import io.moorage.workload.json.JsonText;
 import io.moorage.workload.kind.Action;
 import io.moorage.workload.kind.Action.Result;
 import io.moorage.workload.kind.Change;
@@ -87,7 +88,8 @@ record BatchActions(BatchEngine engine) {
         return Result.done(
                 count == 0
                         ? "%s has no such finished task.".formatted(change.id())
-                        : "Running %d of the tasks of %s again.".formatted(count, change.id()));
+                        : "Running %d of the tasks of %s again.".formatted(count, change.id()))
+                .withOutput(JsonText.object().put("retried", count));
     }
 
     private Result dispatch(Change change, Values arguments) {

@@ -9,6 +9,7 @@ import io.moorage.batch.engine.LiveTask;
 import io.moorage.batch.engine.Outcome;
 import io.moorage.batch.model.JobWriter;
 import io.moorage.batch.model.Step;
+import io.moorage.batch.slot.SlotScript;
 import io.moorage.framework.model.Result;
 import io.moorage.workload.Turn;
 import io.moorage.workload.json.Cursor;
@@ -93,16 +94,49 @@ public final class BatchKind implements WorkloadKind {
     }
 
     @Override
+    public Optional<Workload> listed(Turn turn, String id) {
+        return summary(turn, id)
+                .map(workload -> new BatchReport(turn, id, engine.state().members(id)).addRow(workload));
+    }
+
+    @Override
     public Optional<Workload> find(Turn turn, String id) {
         var jobs = engine.state().members(id);
-        return summary(turn, id).map(workload -> {
-            jobs.forEach(job -> addTasks(workload.waiting(engine.waitingWork(job)), job));
-            return workload.definition(engine.state()
-                            .workflow(id)
-                            .map(WorkflowJson::definition)
-                            .orElseGet(() -> JobWriter.write(jobs.getFirst().definition())))
-                    .hint("All results", "moor batch results " + id);
-        });
+        if (jobs.isEmpty()) {
+            return engine.state().stored().get(turn.caller(), id).toOptional().map(BatchReport::ofStored);
+        }
+        var workload = new BatchReport(turn, id, jobs).addDetails(summarize(id, jobs), engine);
+        jobs.forEach(job -> addTasks(workload.waiting(engine.waitingWork(job)), job));
+        if (jobs.stream().anyMatch(job -> job.definition().reuse())) {
+            jobs.forEach(job -> addLogs(workload, job));
+        }
+        if (jobs.stream().anyMatch(job -> job.tasks() > TASKS_SHOWN_MAX && !job.live().isEmpty())) {
+            workload.moreTasks(() -> jobs.forEach(job -> addOtherLiveTasks(workload, job)));
+        }
+        return Optional.of(workload.definition(engine.state()
+                        .workflow(id)
+                        .map(WorkflowJson::definition)
+                        .orElseGet(() -> JobWriter.write(jobs.getFirst().definition())))
+                .hint("All results", "moor batch results " + id));
+    }
+
+    /** With {@code reuse}, the output of each index is in files of its own. */
+    private static void addLogs(Workload workload, Job job) {
+        for (int ordinal = 0; ordinal < Math.min(job.tasks(), TASKS_SHOWN_MAX); ordinal++) {
+            var taskId = job.lastTaskId(ordinal);
+            var agentId = job.lastAgentId(ordinal);
+            int index = job.definition().work().range().index(ordinal);
+            if (taskId.isPresent() && agentId.isPresent()) {
+                workload.log(taskId.get(), agentId.get(), job.definition().reuse() ? SlotScript.filePrefix(index) : "");
+            }
+        }
+    }
+
+    private static void addOtherLiveTasks(Workload workload, Job job) {
+        var others = job.definition().reuse()
+                ? job.live().stream().skip(TASKS_SHOWN_MAX)
+                : job.live().stream().filter(task -> task.ordinal() >= TASKS_SHOWN_MAX);
+        others.forEach(task -> workload.task(component(job), task.taskId(), task.agentId(), state(task)));
     }
 
     private static void addTasks(Workload workload, Job job) {

@@ -15,6 +15,7 @@ import io.moorage.workload.http.Call;
 import io.moorage.workload.json.JsonText;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The routes that store definitions and run them by name. */
 record StoredRoutes(BatchEngine engine) {
@@ -76,6 +77,20 @@ record StoredRoutes(BatchEngine engine) {
         return JsonText.object()
                 .put("id", stored.id())
                 .put("role", stored.role().value())
+                .put("usage", usage(stored))
                 .set("parameters", stored.parametersToJson());
+    }
+
+    /** Returns a text such as {@code DAY=VALUE [MODE=fast]}. */
+    static String usage(StoredDefinition stored) {
+        return stored.parametersToJson()
+                .valueStream()
+                .map(parameter -> parameter.has("default")
+                        ? "[%s=%s]"
+                                .formatted(
+                                        parameter.path("name").asText(),
+                                        parameter.path("default").asText())
+                        : parameter.path("name").asText() + "=VALUE")
+                .collect(Collectors.joining(" "));
     }
 }

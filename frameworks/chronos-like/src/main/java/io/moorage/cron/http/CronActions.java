@@ -73,7 +73,8 @@ record CronActions(CronEngine engine) {
     private Result backfill(Change change, Values arguments) {
         var times = new Cursor(arguments.json(), new Problems(Dialect.NATIVE));
         var backfill = Routes.inKind(() -> new RunRoutes(engine).startBackfill(change.turn(), job(change.id()), times));
-        return Result.done("Running %d of the past slots of %s.".formatted(backfill.count(), change.id()));
+        return Result.done("Running %d of the past slots of %s.".formatted(backfill.count(), change.id()))
+                .withOutput(JobJson.write(backfill).put("slots", backfill.count()));
     }
 
     private static Result done(Optional<String> refusal, String message, Change change) {

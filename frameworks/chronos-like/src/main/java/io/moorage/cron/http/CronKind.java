@@ -77,6 +77,11 @@ public final class CronKind implements WorkloadKind {
     }
 
     @Override
+    public Optional<Workload> listed(Turn turn, String id) {
+        return job(id).map(job -> new CronReport(engine, job).addRow(summarize(job)));
+    }
+
+    @Override
     public Optional<ListEntry> listEntry(Turn turn, String id) {
         return job(id).map(job ->
                 new JobListEntry(engine, job, turn.now()).build().stall(new CronStall(engine, job, turn.now())::find));
@@ -85,8 +90,8 @@ public final class CronKind implements WorkloadKind {
     @Override
     public Optional<Workload> find(Turn turn, String id) {
         return job(id).map(job -> {
-            var workload = summarize(job)
-                    .message(String.join(" ", engine.explain(job, turn.now())))
+            var workload = new CronReport(engine, job)
+                    .addDetails(summarize(job), turn)
                     .definition(JobJson.write(job))
                     .waiting(engine.waitingWork(job, turn.now()));
             var running = engine.state().instances(job.name());

@@ -25,6 +25,13 @@ final class SummaryJson {
         return body;
     }
 
+    static ObjectNode explained(Job job, CronState state) {
+        var json = JsonText.object();
+        write(json, job, state);
+        explain(json.putObject(JobJson.EXPLAIN), job, state);
+        return json;
+    }
+
     private static void write(ObjectNode json, Job job, CronState state) {
         json.put("name", job.name().value())
                 .put("status", status(job))
