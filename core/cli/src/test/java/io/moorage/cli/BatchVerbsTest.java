@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class BatchVerbsTest {
     private static final String ROOT = "/moorage/v1/batch";
+    private static final String KIND = "/moorage/v1/workloads/batch";
     private static final String DEFINITION = "{\"id\": \"sweep\", \"command\": \"x\", \"array\": 4, \"cpus\": 0.1}";
 
     @TempDir
@@ -24,6 +25,10 @@ class BatchVerbsTest {
     void start() throws IOException {
         master = new FakeMaster();
         terminal = Terminal.at(master, home);
+        master.answer(
+                "GET /moorage/v1/workloads",
+                200,
+                "{\"kinds\":[{\"name\":\"batch\",\"plugin\":\"batch\",\"frameworkId\":\"fw-2\"}]}");
     }
 
     @AfterEach
@@ -44,12 +49,25 @@ class BatchVerbsTest {
                 """.formatted(state, 4 - live - succeeded - failed, live, succeeded, failed);
     }
 
+    private static String report(String state, int live, int succeeded, int failed) {
+        var result = failed == 0
+                ? "\"summary\":\"sweep finished: 4 tasks succeeded.\""
+                : """
+                  "summary":"1 of 4 tasks in 'sweep' failed.","cause":"Task 3 exited with code 7.","remedy":"moor batch retry sweep"
+                  """;
+        return """
+                {"id":"sweep","state":"%s","lifetime":"finite","message":"%d of 4 done","status":%s,"result":{%s},
+                 "definition":{"concurrency":2},"notes":["Recent failures:"],"columns":{"BATCH":"sweep","DONE":"%2$d/4"},
+                 "logs":[{"taskId":"sweep.ab.2.1","agentId":"a-1","filePrefix":""}]}
+                """.formatted(state, succeeded + failed, job(state, live, succeeded, failed), result);
+    }
+
     @Test
     void shouldRunABatchJobToItsEnd() throws IOException {
         // given
         master.answer("POST " + ROOT, 201, job("waiting", 0, 0, 0))
-                .answer("GET " + ROOT + "/sweep", 200, job("running", 2, 0, 0))
-                .answer("GET " + ROOT + "/sweep", 200, job("succeeded", 0, 4, 0));
+                .answer("GET " + KIND + "/sweep", 200, report("running", 2, 0, 0))
+                .answer("GET " + KIND + "/sweep", 200, report("succeeded", 0, 4, 0));
         // when
         var result = terminal.run("run", file(DEFINITION));
         // then
@@ -65,10 +83,10 @@ class BatchVerbsTest {
         master.answerNow("GET /moorage/v1/ready", 503, "{}")
                 .answer("GET /moorage/v1/ready", 200, "{}")
                 .answer("POST " + ROOT, 201, job("waiting", 0, 0, 0))
-                .answer("GET " + ROOT + "/sweep", 200, job("running", 2, 0, 0))
-                .answer("GET " + ROOT + "/sweep", 503, "{\"message\":\"No master leads.\"}")
-                .answer("GET " + ROOT + "/sweep", 404, "{}")
-                .answer("GET " + ROOT + "/sweep", 200, job("succeeded", 0, 4, 0));
+                .answer("GET " + KIND + "/sweep", 200, report("running", 2, 0, 0))
+                .answer("GET " + KIND + "/sweep", 503, "{\"message\":\"No master leads.\"}")
+                .answer("GET " + KIND + "/sweep", 404, "{}")
+                .answer("GET " + KIND + "/sweep", 200, report("succeeded", 0, 4, 0));
 
         // when
         var result = terminal.run("run", file(DEFINITION));
@@ -87,7 +105,7 @@ class BatchVerbsTest {
     void shouldEndWithARefusalWhenSomeTasksFailed() throws IOException {
         // given
         master.answer("POST " + ROOT, 201, job("waiting", 0, 0, 0))
-                .answer("GET " + ROOT + "/sweep", 200, job("failed", 0, 3, 1));
+                .answer("GET " + KIND + "/sweep", 200, report("failed", 0, 3, 1));
         // when
         var result = terminal.run("run", file(DEFINITION));
         // then
@@ -100,13 +118,13 @@ class BatchVerbsTest {
     void shouldGiveUpOnlyWhileNothingIsUnderWay() throws IOException {
         // given
         master.answer("POST " + ROOT, 201, job("waiting", 0, 0, 0))
-                .answer("GET " + ROOT + "/sweep", 200, job("running", 2, 0, 0))
-                .answer("GET " + ROOT + "/sweep", 200, job("running", 0, 2, 0));
+                .answer("GET " + KIND + "/sweep", 200, report("running", 2, 0, 0))
+                .answer("GET " + KIND + "/sweep", 200, report("waiting", 0, 2, 0));
         // when
         var result = terminal.run("run", file(DEFINITION), "--timeout", "0");
         // then
         assertThat(result.exitCode()).isEqualTo(1);
-        assertThat(result.errors()).contains("'sweep' is not making progress: 2 of 4 done", "moor batch cancel sweep");
+        assertThat(result.errors()).contains("Timed out waiting for 'batch:sweep'", "2 of 4 done", "moor rm batch:sweep");
     }
 
     @Test
@@ -118,7 +136,7 @@ class BatchVerbsTest {
         var dry = terminal.run("run", file(DEFINITION), "--dry-run");
         var forced = terminal.run("run", file(DEFINITION), "--force");
         // then
-        assertThat(detached.output()).contains("Check progress with 'moor batch status sweep'.");
+        assertThat(detached.output()).contains("Check progress with 'moor describe batch:sweep'.");
         assertThat(dry.output()).isEqualTo("+ sweep\nWould run 4 tasks, at most 2 at a time.\n");
         assertThat(master.requests()).contains("POST " + ROOT + "?dryRun=true");
         assertThat(forced.exitCode()).isEqualTo(2);
@@ -146,7 +164,7 @@ class BatchVerbsTest {
                 .contains(
                         "The tasks of 'sweep' cannot be placed on any agent.",
                         "needs 64 cpus",
-                        "moor batch cancel sweep");
+                        "moor rm batch:sweep");
     }
 
     @Test
@@ -176,10 +194,10 @@ class BatchVerbsTest {
     }
 
     @Test
-    void shouldShowHowFarItIsAndWhyItWaits() {
+    void shouldShowHowFarItIsAndWhyItWaits() throws IOException {
         // given
-        master.answer("GET " + ROOT + "/sweep", 200, job("running", 2, 1, 1))
-                .answer("GET " + ROOT, 200, "{\"jobs\":[%s]}".formatted(job("running", 2, 1, 1)));
+        master.answer("GET " + KIND + "/sweep", 200, report("running", 2, 1, 1))
+                .answer("GET " + KIND, 200, "{\"workloads\":[%s]}".formatted(report("running", 2, 1, 1)));
         // when
         var status = terminal.run("batch", "status", "sweep");
         var list = terminal.run("batch", "list");
@@ -187,16 +205,23 @@ class BatchVerbsTest {
         // then
         assertThat(status.output()).isEqualTo("""
                 sweep: running
-                  2 of 4 done, 1 failed, 2 active, 2 per second, about 1.5 s left
+                  2 of 4 done
                   2 tasks wait because 2 are under way, as many as its concurrency allows.
-                Recent failures:
-                  Task 3 exited with code 7.
+                  Recent failures:
                 """);
         assertThat(list.output()).isEqualTo("""
-                BATCH   STATE     DONE   FAILED   ACTIVE   LEFT
-                sweep   running   2/4         1        2   about 1.5 s
+                BATCH   DONE
+                sweep   2/4
                 """);
         assertThat(ps.output()).contains("APP ", "\n\nBATCH ");
+        var json = terminal.run("batch", "status", "sweep", "-o", "json").json();
+        assertThat(json.path("live").asInt()).isEqualTo(2);
+        assertThat(json.at("/definition/concurrency").asInt()).isEqualTo(2);
+        assertThat(terminal.run("batch", "list", "-o", "json")
+                        .json()
+                        .at("/jobs/0/state")
+                        .asText())
+                .isEqualTo("running");
     }
 
     @Test
@@ -226,7 +251,7 @@ class BatchVerbsTest {
     @Test
     void shouldRetryShowLogsAndCancel() {
         // given
-        master.answer("POST " + ROOT + "/sweep/retry", 200, "{\"id\":\"sweep\",\"retried\":3}")
+        master.answer("POST " + KIND + "/sweep", 200, "{\"output\":{\"retried\":3}}")
                 .answer("DELETE " + ROOT + "/sweep", 200, "{\"id\":\"sweep\",\"state\":\"removing\"}")
                 .answer("GET " + ROOT, 200, "{\"frameworkId\":\"fw-2\",\"jobs\":[]}")
                 .answer(
@@ -243,7 +268,7 @@ class BatchVerbsTest {
         // then
         assertThat(retry.output()).isEqualTo("Retrying 3 tasks of sweep.\n");
         assertThat(some.exitCode()).isZero();
-        assertThat(master.bodies()).containsExactly("{\"failed\":true}", "{\"indices\":\"0-9\"}");
+        assertThat(master.bodies()).containsExactly("{}", "{\"indices\":\"0-9\"}");
         assertThat(logs.output()).isEqualTo("hello\n");
         assertThat(none.errors()).contains("No logs for task 3 of batch job 'sweep'.");
         assertThat(cancel.output()).contains("Cancelled sweep.");
@@ -270,16 +295,11 @@ class BatchVerbsTest {
     @Test
     void shouldShowWhatAllTasksOfASmallJobWrote() {
         // given
-        master.answer("GET " + ROOT, 200, "{\"frameworkId\":\"fw-2\",\"jobs\":[]}")
-                .answer("GET " + ROOT + "/sweep", 200, job("succeeded", 0, 4, 0))
-                .answer("GET " + ROOT + "/sweep/results", 200, """
-                        {"results":[{"index":2,"taskId":"sweep.ab.2.1","agentId":"a-1","state":"succeeded"},
-                         {"index":3,"state":"waiting"}]}""")
+        master.answer("GET " + KIND + "/sweep", 200, report("succeeded", 0, 4, 0))
                 .answer("GET /moorage/v1/tasks/fw-2/sweep.ab.2.1/file", 200, "text/plain", "hello\n");
 
         // when, then
         assertThat(terminal.run("logs", "sweep").output()).isEqualTo("hello\n");
-        assertThat(terminal.run("logs", "sweep.ab.2.1").output()).isEqualTo("hello\n");
         assertThat(terminal.run("describe", "sweep").output()).contains("sweep: succeeded");
     }
 
@@ -309,11 +329,11 @@ class BatchVerbsTest {
                 tasks: [x]
                 """);
         var stored = """
-                {"id":"report","role":"*","created":true,"parameters":[{"name":"DAY"},{"name":"RATE","default":"1.10"}]}""";
+                {"id":"report","role":"*","created":true,"usage":"DAY=VALUE [RATE=1.10]","parameters":[{"name":"DAY"},{"name":"RATE","default":"1.10"}]}""";
         master.answer("PUT " + ROOT + "/_stored/report", 201, stored)
                 .answer("GET " + ROOT + "/_stored", 200, "{\"stored\":[%s]}".formatted(stored))
                 .answer("POST " + ROOT + "/_stored/report/runs", 201, job("waiting", 0, 0, 0))
-                .answer("GET " + ROOT + "/sweep", 200, job("succeeded", 0, 4, 0))
+                .answer("GET " + KIND + "/sweep", 200, report("succeeded", 0, 4, 0))
                 .answer("DELETE " + ROOT + "/_stored/report", 200, "{\"id\":\"report\"}");
         // when
         var run = terminal.run("run", yaml.toString());
@@ -342,6 +362,7 @@ class BatchVerbsTest {
                         .exitCode())
                 .isEqualTo(2);
         assertThat(terminal.run("batch", "status", "none").errors()).contains("Cannot read batch job 'none'.");
+        master.answer("GET " + KIND, 200, "{\"workloads\":[]}");
         assertThat(terminal.run("batch", "list").output())
                 .isEqualTo("No batch jobs. Submit one with 'moor run FILE'.\n");
     }

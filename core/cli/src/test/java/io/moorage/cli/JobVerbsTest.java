@@ -13,12 +13,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The verbs for jobs, against a master that answers as the cron framework does. */
 class JobVerbsTest {
+    private static final String KIND = "/moorage/v1/workloads/cron";
     private static final String JOB = """
-            {"name":"nightly","moorage.explain":{"frameworkId":"fw-2","sentences":["Its next slot is soon."],
-             "nextSlots":["2026-11-23T01:30:00.000Z"],"running":[],"history":[
-              {"outcome":"FAILED","taskId":"ct.1.0.nightly.ab","due":"2026-11-22T01:30:00.000Z","agentId":"a-1","host":"harbour",
-               "exit":{"code":3}},
-              {"missed":"LATE","first":"2026-11-20T01:30:00.000Z","last":"2026-11-21T01:30:00.000Z","count":2,"message":"Too late."}]}}
+            {"id":"nightly","state":"READY","lifetime":"recurring","message":"Its next slot is soon.","definition":{"name":"nightly"},
+            "status":{"sentences":["Its next slot is soon."],"nextSlots":["2026-11-23T01:30:00.000Z"]},
+            "notes":["Next: 2026-11-23T01:30:00.000Z"],"columns":{"JOB":"nightly","LAST":"failure"},
+            "tasks":[{"id":"ct.1.0.nightly.ab","agentId":"a-1","state":"TASK_FAILED"}]}
             """;
 
     @TempDir
@@ -31,7 +31,8 @@ class JobVerbsTest {
     void start() throws IOException {
         master = new FakeMaster();
         terminal = Terminal.at(master, home);
-        master.answer("GET /v1/scheduler/job/nightly", 200, JOB);
+        master.answer("GET " + KIND + "/nightly", 200, JOB).answer("GET /moorage/v1/workloads", 200, """
+                {"kinds":[{"name":"cron","plugin":"cron","frameworkId":"fw-2"},{"name":"batch","plugin":"batch","frameworkId":"fw-3"}]}""");
     }
 
     @AfterEach
@@ -70,12 +71,9 @@ class JobVerbsTest {
     }
 
     @Test
-    void shouldListAndShowJobs() {
+    void shouldListAndShowJobs() throws IOException {
         // given
-        master.answer(
-                "GET /v1/scheduler/jobs/summary",
-                200,
-                "{\"jobs\":[{\"name\":\"nightly\",\"status\":\"failure\",\"state\":\"idle\",\"schedule\":\"@daily\",\"parents\":[],\"disabled\":false,\"moorage.explain\":{\"nextSlots\":[\"2026-11-23T01:30:00.000Z\"]}}]}");
+        master.answer("GET " + KIND, 200, "{\"workloads\":[%s]}".formatted(JOB));
 
         // when
         var list = terminal.run("jobs");
@@ -83,13 +81,12 @@ class JobVerbsTest {
         var none = terminal.run("jobs", "nobody");
 
         // then
-        assertThat(list.output()).containsPattern("nightly +failure +idle +2026-11-23T01:30:00.000Z +@daily");
+        assertThat(list.output()).containsPattern("nightly +failure");
         assertThat(one.output())
-                .contains(
-                        "Its next slot is soon.",
-                        "Next: 2026-11-23T01:30:00.000Z",
-                        "failed, code 3",
-                        "missed 2: Too late.");
+                .contains("Its next slot is soon.", "Next: 2026-11-23T01:30:00.000Z");
+        var json = terminal.run("jobs", "nightly", "-o", "json").json();
+        assertThat(json.path("name").asText()).isEqualTo("nightly");
+        assertThat(json.at("/moorage.explain/nextSlots")).hasSize(1);
         assertThat(none.exitCode()).isEqualTo(1);
         assertThat(none.errors()).contains("Job 'nobody' not found.");
     }
@@ -97,27 +94,24 @@ class JobVerbsTest {
     @Test
     void shouldRunKillAndRemoveAJob() {
         // given
-        master.answer("PUT /v1/scheduler/job/nightly", 204, "");
-        master.answer("DELETE /v1/scheduler/task/kill/nightly", 204, "");
-        master.answer("DELETE /v1/scheduler/job/nightly", 204, "");
+        master.answer("POST " + KIND + "/nightly", 200, "{}").answer("DELETE " + KIND + "/nightly", 200, "{}");
 
         // when, then
         assertThat(terminal.run("jobs", "nightly", "--now").output()).contains("was triggered");
         assertThat(terminal.run("jobs", "nightly", "--kill").output()).contains("is being killed");
         assertThat(terminal.run("jobs", "nightly", "--rm").output()).contains("was removed");
         assertThat(terminal.run("jobs", "nightly", "--rm", "--now").exitCode()).isEqualTo(2);
+        assertThat(master.requests())
+                .contains("POST " + KIND + "/nightly?action=run", "POST " + KIND + "/nightly?action=kill");
     }
 
     @Test
-    void shouldSuspendAndResumeAJobByWritingItBack() {
-        // given
-        master.answer("POST /v1/scheduler/iso8601", 204, "");
+    void shouldSuspendAndResumeAJobAlsoIfItIsInThatStateAlready() {
+        master.answer("POST " + KIND + "/nightly?action=pause", 200, "{}")
+                .answer("POST " + KIND + "/nightly?action=resume", 409, "{\"message\":\"It is not paused.\"}");
 
-        // when, then
         assertThat(terminal.run("jobs", "nightly", "--suspend").output()).contains("is suspended");
-        assertThat(master.bodies().getLast()).contains("\"disabled\":true");
         assertThat(terminal.run("jobs", "nightly", "--resume").output()).contains("was resumed");
-        assertThat(master.bodies().getLast()).contains("\"name\":\"nightly\"", "\"disabled\":false");
         assertThat(terminal.run("jobs", "nightly", "--suspend", "--resume").exitCode())
                 .isEqualTo(2);
     }
@@ -125,8 +119,8 @@ class JobVerbsTest {
     @Test
     void shouldSayWhyAJobIsNotResumed() {
         // given
-        master.answer("GET /v1/scheduler/job/other", 200, "{\"name\":\"other\",\"parents\":[\"nightly\"]}");
-        master.answer("POST /v1/scheduler/dependency", 400, "{\"message\":\"Parent 'nightly' does not exist.\"}");
+        master.answer("GET " + KIND + "/other", 200, "{\"id\":\"other\",\"paused\":true}");
+        master.answer("POST " + KIND + "/other", 409, "{\"message\":\"Parent 'nightly' does not exist.\"}");
 
         // when
         var resumed = terminal.run("jobs", "other", "--resume");
@@ -150,14 +144,17 @@ class JobVerbsTest {
         master.answerNow("GET /v2/apps", 200, "{\"apps\":[{\"id\":\"/nightly\"}]}");
         var logs = terminal.run("logs", "nightly");
         assertThat(logs.exitCode()).isEqualTo(1);
-        assertThat(logs.errors()).contains("'nightly' is ambiguous: 2 matches.", "app  /nightly", "job  nightly");
+        assertThat(logs.errors()).contains("'nightly' is ambiguous: 2 matches.", "app  /nightly", "cron:nightly");
     }
 
     @Test
-    void shouldShowWhatARunWroteThatTheMasterHasForgotten() {
-        master.answer("GET /moorage/v1/tasks/fw-2/ct.1.0.nightly.ab/file", 200, "text/plain", "a report\n");
-        assertThat(terminal.run("logs", "ct.1.0.nightly.ab").output()).contains("a report");
-        assertThat(terminal.run("logs", "ct.2.0.nightly.ab").errors()).contains("'ct.2.0.nightly.ab' not found.");
+    void shouldShowWhatTheLatestRunWroteInAnotherKind() {
+        master.answerNow("GET " + KIND + "/nightly", 200, """
+                        {"id":"nightly","latestRun":{"kind":"batch","id":"nightly-1"}}""")
+                .answer("GET /moorage/v1/workloads/batch/nightly-1", 200, "{\"tasks\":[{\"id\":\"t\"}]}")
+                .answer("GET /moorage/v1/tasks/fw-3/t/file", 200, "text/plain", "a report\n");
+
+        assertThat(terminal.run("logs", "nightly").output()).contains("a report");
     }
 
     @Test
@@ -199,9 +196,10 @@ class JobVerbsTest {
 
     @Test
     void shouldTakeAJobWhereAnIdIsAsked() {
-        master.answer("DELETE /v1/scheduler/task/kill/nightly", 204, "");
+        master.answer("GET " + KIND + "/nightly?view=actions", 200, "{\"actions\":[{\"name\":\"kill\"}]}")
+                .answer("POST " + KIND + "/nightly", 200, "{\"message\":\"Stopping the runs.\"}");
         assertThat(terminal.run("describe", "nightly").output()).contains("Its next slot is soon.");
-        assertThat(terminal.run("kill", "nightly").output()).contains("Stopping the tasks of job nightly");
+        assertThat(terminal.run("kill", "nightly").output()).contains("Stopping the runs.");
     }
 
     private String file(String text) throws IOException {

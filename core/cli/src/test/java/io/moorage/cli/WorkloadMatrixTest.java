@@ -29,21 +29,21 @@ class WorkloadMatrixTest {
      */
     private static final String MATRIX = """
             command              | service                          | pod                        | cron                     | batch                   | crew
-            describe ID          | /web: running; service:/web      | pod:/clock: ready          | per run; cron:nightly    | per task; batch:sweep   | crew:demo: ready
+            describe ID          | /web: running; service:/web      | pod:/clock: ready          | cron:nightly: ready      | batch:sweep: ready      | crew:demo: ready
             explain ID           | /web: running; service:/web      | pod:/clock: ready          | cron:nightly             | batch:sweep             | crew:demo: ready
             logs ID              | from service                     | from pod                   | from cron                | from batch              | from crew
             exec ID -- true      | f/service-1/exec                 | f/pod-1/exec               | f/cron-1/exec            | f/batch-1/exec          | f/crew-1/exec
             signal ID HUP        | HUP to service-1                 | HUP to pod-1               | HUP to cron-1            | HUP to batch-1          | HUP to crew-1
-            kill ID              | DELETE /v2/apps/web/tasks        | clock::instances/i-1       | task/kill/nightly        | action=kill             | action=kill
+            kill ID              | DELETE /v2/apps/web/tasks        | clock::instances/i-1       | action=kill              | action=kill             | action=kill
             rm ID                | Removed /web; Removed service:   | Removed pod:/clock         | Removed cron:nightly     | Removed batch:sweep     | Removed crew:demo
-            scale ID 1           | from 1 to 1; of service:/web     | of pod:/clock to 1         | (moor run FILE)          | (moor batch --help)     | of crew:demo to 1
-            restart ID           | POST /v2/apps/web/restart        | /v2/pods/clock::restart    | (jobs nightly --now)     | action=restart          | action=restart
+            scale ID 1           | from 1 to 1; of service:/web     | of pod:/clock to 1         | (moor run FILE)          | (moor run FILE)         | of crew:demo to 1
+            restart ID           | POST /v2/apps/web/restart        | /v2/pods/clock::restart    | (moor run FILE)          | action=restart          | action=restart
             history ID           | v1                               | v1                         | ann                      | ann                     | ann
             diff ID              | mem: 1 -> 2                      | mem: 1 -> 2                | mem: 1 -> 2              | mem: 1 -> 2             | mem: 1 -> 2
             rollback ID          | rollback/web?version=v1          | rollback/clock?version=v1  | action=rollback          | action=rollback         | action=rollback
             pause ID             | d-service/pause                  | Continue with 'moor resume | action=pause             | action=pause            | action=pause
             resume ID --detach   | d-service/resume                 | d-pod/resume               | action=resume            | action=resume           | action=resume
-            promote ID --detach  | d-service/promote                | d-pod/promote              | (moor run FILE)          | (moor batch --help)     | (moor run FILE)
+            promote ID --detach  | d-service/promote                | d-pod/promote              | (moor run FILE)          | (moor run FILE)         | (moor run FILE)
             """;
 
     @TempDir
@@ -65,7 +65,7 @@ class WorkloadMatrixTest {
             var path = KINDS + "/" + kind + (id.startsWith("/") ? "" : "/") + id;
             master.answer("GET " + path, 200, """
                     {"id":"%s","state":"READY","components":[{"name":"main","ready":1,"desired":1,"scalable":%b}],
-                     "tasks":[{"id":"%s-1","agentId":"a","state":"TASK_RUNNING"}]}""".formatted(id, !kind.matches("cron|batch"), kind))
+                     "status":{},%s"tasks":[{"id":"%s-1","agentId":"a","state":"TASK_RUNNING"}]}""".formatted(id, !kind.matches("cron|batch"), kind.matches("cron|batch") ? "\"lifetime\":\"finite\"," : "", kind))
                     .answer("POST " + path, 200, "{\"component\":\"main\"}")
                     .answer("GET " + path + "?view=actions", 200, actions(kind))
                     .answer(
@@ -147,17 +147,8 @@ class WorkloadMatrixTest {
 
     @Test
     void shouldSayThatThePrefixLimitedTheSearch() {
-        assertThat(Terminal.at(master, home).run("describe", "cron:web").errors())
-                .contains("No workload of the kind 'cron' has the full ID 'web'.", "Leave out the prefix");
-    }
-
-    @Test
-    void shouldAcceptAPrefixFromAMasterThatServesNoKinds() throws IOException {
-        try (var old = withBundledFrameworks()) {
-            assertThat(Terminal.at(old, home).run("kill", "cron:nightly").exitCode())
-                    .isZero();
-            assertThat(old.requests()).contains("DELETE /v1/scheduler/task/kill/nightly");
-        }
+        assertThat(Terminal.at(master, home).run("describe", "service:nightly").errors())
+                .contains("No workload of the kind 'service' has the full ID 'nightly'.", "Leave out the prefix");
     }
 
     @Test
@@ -185,19 +176,12 @@ class WorkloadMatrixTest {
                 .answer("GET /v2/pods/clock::status", 200, "{\"instances\":[{\"id\":\"i-1\"}]}")
                 .answer("GET /v2/deployments", 200, """
                         [{"moorage.progress":{"id":"d-service","state":"running","apps":[{"app":"/web"}]}},
-                         {"moorage.progress":{"id":"d-pod","state":"paused","apps":[{"app":"/clock"}]}}]""")
-                .answer("GET /v1/scheduler/job/nightly", 200, """
-                        {"name":"nightly","moorage.explain":{"frameworkId":"f","running":[{"taskId":"cron-1"}]}}""")
-                .answer("GET /moorage/v1/batch", 200, "{\"frameworkId\":\"f\"}")
-                .answer("GET /moorage/v1/batch/sweep", 200, "{\"id\":\"sweep\",\"tasks\":1}")
-                .answer("GET /moorage/v1/batch/sweep/results", 200, """
-                        {"results":[{"taskId":"batch-1","agentId":"a"}]}""");
+                         {"moorage.progress":{"id":"d-pod","state":"paused","apps":[{"app":"/clock"}]}}]""");
         Stream.of(
                         "PUT /v2/apps/web",
                         "DELETE /v2/apps/web",
                         "DELETE /v2/apps/web/tasks",
                         "DELETE /v2/pods/clock::instances/i-1",
-                        "DELETE /v1/scheduler/task/kill/nightly",
                         "POST /v2/apps/web/restart",
                         "POST /v2/pods/clock::restart",
                         "POST /v2/rollback/web",

@@ -12,6 +12,7 @@ import io.moorage.api.TaskStatus;
 import io.moorage.api.Value;
 import io.moorage.batch.BatchSchedulerFactory;
 import io.moorage.cli.workload.definition.Definition;
+import io.moorage.cli.workload.importers.OlderKind;
 import io.moorage.cron.CronSchedulerFactory;
 import io.moorage.engines.EnginesSchedulerFactory;
 import io.moorage.service.ServiceSchedulerFactory;

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.TaskState;
 import io.moorage.cli.workload.definition.Definition;
 import io.moorage.cli.workload.definition.YamlWriter;
+import io.moorage.cli.workload.importers.OlderKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

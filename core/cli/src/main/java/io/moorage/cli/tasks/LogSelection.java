@@ -64,11 +64,11 @@ record LogSelection(MasterClient master, Workload target, Consumer<String> warni
         return found.stream().map(history::sandbox).toList();
     }
 
-    /** The ID of a batch task ends with its attempt, so the rest selects the attempts of its index. */
+    /** If an ID ends with an index and an attempt, only the attempts of that index count. */
     private Optional<TaskRun> before(TaskRun own) {
         var workload = own.workload();
         var all = new PastTasks(master);
-        var siblings = workload.kind().equals("batch")
+        var siblings = own.id().matches(".+\\.\\d+\\.\\d+")
                 ? all.with("task", own.id().substring(0, own.id().lastIndexOf('.') + 1))
                 : all.of(workload.kind(), workload.id());
         return siblings.with("limit", SEARCHED_MAX).page().tasks().stream()

@@ -67,11 +67,11 @@ public final class UsageTables {
     /** Returns the sizes that {@code /usage/savings} compares, and the differences between them. */
     public static Table savings(JsonNode report) {
         var rows = List.of(
-                size(report, "separate", "Separate clusters"),
-                size(report, "pool", "One pool"),
-                size(report, "saved", "Saved"),
-                size(report, "savedByPooling", "  by pooling"),
-                size(report, "savedByReclaim", "  by reclaim"));
+                size(report, "/separate", "Separate clusters"),
+                size(report, "/pool", "One pool"),
+                size(report, "/saved", "Saved"),
+                size(report, "/savedByPooling", "  by pooling"),
+                size(report, "/savedByReclaim", "  by reclaim"));
         return new UsageTables().text("PEAK", "/title").size(report, rows, "").fill(rows);
     }
 
@@ -88,8 +88,8 @@ public final class UsageTables {
                 .fill(rows);
     }
 
-    private static JsonNode size(JsonNode report, String field, String title) {
-        return report.path(field).<ObjectNode>deepCopy().put("title", title);
+    private static JsonNode size(JsonNode report, String pointer, String title) {
+        return report.at(pointer).<ObjectNode>deepCopy().put("title", title);
     }
 
     private UsageTables size(JsonNode report, List<JsonNode> rows, String at) {

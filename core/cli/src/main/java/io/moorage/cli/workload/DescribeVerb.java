@@ -11,10 +11,10 @@ import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.tasks.client.PastTasks;
 import io.moorage.cli.usage.OversizedHint;
 import io.moorage.cli.volumes.named.VolumeNotes;
-import io.moorage.cli.workload.batch.StoredDefinitions;
 import io.moorage.cli.workload.definition.YamlWriter;
 import io.moorage.cli.workload.kind.SingleTask;
 import io.moorage.cli.workload.kind.Workload;
+import io.moorage.cli.workload.kind.WorkloadReport;
 import io.moorage.cli.workload.service.Deployable;
 import io.moorage.cli.workload.service.Pod;
 import io.moorage.protocol.api.HistoryApi;
@@ -69,7 +69,6 @@ public final class DescribeVerb extends AskingVerb {
                 OversizedHint.ofWorkload(master, workload.get().id()).ifPresent(this::say);
             }
         } else if (agents.matching(id).isEmpty()) {
-            new StoredDefinitions(master).rejectIfStored(id.replaceFirst("^batch:", ""));
             var unknown = resolver.unknown(id);
             throw FailedException.refused(
                     unknown.what(), unknown.why(), unknown.remedy() + " List agents with 'moor agents'.");
@@ -98,7 +97,7 @@ public final class DescribeVerb extends AskingVerb {
         }
     }
 
-    /** Apps and tasks print their own. A batch job shows its last failure, and others only one that is their last exit. */
+    /** Apps and tasks print their own. Finite work shows its last failure, and others only one that is their last exit. */
     private void printFailure(Workload workload) {
         if (json()
                 || workload instanceof SingleTask
@@ -107,7 +106,7 @@ public final class DescribeVerb extends AskingVerb {
         }
         var history = new PastTasks(master())
                 .of(workload.plugin(), workload.id())
-                .with("failed", workload.kind().equals("batch"));
+                .with("failed", workload instanceof WorkloadReport report && report.isFinite());
         history.lastExit().stream()
                 .limit(1)
                 .filter(HistoryApi.TaskRun::failed)

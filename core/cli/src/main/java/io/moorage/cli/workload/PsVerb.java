@@ -67,7 +67,7 @@ public final class PsVerb extends AskingVerb {
         var master = master();
         if (kind.isPresent()) {
             var workloads = KindClient.named(master, kind.get()).list();
-            Listing.print(this, List.of(WorkloadReport.listing(workloads)), "No workloads of this kind exist.");
+            Listing.print(this, WorkloadReport.listings(workloads), "No workloads of this kind exist.");
         } else if (tasks) {
             tasks(master);
         } else {
@@ -91,7 +91,7 @@ public final class PsVerb extends AskingVerb {
         for (var bundled : resolver.bundled()) {
             listings.add(bundled.list(now(), onFailure));
         }
-        listings.add(WorkloadReport.listing(reports));
+        listings.addAll(WorkloadReport.listings(reports));
         Listing.print(this, listings, "Nothing is running. Start a service or batch job with 'moor run FILE'.");
         var reasons = json() ? List.<String>of() : Causes.ofWorkloads(master, "", REASONS_MAX);
         if (!reasons.isEmpty()) {

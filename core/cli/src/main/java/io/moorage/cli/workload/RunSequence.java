@@ -5,9 +5,11 @@ import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Outage;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.workload.definition.Definition;
+import io.moorage.cli.workload.importers.JobImporter;
 import io.moorage.cli.workload.importers.OlderKind;
 import io.moorage.cli.workload.kind.BundledKind;
 import io.moorage.cli.workload.kind.ChangeOptions;
+import io.moorage.cli.workload.kind.FiniteWork;
 import io.moorage.cli.workload.kind.KindClient;
 import io.moorage.cli.workload.kind.KindRun;
 import io.moorage.cli.workload.kind.NativeRun;
@@ -97,16 +99,18 @@ final class RunSequence {
         var definition = request.definition();
         var bundled = new WorkloadResolver(master).bundled(definition.kindName());
         if (OlderKind.of(definition).isEmpty()) {
+            var client = KindClient.named(master, definition.kindName());
             return new NativeRun(
-                    KindClient.named(master, definition.kindName()),
+                    client,
                     request,
-                    bundled.map(kind -> kind.outcome(request)).orElseGet(() -> NativeRun.byReport(request)));
+                    bundled.map(kind -> kind.outcome(request)).orElseGet(() -> new FiniteWork(client, request)));
+        }
+        var job = JobImporter.submission(master, request);
+        if (job.isPresent()) {
+            return job.get();
         }
         var hooks = bundled.map(BundledKind::runHooks).orElse(RunHooks.NONE);
-        return bundled.filter(kind -> !definition.namesKind()
-                        || definition.has(Definition.Trait.STORED_ONLY)
-                        || definition.notation() == OlderKind.SERVICE)
-                .map(kind -> kind.submission(request))
+        return bundled.map(kind -> kind.submission(request))
                 .orElseGet(() -> definition.kindName().equals("pod")
                         ? Pod.submission(master, request)
                         : new KindRun(master, request, hooks));

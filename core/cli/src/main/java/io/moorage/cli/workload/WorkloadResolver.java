@@ -3,8 +3,6 @@ package io.moorage.cli.workload;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.tasks.client.PlacedTask;
-import io.moorage.cli.workload.batch.BatchJobs;
-import io.moorage.cli.workload.cron.CronJobs;
 import io.moorage.cli.workload.kind.BundledKind;
 import io.moorage.cli.workload.kind.KindClient;
 import io.moorage.cli.workload.kind.Listing;
@@ -33,7 +31,7 @@ public final class WorkloadResolver {
     public WorkloadResolver(MasterClient master) {
         this.master = master;
         services = new Services(master);
-        bundled = List.of(services, new CronJobs(master), new BatchJobs(master));
+        bundled = List.of(services);
     }
 
     /** Returns the kinds with a format of their own, in listing order. */
@@ -62,9 +60,7 @@ public final class WorkloadResolver {
 
     /** Finds a workload or task whose files are to be read, also in the task history. */
     public Workload findOrPast(String text) {
-        // The report of a job with reuse lists its running slots, not the files of its indexes.
-        return findIfPresent(
-                        text, report -> !report.json().at("/definition/reuse").asBoolean())
+        return findIfPresent(text, report -> true)
                 .or(() -> findPast(text))
                 .orElseThrow(() -> unknown(text));
     }
@@ -150,9 +146,6 @@ public final class WorkloadResolver {
         reports.forEach(report -> exact.add(Pod.orReport(report)));
         if (exact.isEmpty() && !id.contains("/")) {
             PlacedTask.find(master, id)
-                    .or(() -> bundled.stream()
-                            .flatMap(kind -> kind.findFinishedTask(id).stream())
-                            .findFirst())
                     .ifPresent(task -> exact.add(new FrameworkTask(master, task)));
         }
         if (!exact.isEmpty()) {

@@ -36,14 +36,14 @@ class DirectoryRunTest {
     void shouldWaitForPrerequisitesOfOtherFilesAndKindsEvenIfDetached() throws IOException {
         master.acceptCrews("a")
                 .answer("PUT batch", 200, "{'changed': true}")
-                .answer("GET /moorage/v1/batch/migrate", 200, "{'id': 'migrate', 'state': 'succeeded'}");
+                .answer("GET batch/migrate", 200, "{'id': 'migrate', 'state': 'succeeded'}");
         master.write("shop/a.yaml", crew("a") + "after: [migrate]\n");
         master.write("shop/jobs/z.json", "{\"moorage\": 1, \"kind\": \"job\", \"id\": \"migrate\"}");
 
         var result = run("shop", "--detach");
 
         assertThat(master.writes()).as(result.errors()).containsExactly("PUT batch", "PUT crew");
-        assertThat(result.output()).containsSubsequence("migrate finished", "Created crew:a");
+        assertThat(result.output()).containsSubsequence("batch:migrate: succeeded", "Created crew:a");
         assertThat(master.lastBody().has("after")).isFalse();
     }
 
@@ -306,9 +306,9 @@ class DirectoryRunTest {
     @ValueSource(strings = {"crew", "job"})
     void shouldRepeatAFailedJobThatHoldsBackAnotherDefinition(String kind) throws IOException {
         finishedEarlier("'state': 'failed', 'failed': 1");
-        master.answer("POST /moorage/v1/batch/migrate/retry", 200, "{'retried': 1}")
+        master.answer("POST batch/migrate", 200, "{'output': {'retried': 1}}")
                 .answer("PUT crew", 200, "{'changed': false, 'before': {}, 'after': {}}")
-                .answer("GET /moorage/v1/batch/a", 200, "{'id': 'a', 'state': 'waiting'}");
+                .answer("GET batch/a", 200, "{'id': 'a', 'state': 'waiting'}");
         master.write("shop/a.yaml", "{moorage: 1, kind: %s, id: a, after: migrate}".formatted(kind));
 
         var check = run("shop", "--check");
@@ -317,7 +317,7 @@ class DirectoryRunTest {
         assertThat(master.writes()).isEmpty();
 
         assertThat(run("shop", "--detach").output()).contains("failed at 2026-01-02T03:04:05Z", "Retrying 1 task");
-        assertThat(master.writes()).startsWith("PUT batch", "POST /moorage/v1/batch/migrate/retry");
+        assertThat(master.writes()).startsWith("PUT batch", "POST batch/migrate");
     }
 
     @Test
@@ -333,9 +333,9 @@ class DirectoryRunTest {
     private void finishedEarlier(String result) throws IOException {
         master.answer("PUT batch", 200, "{'changed': false, 'before': {}, 'after': {}}")
                 .answer(
-                        "GET /moorage/v1/batch/migrate",
+                        "GET batch/migrate",
                         200,
-                        "{'id': 'migrate', 'tasks': 1, 'endedAt': '2026-01-02T03:04:05.678Z', %s}".formatted(result));
+                        "{'id': 'migrate', 'lifetime': 'finite', 'endedAt': '2026-01-02T03:04:05.678Z', %s}".formatted(result));
         master.write("shop/migrate.yaml", "{moorage: 1, kind: job, id: migrate}");
     }
 

@@ -139,6 +139,7 @@ class FormatVerbsTest {
                 ? ""
                 : "{'id': 'x', 'role': '%s', 'bytes': 1, 'inUse': false, 'image': '%s'}".formatted(owner, image);
         master.acceptCrews("a")
+                .answer("POST crew", 200, "{'role': 'blue'}")
                 .answer("PUT crew", 200, "{'created': true, 'changed': true, 'role': 'blue', 'after': {}}")
                 .answer(
                         "GET /moorage/v1/bundles",

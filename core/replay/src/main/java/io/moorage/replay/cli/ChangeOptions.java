@@ -6,6 +6,7 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.UserFile;
 import io.moorage.cli.workload.definition.Definition;
 import io.moorage.cli.workload.importers.DefinitionFile;
+import io.moorage.cli.workload.importers.OlderKind;
 import io.moorage.protocol.json.RecordReader;
 import io.moorage.replay.cluster.ReplayException;
 import io.moorage.replay.history.History;

@@ -9,7 +9,6 @@ import io.moorage.cli.client.UserFile;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.command.Failures;
 import io.moorage.cli.workload.WorkloadResolver;
-import io.moorage.cli.workload.batch.StoredDefinitions;
 import io.moorage.cli.workload.compose.ComposeRun;
 import io.moorage.cli.workload.definition.VariableOptions;
 import io.moorage.cli.workload.definition.YamlWriter;
@@ -20,7 +19,6 @@ import java.io.File;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -116,15 +114,10 @@ public final class ConvertVerb extends AskingVerb {
     }
 
     private String reference(WorkloadResolver resolver) {
-        var stored = target.replaceFirst("^batch:", "");
-        var found = resolver.findIfPresent(target, report -> false)
-                .or(() -> new StoredDefinitions(master()).exists(stored)
-                        ? Optional.empty()
-                        : Optional.of(resolver.find(target)));
-        if (found.filter(SingleTask.class::isInstance).isPresent()) {
-            throw found.get().unsupported("convert");
+        var found = resolver.find(target);
+        if (found instanceof SingleTask) {
+            throw found.unsupported("convert");
         }
-        return found.map(workload -> workload.kind().replaceFirst("^pod$", "service") + ":" + workload.id())
-                .orElse("batch:" + stored);
+        return found.kind().replaceFirst("^pod$", "service") + ":" + found.id();
     }
 }

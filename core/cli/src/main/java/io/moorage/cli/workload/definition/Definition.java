@@ -34,10 +34,16 @@ public record Definition(
      *
      * @param after the workloads that must be ready or have succeeded first, as {@code ID} or {@code KIND:ID}
      * @param prerequisites the IDs of the workloads of its own kind that must exist first
+     * @param replaces the other kinds whose workload with the same ID it replaces
      * @param volumes its named volumes
      * @param groups the settings of the enclosing groups that have any
      */
-    public record Links(List<String> after, List<String> prerequisites, List<String> volumes, List<JsonNode> groups) {}
+    public record Links(
+            List<String> after,
+            List<String> prerequisites,
+            List<String> replaces,
+            List<String> volumes,
+            List<JsonNode> groups) {}
 
     /** What the CLI must do for a definition, or take into account. */
     public enum Trait {

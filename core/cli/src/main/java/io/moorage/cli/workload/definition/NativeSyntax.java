@@ -41,14 +41,16 @@ public final class NativeSyntax implements Notation {
         if (BundledFields.hasPathId(kind)) {
             traits.add(Trait.PATH_ID);
         }
+        // A job without a schedule replaces the scheduled one with its ID.
+        var route = BundledFields.route(json);
+        var scheduled = BundledFields.route(Json.object().put("kind", kind).put("schedule", true));
         var links = new Definition.Links(
                 references(json.path("after")),
                 references(json.at("/schedule/after")),
+                route.equals(scheduled) ? List.of() : List.of(scheduled),
                 TaskFields.volumeNames(json).toList(),
                 List.of());
-        // A job without a schedule replaces the scheduled one with its ID.
-        var namespace = BundledFields.route(Json.object().put("kind", kind));
-        return new Definition(BundledFields.route(json), namespace, "id", json, file, source, links, traits, INSTANCE);
+        return new Definition(route, scheduled, "id", json, file, source, links, traits, INSTANCE);
     }
 
     /** Returns whether the key is reserved for YAML anchors and editor settings. */

@@ -69,7 +69,7 @@ public enum OlderKind implements Notation {
         if (namesKind || this == BATCH) {
             traits.add(Trait.UPLOADS_FILES);
         }
-        var links = new Definition.Links(List.of(), prerequisites, List.of(), groups);
+        var links = new Definition.Links(List.of(), prerequisites, List.of(), List.of(), groups);
         return new Definition(name, name, idField, json, file, source, links, traits, this);
     }
 

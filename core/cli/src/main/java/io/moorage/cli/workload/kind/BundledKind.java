@@ -1,10 +1,8 @@
 package io.moorage.cli.workload.kind;
 
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.tasks.client.PlacedTask;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -25,11 +23,6 @@ public interface BundledKind {
 
     /** Finds the workloads and tasks that have this ID, or that it abbreviates. */
     List<? extends Workload> search(String id);
-
-    /** Finds a terminal task that the framework remembers after a master restart. */
-    default Optional<PlacedTask> findFinishedTask(String id) {
-        return Optional.empty();
-    }
 
     Submission submission(RunRequest request);
 

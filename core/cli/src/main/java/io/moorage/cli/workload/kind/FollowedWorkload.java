@@ -7,11 +7,11 @@ import java.util.Optional;
 
 /** The current state of a workload, for a command that outlives single tasks. Each call asks the master. */
 public record FollowedWorkload(MasterClient master, Workload target) {
-    /** Returns whether later tasks continue the target. They do not for a task, a removed workload or a cron job's run. */
+    /** Returns whether later tasks continue the target. They do not for a task, a removed workload or a schedule's run. */
     public boolean hasSuccessors() {
         return !(target instanceof SingleTask)
                 && target.exists()
-                && !target.plugin().equals("cron");
+                && !(target instanceof WorkloadReport report && report.isRecurring());
     }
 
     public List<Sandbox> running() {

@@ -60,6 +60,11 @@ public record KindClient(MasterClient master, String name, String plugin, String
                 "Correct the kind, or install its plugin with 'moor plugin install'.");
     }
 
+    /** Returns a kind without asking the master whether a plugin serves it. Its plugin and framework are unknown. */
+    public static KindClient at(MasterClient master, String name) {
+        return new KindClient(master, name, name, "");
+    }
+
     public String reference(String id) {
         return name + ":" + id;
     }
@@ -104,6 +109,17 @@ public record KindClient(MasterClient master, String name, String plugin, String
     /** Reads a view of the format {@code moorage: 1}, of one workload or, with an empty ID, of the kind. */
     public Answer view(String id, String view) {
         return master.get(path(id) + "?view=" + view);
+    }
+
+    /** Starts an action that needs no confirmation. */
+    public Answer act(String id, String action, JsonNode arguments) {
+        return post(id, "action=" + action, arguments);
+    }
+
+    /** Returns the report with every running task. */
+    WorkloadReport withAllTasks(String id) {
+        var answer = master.get(path(id) + "?allTasks=true").orFail("Cannot read '%s'.".formatted(reference(id)), REMEDY);
+        return new WorkloadReport(this, answer.json());
     }
 
     Answer post(String id, String query, JsonNode body) {

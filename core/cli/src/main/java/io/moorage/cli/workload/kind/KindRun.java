@@ -105,7 +105,9 @@ public final class KindRun implements Submission {
         var workload =
                 ReportFollower.awaitReady(verb, kind, id, request.options().timeout(), () -> hooks.onHold(id), hooks);
         workload.suspension().ifPresentOrElse(verb::say, () -> hooks.finish(id));
-        workload.usage().forEach(verb::say);
+        if (!workload.json().has("result")) {
+            workload.usage().forEach(verb::say);
+        }
         return workload.json();
     }
 

@@ -17,7 +17,7 @@ public record Listing(String field, List<JsonNode> rows, Table table) {
         var json = Json.object();
         var tables = new StringJoiner("\n").setEmptyValue(ifEmpty + "\n");
         for (var listing : listings) {
-            json.putArray(listing.field).addAll(listing.rows);
+            json.withArrayProperty(listing.field).addAll(listing.rows);
             if (!listing.rows.isEmpty()) {
                 tables.add(listing.table.toString());
             }

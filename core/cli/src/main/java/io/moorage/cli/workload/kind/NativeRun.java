@@ -71,23 +71,12 @@ public final class NativeRun implements Submission {
         definition = request.definition();
     }
 
-    /** Returns the outcome for a kind that is followed by its report. */
-    public static Outcome byReport(RunRequest request) {
-        return submitted -> {
-            submitted
-                    .neverFits()
-                    .ifPresent(why -> request.verb()
-                            .warn("'%s' cannot be placed on any agent. %s".formatted(submitted.id(), why)));
-            return KindRun.await(request, submitted.kind(), submitted.id(), RunHooks.NONE);
-        };
-    }
-
     @Override
     public void validate() {
         var json = definition.json().deepCopy();
         var restored = Json.object();
         var after = Json.texts(json.path("after"));
-        if (kind.name().equals("batch") && omitPending(json, after)) {
+        if (!definition.has(Definition.Trait.PATH_ID) && omitPending(json, after)) {
             after.forEach(restored.putArray("after")::add);
         }
         if (json.path("schedule") instanceof ObjectNode schedule
@@ -123,7 +112,7 @@ public final class NativeRun implements Submission {
         printWarnings();
         boolean exists = response.has("before");
         var dropped = droppedSchedule();
-        dropped.ifPresent(cron -> verb.say("- " + cron.reference(id())));
+        dropped.ifPresent(scheduled -> verb.say("- " + scheduled.reference(id())));
         boolean edited = response.path("changed").asBoolean();
         var repeated = exists && !edited ? outcome.previewUnchanged(id()) : Optional.<String>empty();
         boolean differs = edited || dropped.isPresent() || repeated.isPresent();
@@ -170,10 +159,10 @@ public final class NativeRun implements Submission {
         boolean created = response.path("created").asBoolean();
         verb.say((created ? "Created %s." : changed ? "Updated %s." : "%s is unchanged.").formatted(reference()));
         printWarnings();
-        droppedSchedule().ifPresent(cron -> {
-            cron.delete(id())
+        droppedSchedule().ifPresent(scheduled -> {
+            scheduled.delete(id())
                     .orFail("Cannot remove the schedule of '%s'.".formatted(id()), "Fix the error above and retry.");
-            verb.say("Removed %s, because the file has no schedule any more.".formatted(cron.reference(id())));
+            verb.say("Removed %s, because the file has no schedule any more.".formatted(scheduled.reference(id())));
         });
         if (unchanged) {
             outcome.unchanged(id());
@@ -199,18 +188,18 @@ public final class NativeRun implements Submission {
         return result;
     }
 
-    /** Returns the kind {@code cron} if it still has this job, whose file has lost its schedule. */
+    /** Returns the kind of schedules if it still has this job, whose file has lost its schedule. */
     private Optional<KindClient> droppedSchedule() {
-        if (!kind.name().equals("batch")) {
+        if (definition.links().replaces().isEmpty()) {
             return Optional.empty();
         }
-        var cron = KindClient.all(kind.master(), loading -> {}).stream()
-                .filter(one -> one.name().equals("cron"))
+        var scheduled = KindClient.all(kind.master(), loading -> {}).stream()
+                .filter(one -> definition.links().replaces().contains(one.name()))
                 .findFirst();
-        if (cron.isEmpty()) {
-            return cron;
+        if (scheduled.isEmpty()) {
+            return scheduled;
         }
-        var answer = cron.get().view(id(), "definition");
+        var answer = scheduled.get().view(id(), "definition");
         if (!answer.ok() || answer.json().path("converted").asBoolean()) {
             return Optional.empty();
         }
@@ -220,7 +209,7 @@ public final class NativeRun implements Submission {
                         && (!stored.has("source")
                                 || !definition.json().has("source")
                                 || stored.get("source").equals(definition.json().get("source")));
-        return cron.filter(any -> sameOwner);
+        return scheduled.filter(any -> sameOwner);
     }
 
     private ObjectNode complete() {

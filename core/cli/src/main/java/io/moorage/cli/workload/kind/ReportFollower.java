@@ -18,6 +18,10 @@ public final class ReportFollower extends Follower<Optional<WorkloadReport>> {
     private final KindClient kind;
     private final Predicate<String> isFinal;
     private BooleanSupplier stayedUp = () -> true;
+    private final long startedAt = System.nanoTime();
+    private long printedAt = startedAt;
+    private boolean finite;
+    private boolean advised;
     private boolean watching;
     private boolean done;
     private String progress = "";
@@ -44,21 +48,23 @@ public final class ReportFollower extends Follower<Optional<WorkloadReport>> {
         var follower = new ReportFollower(verb, kind, id, timeout, isFinal);
         follower.stayedUp = () -> hooks.stayedUp(id);
         var workload = follower.await().orElseGet(() -> kind.get(id));
-        if (workload.state().equals("failed")) {
+        if (workload.state().equals("failed") && workload.json().has("result")) {
+            throw workload.failure();
+        } else if (workload.state().equals("failed")) {
             var failed = workload.sandboxes("TASK_FAILED").stream().findFirst();
             var stderr = failed.map(Sandbox::errorLines).orElse(List.of());
             throw FailedException.refused(
                     "'%s' has failed.".formatted(workload.label()),
                     workload.progress()
                             + (stderr.isEmpty()
-                                    ? failed.map(Sandbox::lastLines).orElseGet(() -> hooks.failedOutput(id))
+                                    ? failed.map(Sandbox::lastLines).orElse("")
                                     : "\nLast lines of stderr:\n  " + String.join("\n  ", stderr)),
                     workload.kind().equals("pool")
                             ? "Correct the definition and run it again, or remove it with 'moor rm %s'."
                                     .formatted(workload.label())
                             : "Read the output with 'moor logs %s --stderr'.".formatted(workload.label()));
         }
-        verb.say(workload.label() + ": " + workload.progress());
+        verb.say(workload.json().at("/result/summary").asText(workload.label() + ": " + workload.progress()));
         return workload;
     }
 
@@ -82,10 +88,17 @@ public final class ReportFollower extends Follower<Optional<WorkloadReport>> {
         var workload = found.orElseThrow();
         boolean changed = !workload.progress().equals(progress);
         progress = workload.progress();
-        if (changed || causesDue()) {
+        if ((changed && !workload.isFinite()) || causesDue()) {
             causes = causes();
         }
-        printProgress(causes.blocked() ? workload.progress(causes) : progress);
+        workload.json().optional("advice").filter(any -> !advised).ifPresent(advice -> {
+            advised = true;
+            print(advice.asText());
+        });
+        finite = workload.isFinite();
+        if (printDue() && printProgress(causes.blocked() ? workload.progress(causes) : progress)) {
+            printedAt = System.nanoTime();
+        }
         return changed || workload.state().equals("running") ? Step.PROGRESS : Step.IDLE;
     }
 
@@ -101,6 +114,16 @@ public final class ReportFollower extends Follower<Optional<WorkloadReport>> {
 
     @Override
     protected void pause() throws InterruptedException {
-        Thread.sleep(POLL_INTERVAL);
+        // Short work is seen to end soon, and long work is not asked too often.
+        Thread.sleep(finite ? Duration.ofMillis(Math.clamp(since(startedAt).toMillis() / 4, 50, 1_000)) : POLL_INTERVAL);
+    }
+
+    /** The counts of finite work can change with every poll. They are printed once a second, and after a minute less often. */
+    private boolean printDue() {
+        return !finite || since(printedAt).toSeconds() >= (since(startedAt).toMinutes() < 1 ? 1 : 10);
+    }
+
+    private static Duration since(long nanos) {
+        return Duration.ofNanos(System.nanoTime() - nanos);
     }
 }

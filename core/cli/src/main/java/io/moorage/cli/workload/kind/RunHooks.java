@@ -17,11 +17,6 @@ public interface RunHooks {
         return true;
     }
 
-    /** Returns the last output of a failed task, with a heading, for a report that lists no such task. */
-    default String failedOutput(String id) {
-        return "";
-    }
-
     /** Prints how to continue once the wait is over. */
     default void finish(String id) {}
 }

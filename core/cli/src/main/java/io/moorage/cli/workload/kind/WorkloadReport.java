@@ -12,11 +12,14 @@ import io.moorage.cli.explain.causes.WaitingWork;
 import io.moorage.cli.tasks.client.Sandbox;
 import io.moorage.cli.tasks.client.Task;
 import io.moorage.cli.text.Table;
+import io.moorage.cli.text.TaskResources;
 import io.moorage.cli.text.Words;
 import io.moorage.cli.volumes.VolumeCommands;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -53,6 +56,42 @@ public class WorkloadReport implements Workload {
         }
         return new Listing(
                 "workloads", workloads.stream().map(WorkloadReport::json).toList(), table);
+    }
+
+    /** Returns a listing for each kind that declares columns, and then one for all others. */
+    public static List<Listing> listings(List<WorkloadReport> workloads) {
+        var byKind = workloads.stream()
+                .filter(one -> one.json.has("columns"))
+                .collect(Collectors.groupingBy(WorkloadReport::kind, LinkedHashMap::new, Collectors.toList()));
+        var own = byKind.values().stream()
+                .map(same -> new Listing(
+                        "workloads", same.stream().map(WorkloadReport::json).toList(), columns(same)));
+        var others = workloads.stream().filter(one -> !one.json.has("columns")).toList();
+        return Stream.concat(own, Stream.of(listing(others))).toList();
+    }
+
+    /** Returns the table of workloads that have the same columns. */
+    public static Table columns(List<WorkloadReport> workloads) {
+        var titles = workloads.stream()
+                .flatMap(one -> one.json.path("columns").propertyStream())
+                .map(Map.Entry::getKey)
+                .distinct()
+                .toList();
+        var table = new Table(titles.toArray(String[]::new));
+        workloads.forEach(one -> table.row(titles.stream()
+                .map(title -> one.json.path("columns").path(title).asText())
+                .toArray(String[]::new)));
+        return table;
+    }
+
+    /** Returns whether it is work that ends. */
+    public boolean isFinite() {
+        return json.path("lifetime").asText().equals("finite");
+    }
+
+    /** Returns whether its tasks are separate runs. */
+    public boolean isRecurring() {
+        return json.path("lifetime").asText().equals("recurring");
     }
 
     public KindClient client() {
@@ -96,7 +135,12 @@ public class WorkloadReport implements Workload {
             verb.say("  child %s: %s (%s)".formatted(name, stateOf(child), readyOf(child)));
         }
         Revocability.of(json).ifPresent(text -> verb.say("  resources: " + text));
-        list("notes").forEach(note -> verb.say("  " + note.asText()));
+        if (json.has("lifetime") && json.path("definition").has("cpus")) {
+            verb.say("  per task: " + TaskResources.of(json.path("definition")).summary());
+        }
+        Json.texts(json.path("notes")).stream()
+                .filter(note -> !causes.covers(note))
+                .forEach(note -> verb.say("  " + note));
         usage().forEach(verb::say);
         var agentName = new Agents(client.master()).names();
         var tasks = new Table("TASK", "COMPONENT", "STATE", "AGENT");
@@ -113,8 +157,15 @@ public class WorkloadReport implements Workload {
 
     @Override
     public List<Sandbox> sandboxes() {
-        var tasks = list("tasks");
-        if (tasks.isEmpty() || tasks.size() > LOG_TASKS_MAX) {
+        if (json.has("latestRun")) {
+            return latestRun().sandboxes();
+        }
+        var tasks = sharesSandboxes()
+                ? Json.elements(client.get(id()).json.path("logs")).stream()
+                        .map(log -> Sandbox.of(client.master(), client.frameworkId(), log))
+                        .toList()
+                : list("tasks").stream().map(this::sandbox).toList();
+        if ((tasks.isEmpty() && !isFinite()) || tasks.size() > LOG_TASKS_MAX) {
             throw FailedException.refused(
                     "Cannot show the logs of '%s'.".formatted(label()),
                     tasks.isEmpty()
@@ -122,7 +173,32 @@ public class WorkloadReport implements Workload {
                             : "It has more than %d tasks; specify one of them.".formatted(LOG_TASKS_MAX),
                     "Inspect it with 'moor describe %s'.".formatted(label()));
         }
-        return tasks.stream().map(this::sandbox).toList();
+        return tasks;
+    }
+
+    @Override
+    public boolean sharesSandboxes() {
+        return json.has("logs");
+    }
+
+    private WorkloadReport latestRun() {
+        return KindClient.named(client.master(), json.at("/latestRun/kind").asText())
+                .get(json.at("/latestRun/id").asText());
+    }
+
+    /** Returns the error for a workload that has failed, in its own words if it has any, with the last lines of a log. */
+    FailedException failure() {
+        var framework = client.frameworkId().isEmpty()
+                ? KindClient.named(client.master(), kind()).frameworkId()
+                : client.frameworkId();
+        var result = json.path("result");
+        return FailedException.refused(
+                result.path("summary").asText("'%s' has failed.".formatted(label())),
+                result.path("cause").asText(progress())
+                        + json.optional("failureLog")
+                                .map(log -> Sandbox.of(client.master(), framework, log).lastLines())
+                                .orElse(""),
+                result.path("remedy").asText("Read the output with 'moor logs %s --stderr'.".formatted(label())));
     }
 
     public List<Sandbox> sandboxes(String taskState) {
@@ -139,7 +215,10 @@ public class WorkloadReport implements Workload {
 
     @Override
     public List<Sandbox> running() {
-        return sandboxes("TASK_RUNNING");
+        if (json.has("latestRun")) {
+            return latestRun().running();
+        }
+        return (json.has("moreTasks") ? client.withAllTasks(id()) : this).sandboxes("TASK_RUNNING");
     }
 
     @Override
@@ -165,6 +244,9 @@ public class WorkloadReport implements Workload {
     @Override
     public void scale(Verb verb, Optional<String> component, int count, ChangeOptions options)
             throws InterruptedException {
+        if (json.has("lifetime") && !scalable()) {
+            throw unsupported("scale");
+        }
         var result = client.scale(id(), component, count, options.force());
         Json.texts(result.path("warnings")).forEach(verb::warn);
         verb.say("Scaled %s of %s to %d.".formatted(result.path("component").asText(), label(), count));
@@ -197,7 +279,8 @@ public class WorkloadReport implements Workload {
 
     @Override
     public String alternative(String command) {
-        return "Change it with 'moor run FILE' or 'moor scale', or remove it with 'moor rm %s'.".formatted(label());
+        return "Change it with 'moor run FILE'%s, or remove it with 'moor rm %s'."
+                .formatted(scalable() ? " or 'moor scale'" : "", label());
     }
 
     String state() {

@@ -3,6 +3,7 @@ package io.moorage.cli.workload.definition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.cli.client.UserFile;
+import io.moorage.cli.workload.importers.DefinitionFile;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;

@@ -2,6 +2,7 @@ package io.moorage.cli.workload.definition;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.moorage.cli.workload.importers.DefinitionFile;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;

@@ -1,0 +1,76 @@
+package io.moorage.cli.workload.local;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.cli.client.ExitCode;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.UserFile;
+import io.moorage.cli.command.AskingVerb;
+import io.moorage.cli.workload.definition.Rejections;
+import io.moorage.cli.workload.definition.VariableOptions;
+import io.moorage.cli.workload.importers.DefinitionFile;
+import io.moorage.cli.workload.kind.KindClient;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "pool",
+        description = "Prove the definition of a node pool by renting one machine, which the provider bills.",
+        footer = {
+            "",
+            "The check waits for the machine to join, runs a task on it, connects to that task from",
+            "another agent, and returns the machine. It names the step that failed, with the",
+            "provider's message. A pool that runs under the file's ID is not changed.",
+            "The machine belongs to a temporary pool, which removes itself if this command is killed.",
+            "Other waiting work may use the machine meanwhile, and is drained from it."
+        })
+public final class PoolVerb extends AskingVerb {
+    enum Action {
+        check
+    }
+
+    @Parameters(index = "0", paramLabel = "ACTION", description = "check")
+    private Action action = Action.check;
+
+    @Parameters(index = "1", paramLabel = "FILE", description = "the pool's JSON or YAML file, or - for standard input")
+    private String file = "";
+
+    @Option(names = "--type", paramLabel = "NAME", description = "the machine type to rent (default: the cheapest)")
+    private Optional<String> type = Optional.empty();
+
+    @Option(names = "--no-connect", description = "do not connect to the task, for machines that serve no ports")
+    private boolean noConnect;
+
+    @Mixin
+    private VariableOptions variables = new VariableOptions();
+
+    public PoolVerb(Surroundings surroundings) {
+        super(surroundings);
+    }
+
+    @Override
+    protected ExitCode run() throws InterruptedException {
+        var trial = Trial.of(read(), type, "check-" + Long.toString(now().toEpochMilli(), Character.MAX_RADIX));
+        new PoolCheck(this, trial, !noConnect).run();
+        return ExitCode.OK;
+    }
+
+    private ObjectNode read() {
+        var definitions = UserFile.read(file, text -> DefinitionFile.parse(file, text, variables.values(), this::warn));
+        if (definitions.size() != 1 || !definitions.getFirst().kindName().equals("pool")) {
+            throw FailedException.usage(
+                    "Cannot %s '%s'.".formatted(action, file),
+                    "It must have exactly one definition, with 'kind: pool'.",
+                    "See the fields with 'moor fields pool'.");
+        }
+        var pool = definitions.getFirst();
+        var converted = KindClient.named(master(), "pool").put("convert=true", pool.json());
+        return Rejections.check(
+                        converted, pool, "Cannot check pool '%s'.".formatted(pool.id()), "Fix the file and retry.")
+                .json()
+                .withObjectProperty("complete");
+    }
+}
