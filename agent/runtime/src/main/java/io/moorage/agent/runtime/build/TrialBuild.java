@@ -6,6 +6,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +44,17 @@ public final class TrialBuild {
             exec unshare --pid --fork --mount-proc -- "$@"
             """;
 
+    /** Replaces a directory by one that has only the trial, as the view of a team's task does. */
+    private static final String OPEN_WAY = """
+            exec 7<"$1"
+            mount -n -t tmpfs -o mode=755 tmpfs "$0"
+            (umask 022; mkdir -p "$1")
+            mount -n --no-canonicalize --bind /proc/self/fd/7 "$1"
+            cd "$1/sandbox"
+            shift
+            exec "$@" 7<&-
+            """;
+
     private TrialBuild() {}
 
     /** Returns whether the host has the programs for a trial. */
@@ -58,7 +70,7 @@ public final class TrialBuild {
     /** @param prefix the exec prefix of the build */
     static Optional<String> failure(Path data, List<String> prefix, String dockerfile) throws InterruptedException {
         try {
-            var directory = Files.createTempDirectory(data.toAbsolutePath(), "trial-build-");
+            var directory = Files.createTempDirectory(data.toRealPath(), "trial-build-");
             try {
                 build(directory, prefix, dockerfile);
             } finally {
@@ -76,6 +88,9 @@ public final class TrialBuild {
         var log = Files.createFile(directory.resolve("log"));
         var cache = new LayerCaches(directory.resolve("builds")).acquire(new ContainerId("trial"), UID);
         var command = new ArrayList<>(prefix);
+        firstClosed(directory)
+                .ifPresent(closed -> command.addAll(List.of(
+                        "unshare", "--mount", "/bin/sh", "-ec", OPEN_WAY, closed.toString(), directory.toString())));
         command.addAll(List.of("/bin/sh", "-ec", PREPARE, String.valueOf(UID), dockerfile));
         command.addAll(BuildCommands.enterNamespaces(UID, UID, cache));
         command.addAll(BuildCommands.buildah(UID, cache));
@@ -97,6 +112,17 @@ public final class TrialBuild {
         for (int layer = image.config().diffIds().size() - 1; layer >= 0; layer--) {
             image.openLayer(layer).close();
         }
+    }
+
+    /** Returns the outermost ancestor that other users cannot enter, such as {@code /root}. */
+    private static Optional<Path> firstClosed(Path directory) throws IOException {
+        for (int depth = 1; depth < directory.getNameCount(); depth++) {
+            var ancestor = Path.of("/").resolve(directory.subpath(0, depth));
+            if (!Files.getPosixFilePermissions(ancestor).contains(PosixFilePermission.OTHERS_EXECUTE)) {
+                return Optional.of(ancestor);
+            }
+        }
+        return Optional.empty();
     }
 
     private static int await(Process process) throws IOException, InterruptedException {

@@ -87,6 +87,7 @@ record PrivateView(Path sandbox, TeamDirectories team, List<Path> needed, Path d
         tree.keepIfNeeded(data.toRealPath(), List.of(data));
         var shown = new ArrayList<>(needed);
         shown.add(data.resolve("work"));
+        shown.add(data.resolve("builds"));
         tree.openWayTo(List.of(data, javaHome), shown, team.uid());
     }
 

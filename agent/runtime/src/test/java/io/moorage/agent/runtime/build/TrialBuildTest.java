@@ -66,6 +66,14 @@ class TrialBuildTest {
     }
 
     @Test
+    void shouldBuildBelowAClosedHome() throws Exception {
+        Files.setPosixFilePermissions(data.resolve(".."), PosixFilePermissions.fromString("rwx------"));
+
+        assertThat(TrialBuild.failure(data)).isEmpty();
+        assertThat(data).isEmptyDirectory();
+    }
+
+    @Test
     void shouldBuildWithTheBuildahOfUbuntu2204() throws Exception {
         install("buildah", BUILDAH_OF_22_04);
 

@@ -355,6 +355,19 @@ class PrivateViewTest {
     }
 
     @Test
+    void shouldShowTheLayersOfBuildsButNothingElseBelowAClosedDirectory() throws Exception {
+        var layers = Files.createDirectory(directory.resolve("builds"));
+        var other = Files.createDirectory(directory.resolve("other"));
+        Files.setAttribute(directory, "unix:mode", 0700);
+        try {
+            var probe = "for path in %s %s; do test -d $path && echo found || echo absent; done";
+            assertThat(agent.output(as(RED, probe.formatted(layers, other)))).containsExactly("found", "absent");
+        } finally {
+            Files.setAttribute(directory, "unix:mode", 0755);
+        }
+    }
+
+    @Test
     void shouldReportTheSignalThatKilledATask() throws Exception {
         assertThat(agent.events
                         .exited(agent.launch(as(RED, "kill -USR1 $$"), "ct:1:"))
