@@ -19,7 +19,7 @@ class OneModelTest {
     private static final Pattern COMMENT = Pattern.compile("(?s)/\\*\\*.*?\\*/|(?m:^\\s*//[^\\n]*)");
 
     private static final Pattern QUESTION = Pattern.compile(
-            "Syntax\\.of|FieldTable(\\.|::)selects|options(\\(\\))?\\s*\\.origin\\(\\)|\\b(isNative|inFormat)\\b");
+            "Syntax\\.of|FieldTable(\\.|::)selects|(options|source)(\\(\\))?\\s*\\.origin\\(\\)|\\b(isNative|inFormat)\\b");
 
     /** The classes that read or write a syntax. Chronos' {@code JobJson} and batch's {@code JobRoutes} do that for their APIs. */
     private static final Pattern READER_OR_WRITER =
@@ -32,7 +32,7 @@ class OneModelTest {
     private static final Pattern LABEL = Pattern.compile("\"HAPROXY_|LoadBalancerLabels\\(");
 
     @ParameterizedTest
-    @ValueSource(strings = {"marathon-like", "chronos-like", "batch"})
+    @ValueSource(strings = {"marathon-like", "chronos-like", "batch", "engines", "pools"})
     void shouldAskForTheSyntaxOnlyInReadersAndWriters(String framework) throws IOException {
         var module = "frameworks/" + framework;
         assertThat(find(module, QUESTION, READER_OR_WRITER))

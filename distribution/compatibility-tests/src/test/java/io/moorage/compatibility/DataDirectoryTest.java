@@ -133,9 +133,9 @@ class DataDirectoryTest {
                 .values()
                 .iterator()
                 .next();
-        var source = cluster.getClass().getMethod("source").invoke(cluster);
-        assertThat(source.getClass().getMethod("keepsOlderRecord").invoke(source))
-                .isEqualTo(false);
+        assertThat(cluster.getClass().getMethod("definition").invoke(cluster))
+                .asString()
+                .contains("\"moorage\":1");
     }
 
     @ParameterizedTest

@@ -8,8 +8,8 @@ import io.moorage.engines.cluster.Cluster;
 import io.moorage.engines.cluster.Clusters;
 import io.moorage.engines.cluster.PortProtection;
 import io.moorage.engines.model.ClusterReader;
-import io.moorage.engines.model.FormatConversion;
 import io.moorage.engines.model.FormatTemplates;
+import io.moorage.engines.model.StoredForm;
 import io.moorage.engines.template.Templates;
 import io.moorage.workload.Turn;
 import io.moorage.workload.format.FieldTable;
@@ -94,7 +94,7 @@ record EngineFormat(EngineKind kind, Clusters clusters) implements KindFormat {
             definition.put("role", role.value());
         }
         var complete = FormatTemplates.withDigests(template, spec, stored.map(clusters::spec));
-        FormatTemplates.setImported(complete, imported);
+        StoredForm.setImported(complete, imported);
         if (spec.hasVolumes()
                 && FormatTemplates.volumeSuffix(complete).isEmpty()
                 && stored.filter(clusters::hasOwnVolumes).isEmpty()) {
@@ -156,26 +156,18 @@ record EngineFormat(EngineKind kind, Clusters clusters) implements KindFormat {
 
     /** Returns the cluster's copy of the template, unless the change restarts all components anyway or needs a newer one. */
     private Optional<JsonNode> templateToKeep(Cluster cluster, JsonNode definition) {
-        if (cluster.source().keepsOlderRecord()
-                || !cluster.definition().path(TEMPLATE).equals(definition.get(TEMPLATE))) {
-            return Optional.empty();
-        }
-        var template = cluster.template();
-        var problems = new Problems(Dialect.NATIVE);
-        var spec = ClusterReader.read(template, definition, problems);
-        return Optional.of(template)
-                .filter(any -> problems.all().isEmpty() && !FormatTemplates.restartsAll(clusters.spec(cluster), spec));
+        return cluster.source().copyOf(definition.get(TEMPLATE)).filter(template -> {
+            var problems = new Problems(Dialect.NATIVE);
+            var spec = ClusterReader.read(template, definition, problems);
+            return problems.all().isEmpty() && !FormatTemplates.restartsAll(clusters.spec(cluster), spec);
+        });
     }
 
     @Override
     public Optional<Described> describe(Turn turn, String id) {
         return clusters.find(id).map(cluster -> {
-            var described = cluster.source().keepsOlderRecord()
-                    ? FormatConversion.convert(
-                            FormatConversion.start(id, cluster.role()), cluster.template(), cluster.definition())
-                    : new Described(
-                            cluster.definition().deepCopy(), cluster.source().imported(), List.of());
-            if (cluster.source().imported() && cluster.protect()) {
+            var described = cluster.source().describe(id, cluster.role());
+            if (cluster.source().origin().isEmpty() && cluster.protect()) {
                 described.definition().put("protected", true);
             }
             return described;
@@ -186,8 +178,8 @@ record EngineFormat(EngineKind kind, Clusters clusters) implements KindFormat {
     @Override
     public Optional<Origin> origin(Turn turn, String id) {
         return clusters.find(id)
-                .filter(cluster -> !cluster.source().imported() && cluster.phase() == Cluster.Phase.ACTIVE)
-                .map(cluster -> Origin.of(cluster.definition()));
+                .filter(cluster -> cluster.phase() == Cluster.Phase.ACTIVE)
+                .flatMap(cluster -> cluster.source().origin());
     }
 
     /** A rollback keeps the size of each component. */

@@ -30,12 +30,10 @@ record EngineImport(String id, Role role, ObjectNode older) {
 
     /** Converts the definition with a cluster's copy of the bundled template that it names, if that suits it. */
     Optional<Described> convertFor(Cluster cluster) {
-        var name = older.path(TEMPLATE);
-        return name.isTextual()
-                        && !cluster.source().keepsOlderRecord()
-                        && name.equals(cluster.definition().path(TEMPLATE))
-                ? convert(OlderTemplates.fromFormat(cluster.template()), new Problems(Dialect.NATIVE))
-                : Optional.empty();
+        return Optional.of(older.path(TEMPLATE))
+                .filter(JsonNode::isTextual)
+                .flatMap(cluster.source()::copyOf)
+                .flatMap(copy -> convert(OlderTemplates.fromFormat(copy), new Problems(Dialect.NATIVE)));
     }
 
     /** Returns the settings of a valid definition. */

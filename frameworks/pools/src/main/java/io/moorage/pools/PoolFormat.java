@@ -32,7 +32,12 @@ record PoolFormat(PoolKind kind) implements KindFormat {
         var spec = PoolReader.read(change.id(), change.role(), definition);
         return new Prepared(
                 definition.json(),
-                kind.define(change, spec, definition.optionalDuration("removeAfter"), definition.cursor()));
+                kind.define(
+                        change,
+                        spec,
+                        definition.optionalDuration("removeAfter"),
+                        definition.cursor(),
+                        definition.cursor().node().deepCopy()));
     }
 
     @Override

@@ -8,7 +8,6 @@ import io.moorage.pools.fleet.Pool;
 import io.moorage.pools.model.PoolReader;
 import io.moorage.pools.model.PoolSpec;
 import io.moorage.workload.Turn;
-import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.kind.Action;
 import io.moorage.workload.kind.Change;
@@ -77,11 +76,12 @@ record PoolKind(
     @Override
     public Runnable prepare(Change change, Cursor definition) {
         var spec = PoolReader.read(change.id(), change.role(), definition);
-        return define(change, spec, PoolReader.lifetime(definition), definition);
+        ObjectNode stored = definition.node().deepCopy();
+        return define(change, spec, PoolReader.lifetime(definition), definition, stored.without("kind"));
     }
 
     /** Checks a pool against the cluster, and returns the action that stores it. */
-    Runnable define(Change change, PoolSpec spec, Optional<Duration> lifetime, Cursor definition) {
+    Runnable define(Change change, PoolSpec spec, Optional<Duration> lifetime, Cursor definition, ObjectNode stored) {
         if (definition.node().toString().length() > DEFINITION_CHARS_MAX) {
             throw new RejectedException(422, "The definition exceeds %d characters.".formatted(DEFINITION_CHARS_MAX));
         }
@@ -96,11 +96,7 @@ record PoolKind(
                 throw new RejectedException(409, message);
             });
         }
-        ObjectNode stored = definition.node().deepCopy();
         stored.remove(PoolReader.TERMINATE_UNKNOWN);
-        if (!FieldTable.selects(stored)) {
-            stored.remove("kind");
-        }
         return () -> {
             if (terminateUnknown) {
                 fleet.pool(spec.id())

@@ -6,7 +6,7 @@ import io.moorage.api.VolumeUse;
 import io.moorage.api.VolumeWriter;
 import io.moorage.engines.model.ClusterSpec;
 import io.moorage.engines.model.Component;
-import io.moorage.engines.model.StoredDefinition;
+import io.moorage.engines.model.StoredForm;
 import io.moorage.workload.gang.Member;
 import io.moorage.workload.mount.VolumeUses;
 import io.moorage.workload.spec.TaskSpec;
@@ -53,11 +53,11 @@ public record Cluster(
         return new Cluster(id, role, template, definition, users, next, protect, closed, submitter);
     }
 
-    public StoredDefinition source() {
-        return new StoredDefinition(template, definition);
+    public StoredForm source() {
+        return new StoredForm(template, definition);
     }
 
-    public Cluster with(StoredDefinition source) {
+    public Cluster with(StoredForm source) {
         return new Cluster(id, role, source.template(), source.definition(), users, phase, protect, closed, submitter);
     }
 

@@ -42,7 +42,7 @@ public final class FormatConversion {
      *
      * @param start the new definition's ID and role
      */
-    static Optional<StoredDefinition> migrate(ObjectNode start, StoredDefinition older) {
+    static Optional<StoredForm> migrate(ObjectNode start, StoredForm older) {
         var problems = new Problems(Dialect.NATIVE);
         var running = ClusterReader.read(older.template(), older.definition(), problems);
         if (!problems.all().isEmpty()) {
@@ -58,9 +58,9 @@ public final class FormatConversion {
                 ? FormatTemplates.complete(definition.get("template"))
                 : OlderTemplates.toFormat(older.template());
         FormatTemplates.keepDigests(template, running);
-        FormatTemplates.setImported(template, true);
+        StoredForm.setImported(template, true);
         var result = ClusterReader.read(template, definition, problems);
-        return Optional.of(new StoredDefinition(template, definition))
+        return Optional.of(new StoredForm(template, definition))
                 .filter(any -> problems.all().isEmpty() && new FormatConversion(running).equalsSpec(result));
     }
 

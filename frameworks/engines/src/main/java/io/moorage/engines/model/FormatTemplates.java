@@ -13,7 +13,6 @@ import java.util.UUID;
  */
 public final class FormatTemplates {
     private static final String DIGESTS = "digests";
-    private static final String IMPORTED = "imported";
     private static final String VOLUME_NAMES = "volumeNames";
 
     /** The key among the {@link #VOLUME_NAMES} of what the names of all other volumes contain. */
@@ -25,19 +24,6 @@ public final class FormatTemplates {
     public static ObjectNode complete(JsonNode given) {
         return given.<ObjectNode>deepCopy()
                 .setAll(ComponentFields.LAYERS.merge(List.of(ComponentFields.defaults(), given)));
-    }
-
-    /** Records whether the cluster's definition came from the older syntax, which may replace only such a definition. */
-    public static void setImported(ObjectNode template, boolean imported) {
-        if (imported) {
-            template.put(IMPORTED, true);
-        } else {
-            template.remove(IMPORTED);
-        }
-    }
-
-    public static boolean isImported(JsonNode template) {
-        return template.has(IMPORTED);
     }
 
     /** Gives a template the digests of these components, so that their tasks keep running. */
