@@ -1,5 +1,6 @@
 package io.moorage.api;
 
+import io.moorage.api.format.Compatible;
 import io.moorage.api.format.Requires;
 import java.time.Duration;
 import java.util.Collections;
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
  * @param volumes the named volumes that the task mounts
  * @param python the task's Python environment
  * @param models the models that the task mounts
+ * @param settings empty for {@link TaskSettings#NONE}
  */
 @Stable
 public record TaskInfo(
@@ -65,7 +67,10 @@ public record TaskInfo(
         @Experimental @Requires(PythonEnvironment.CAPABILITY)
         Optional<PythonEnvironment> python,
 
-        @Experimental List<TaskModel> models) {
+        @Experimental List<TaskModel> models,
+
+        @Experimental @Compatible("An older agent gets the settings that it knows as variables.")
+        Optional<TaskSettings> settings) {
     private static final CommandInfo NO_COMMAND = new CommandInfo(false, "", List.of(), new TreeMap<>());
 
     public TaskInfo {
@@ -92,6 +97,7 @@ public record TaskInfo(
         volumes = volumes == null ? List.of() : List.copyOf(volumes);
         python = python == null ? Optional.empty() : python;
         models = models == null ? List.of() : List.copyOf(models);
+        settings = settings == null ? Optional.empty() : settings;
         restartsAlone = Boolean.TRUE.equals(restartsAlone);
         files = files == null ? Optional.empty() : files;
         devices = devices == null || devices.isEmpty() ? Collections.emptySortedMap() : SortedArrayMap.copyOf(devices);
@@ -142,7 +148,8 @@ public record TaskInfo(
                 false,
                 List.of(),
                 Optional.empty(),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     /** Returns a copy with the given resources. */

@@ -38,6 +38,7 @@ public final class TaskInfoBuilder {
     private List<VolumeMount> volumes;
     private Optional<PythonEnvironment> python;
     private List<TaskModel> models;
+    private Optional<TaskSettings> settings;
 
     TaskInfoBuilder(TaskInfo task) {
         taskId = task.taskId();
@@ -70,6 +71,7 @@ public final class TaskInfoBuilder {
         volumes = task.volumes();
         python = task.python();
         models = task.models();
+        settings = task.settings();
     }
 
     public TaskInfoBuilder taskId(TaskId value) {
@@ -237,6 +239,16 @@ public final class TaskInfoBuilder {
         return this;
     }
 
+    /**
+     * Sets how the agent runs the task.
+     *
+     * @since 0.6
+     */
+    public TaskInfoBuilder settings(TaskSettings value) {
+        settings = value.equals(TaskSettings.NONE) ? Optional.empty() : Optional.of(value);
+        return this;
+    }
+
     public TaskInfo build() {
         return new TaskInfo(
                 taskId,
@@ -268,6 +280,7 @@ public final class TaskInfoBuilder {
                 restartsAlone,
                 volumes,
                 python,
-                models);
+                models,
+                settings);
     }
 }

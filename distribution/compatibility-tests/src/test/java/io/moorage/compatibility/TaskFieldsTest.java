@@ -150,7 +150,8 @@ class TaskFieldsTest {
                         "restartsAlone",
                         "volumes",
                         "python",
-                        "models");
+                        "models",
+                        "settings");
     }
 
     @Test
@@ -177,7 +178,8 @@ class TaskFieldsTest {
                         "restartsAlone",
                         "volumes",
                         "python",
-                        "models");
+                        "models",
+                        "settings");
     }
 
     private static TaskInfo copy(TaskInfo task) throws CodecException {

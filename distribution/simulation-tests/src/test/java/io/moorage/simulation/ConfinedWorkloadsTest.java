@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.RuntimeStatus;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.TaskSettings;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.api.tenancy.RoleUser;
-import io.moorage.api.tenancy.ServiceProtection;
 import io.moorage.api.tenancy.UserAcl;
 import io.moorage.batch.BatchSchedulerFactory;
 import io.moorage.crew.CrewSchedulerFactory;
@@ -160,7 +160,7 @@ class ConfinedWorkloadsTest {
 
     private static String describe(TaskInfo task) {
         return task.command().user().orElse("none").replace(RoleUser.DEFAULT, "ROLE")
-                + (task.command().environment().containsKey(ServiceProtection.CONFINED_VARIABLE) ? " closed" : " open");
+                + (TaskSettings.of(task).confined() ? " closed" : " open");
     }
 
     private void accept(Requester caller, String fields) {

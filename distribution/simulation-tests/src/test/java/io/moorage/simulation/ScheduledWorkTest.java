@@ -10,9 +10,9 @@ import io.moorage.api.ContainerStatus;
 import io.moorage.api.Role;
 import io.moorage.api.StartReport;
 import io.moorage.api.StatusSource;
+import io.moorage.api.TaskSettings;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
-import io.moorage.api.containerizer.ImageResolution;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.tenancy.LaunchPolicy;
@@ -469,7 +469,7 @@ class ScheduledWorkTest {
         var container = new ContainerStatus(new ContainerId("c"), "", 1)
                 .withStart(new StartReport(Optional.of(digest(digit)), new TreeMap<>()));
         for (var task : List.copyOf(batch.live())) {
-            if (ImageResolution.of(task.info().command().environment()).isPresent()) {
+            if (TaskSettings.of(task.info()).imageResolution().isPresent()) {
                 batch.send(new TaskStatus(
                         task.info().taskId(),
                         TaskState.TASK_RUNNING,

@@ -6,8 +6,8 @@ import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerStatus;
 import io.moorage.api.StartReport;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.TaskSettings;
 import io.moorage.api.TaskState;
-import io.moorage.api.containerizer.ImageResolution;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,7 +40,7 @@ class ImageDigestTest {
         host.world().update(first.taskId(), TaskState.TASK_FINISHED);
 
         // then
-        assertThat(ImageResolution.of(first.command().environment()).isPresent())
+        assertThat(TaskSettings.of(first).imageResolution().isPresent())
                 .isEqualTo(pinned);
         assertThat(launch().container().orElseThrow().image()).isEqualTo(pinned ? "app:1@" + DIGEST : "app:1");
     }

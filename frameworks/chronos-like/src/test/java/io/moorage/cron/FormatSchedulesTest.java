@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerStatus;
 import io.moorage.api.StartReport;
+import io.moorage.api.TaskSettings;
 import io.moorage.api.TaskState;
-import io.moorage.api.containerizer.ImageResolution;
 import io.moorage.api.scheduler.Response;
 import io.moorage.testkit.SchedulerHost;
 import java.time.Duration;
@@ -183,7 +183,7 @@ class FormatSchedulesTest extends CronScenario {
         host.sendRunning(task.taskId(), container);
         host.update(task.taskId(), end);
         return task.container().orElseThrow().image() + " "
-                + ImageResolution.of(task.command().environment()).orElseThrow();
+                + TaskSettings.of(task).imageResolution().orElseThrow();
     }
 
     private JsonNode row() {

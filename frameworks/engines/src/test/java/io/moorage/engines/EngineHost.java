@@ -6,6 +6,7 @@ import io.moorage.api.CheckStatus;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.StatusSource;
 import io.moorage.api.TaskMailbox;
+import io.moorage.api.TaskSettings;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.scheduler.Response;
@@ -111,6 +112,10 @@ final class EngineHost {
 
     SimTask task(String name) {
         return host.live("c." + name).getFirst();
+    }
+
+    TaskSettings settings(String name) {
+        return TaskSettings.of(task(name).info());
     }
 
     Map<String, String> env(String name) {

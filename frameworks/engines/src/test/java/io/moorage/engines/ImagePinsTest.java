@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerStatus;
 import io.moorage.api.StartReport;
-import io.moorage.api.containerizer.ImageResolution;
+import io.moorage.api.ImageResolution;
 import io.moorage.testkit.SimTask;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -24,7 +24,7 @@ class ImagePinsTest {
     @Test
     void shouldGiveLaterAndChangedWorkersTheImageOfTheHead() {
         cluster.run(FIELDS);
-        assertThat(engine.env("head-0")).containsEntry(ImageResolution.VARIABLE, "NEWEST");
+        assertThat(engine.settings("head-0").imageResolution()).contains(ImageResolution.NEWEST);
         report(engine.task("head-0"), FIRST);
         cluster.host.restart();
 
@@ -43,7 +43,7 @@ class ImagePinsTest {
 
         assertThat(cluster.leaving()).containsExactly(engine.task("worker-1"));
         engine.converge();
-        assertThat(engine.env("worker-1")).containsEntry(ImageResolution.VARIABLE, "PINNED");
+        assertThat(engine.settings("worker-1").imageResolution()).contains(ImageResolution.PINNED);
     }
 
     @Test
@@ -54,14 +54,14 @@ class ImagePinsTest {
         cluster.run(FIELDS + ", 'env': {'ALL': 'restart'}");
 
         assertThat(cluster.host.live()).map(ImagePinsTest::image).hasSize(3).containsOnly("toy:1");
-        assertThat(engine.env("head-0")).containsEntry(ImageResolution.VARIABLE, "NEWEST");
+        assertThat(engine.settings("head-0").imageResolution()).contains(ImageResolution.NEWEST);
     }
 
     @Test
     void shouldLeaveAnImageThatIsAlwaysPulled() {
         cluster.run(TOY + ", 'image': {'name': 'toy:1', 'pull': 'always'}");
 
-        assertThat(engine.env("head-0")).doesNotContainKey(ImageResolution.VARIABLE);
+        assertThat(engine.settings("head-0").imageResolution()).isEmpty();
     }
 
     private void report(SimTask task, String digest) {

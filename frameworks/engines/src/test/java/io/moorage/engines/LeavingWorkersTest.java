@@ -131,7 +131,7 @@ class LeavingWorkersTest {
     void shouldReplaceAPreemptedWorkerWhileItHasTheTimeOfAHandOver() {
         var worker = startOneWorker(", 'handOverTimeout': '4m'");
         assertThat(worker.info().killGracePeriod()).contains(Duration.ofMinutes(4));
-        assertThat(engine.env("worker-0")).containsEntry("MOORAGE_SHUTDOWN_SECONDS", "30");
+        assertThat(engine.settings("worker-0").shutdownGrace()).contains(Duration.ofSeconds(30));
 
         killing(worker, StatusReason.CONTAINER_PREEMPTED);
         cluster.launch();

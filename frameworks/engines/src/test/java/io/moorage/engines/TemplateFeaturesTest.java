@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.HealthCheck;
 import io.moorage.api.SecretReference;
-import io.moorage.api.containerizer.SigtermScope;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -124,8 +123,8 @@ class TemplateFeaturesTest {
     void shouldKillLeftoversOnlyAfterAStopHook() {
         engine.start("");
 
-        assertThat(engine.env("worker-0")).containsEntry(SigtermScope.KILL_LEFTOVERS, "true");
-        assertThat(engine.env("head-0")).doesNotContainKey(SigtermScope.KILL_LEFTOVERS);
+        assertThat(engine.settings("worker-0").killsLeftovers()).isTrue();
+        assertThat(engine.settings("head-0").killsLeftovers()).isFalse();
     }
 
     @Test

@@ -4,7 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.DockerVariables;
 import io.moorage.api.HealthCheck;
+import io.moorage.api.ImageSettings;
+import io.moorage.api.SettingVariables;
+import io.moorage.api.TaskSettings;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -12,13 +18,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ImageSettingsTest extends FormatScenario {
     private static final String FIELDS = """
-            'image':{'name':'db','stopSignal':true,'internal':true,'createDirectories':['/d/a','/d/b'],'emptyVolumes':'/d'},
+            'image':{'name':'db','stopSignal':true,'internal':true,'createDirectories':['/d/a','/d/b'],'emptyVolumes':'/d',
+                     'aliases':{'kv':'/shop/redis','db':'/shop/db'},'hiddenServices':'/shop/'},
             'health':{'fromImage':true}""";
 
     private static final String VARIABLES = """
             'image':'db','health':{'command':': the HEALTHCHECK of the image'},
             'env':{'MOORAGE_USE_STOP_SIGNAL':'true','MOORAGE_INTERNAL_NETWORK':'true',
-                   'MOORAGE_CREATE_DIRECTORIES':'/d/a:/d/b','MOORAGE_EMPTY_VOLUMES':'/d'}""";
+                   'MOORAGE_CREATE_DIRECTORIES':'/d/a:/d/b','MOORAGE_EMPTY_VOLUMES':'/d',
+                   'MOORAGE_SERVICE_ALIASES':'kv=/shop/redis, db=/shop/db','MOORAGE_HIDDEN_SERVICES':'/shop/'}""";
 
     @ParameterizedTest
     @ValueSource(strings = {FIELDS, VARIABLES})
@@ -26,12 +34,15 @@ class ImageSettingsTest extends FormatScenario {
         start(fields);
 
         var task = host.live().getFirst().info();
-        assertThat(task.command().environment())
-                .containsAllEntriesOf(Map.of(
-                        DockerVariables.USE_STOP_SIGNAL, "true",
-                        DockerVariables.INTERNAL_NETWORK, "true",
-                        DockerVariables.CREATE_DIRECTORIES, "/d/a:/d/b",
-                        DockerVariables.EMPTY_VOLUMES, "/d"));
+        assertThat(TaskSettings.of(task).image())
+                .isEqualTo(new ImageSettings(
+                        true,
+                        true,
+                        List.of("/d/a", "/d/b"),
+                        List.of("/d"),
+                        new TreeMap<>(Map.of("db", "/shop/db", "kv", "/shop/redis")),
+                        Optional.of("/shop/")));
+        assertThat(task.command().environment()).doesNotContainKey(SettingVariables.INTERNAL_NETWORK);
         assertThat(((HealthCheck.Command) task.healthCheck().orElseThrow().probe())
                         .command()
                         .value())
@@ -55,8 +66,8 @@ class ImageSettingsTest extends FormatScenario {
         start(FIELDS);
 
         assertThat(host.committed().get("app:/web").toUtf8())
-                .contains(DockerVariables.INTERNAL_NETWORK, DockerVariables.IMAGE_HEALTHCHECK)
-                .doesNotContain("stopSignal", "internal", "createDirectories", "emptyVolumes", "fromImage");
+                .contains(SettingVariables.INTERNAL_NETWORK, "db=/shop/db,kv=/shop/redis", DockerVariables.IMAGE_HEALTHCHECK)
+                .doesNotContain("stopSignal", "internal", "createDirectories", "emptyVolumes", "aliases", "fromImage");
     }
 
     @Test
@@ -78,6 +89,7 @@ class ImageSettingsTest extends FormatScenario {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             'image':{'name':'a','emptyVolumes':'data'}                    | /image/emptyVolumes
             'image':{'name':'a','createDirectories':'/a:/b'}              | /image/createDirectories
+            'image':{'name':'a','aliases':{'db':'/a,b=/c'}}               | /image/aliases
             'command':'a','health':{'fromImage':true}                     | /health/fromImage
             'image':'a','port':80,'health':{'fromImage':true,'path':'/a'} | /health/fromImage
             """)

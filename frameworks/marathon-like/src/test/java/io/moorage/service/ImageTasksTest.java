@@ -6,9 +6,10 @@ import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerStatus;
 import io.moorage.api.StartReport;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.TaskSettings;
 import io.moorage.api.TaskState;
-import io.moorage.api.containerizer.ImageResolution;
-import io.moorage.api.containerizer.KeptDataRequest;
+import io.moorage.api.ImageResolution;
+import io.moorage.api.KeptDataRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -95,7 +96,7 @@ class ImageTasksTest extends FormatScenario {
     @Test
     void shouldLeaveAForcedPullAndTheOlderSyntaxAlone() {
         start("'image':{'name':'shop:latest','pull':'always'}");
-        assertThat(ImageResolution.of(tasks().getFirst().command().environment()))
+        assertThat(TaskSettings.of(tasks().getFirst()).imageResolution())
                 .isEmpty();
 
         send(
@@ -107,8 +108,7 @@ class ImageTasksTest extends FormatScenario {
         assertThat(tasks())
                 .filteredOn(task -> task.name().equals("old"))
                 .singleElement()
-                .satisfies(task -> assertThat(task.command().environment())
-                        .doesNotContainKeys(ImageResolution.VARIABLE, KeptDataRequest.VARIABLE));
+                .satisfies(task -> assertThat(task.settings()).isEmpty());
     }
 
     @Test
@@ -129,15 +129,6 @@ class ImageTasksTest extends FormatScenario {
     }
 
     @Test
-    void shouldNotLetAnAppChooseWhoseDataItGets() {
-        var app = "{'id':'old','container':{'docker':{'image':'shop'}},'env':{'%s':'/web 1/ 1 true web ','V':'1'}}"
-                .formatted(KeptDataRequest.VARIABLE);
-        send("POST", "/v2/apps", app.replace('\'', '"'), 201);
-
-        assertThat(launched().command().environment()).containsKey("V").doesNotContainKey(KeptDataRequest.VARIABLE);
-    }
-
-    @Test
     void shouldWarnThatADeclaredVolumeLacksTheUndeclaredData() {
         run(SHOP, 201);
         resolve(A);
@@ -149,7 +140,7 @@ class ImageTasksTest extends FormatScenario {
     }
 
     private static KeptDataRequest request(TaskInfo task) {
-        return KeptDataRequest.of(task.command().environment()).orElseThrow();
+        return TaskSettings.of(task).keptData().orElseThrow();
     }
 
     private TaskInfo launched() {
@@ -166,7 +157,7 @@ class ImageTasksTest extends FormatScenario {
         var task = launched();
         started(task, digest);
         pass(20);
-        return ImageResolution.of(task.command().environment());
+        return TaskSettings.of(task).imageResolution();
     }
 
     private void started(TaskInfo task, String digest) {

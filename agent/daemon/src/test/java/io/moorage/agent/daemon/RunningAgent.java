@@ -124,7 +124,8 @@ final class RunningAgent implements AutoCloseable {
                 false,
                 List.of(),
                 Optional.empty(),
-                List.of());
+                List.of(),
+                Optional.empty());
         return launch(framework, List.of(task));
     }
 

@@ -7,6 +7,7 @@ import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.TaskSettings;
 import io.moorage.api.TaskToken;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerConfig.MountedVolume;
@@ -46,6 +47,7 @@ final class ContainerConfigs {
                 .configFiles(first.configFiles())
                 .executor(first.executor())
                 .devices(first.devices())
+                .settings(info.custom() ? TaskSettings.of(first) : TaskSettings.NONE)
                 .build();
         var container = ofTask(turn, launch, program);
         boolean checkpoint = launch.terms()

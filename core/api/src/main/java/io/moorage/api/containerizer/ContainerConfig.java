@@ -6,8 +6,10 @@ import io.moorage.api.ExecutorInfo;
 import io.moorage.api.Experimental;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.NamedNetwork;
+import io.moorage.api.SettingVariables;
 import io.moorage.api.Stable;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.TaskSettings;
 import io.moorage.api.Value;
 import io.moorage.api.VolumeMount;
 import java.util.Collections;
@@ -89,6 +91,18 @@ public record ContainerConfig(
     /** Returns this container with another description of its program and resources. */
     public ContainerConfig withTask(TaskInfo other) {
         return new ContainerConfig(containerId, frameworkId, other, sandbox, volumes, environment, token, parent);
+    }
+
+    /**
+     * Returns the task's settings, also those that it has as variables.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    public TaskSettings settings() {
+        return SettingVariables.read(
+                task.settings(),
+                name -> task.command().environment().getOrDefault(name, environment.getOrDefault(name, "")));
     }
 
     /** Returns this container with another environment. */

@@ -11,16 +11,6 @@ public final class ServiceHostName {
     /** The end of every such name. */
     public static final String SUFFIX = ".moorage";
 
-    /** The variable that gives a container further names for services, as in {@code db=/shop/db,cache=/shop/redis}. */
-    public static final String ALIASES_VARIABLE = "MOORAGE_SERVICE_ALIASES";
-
-    /**
-     * The variable that hides a group's services from a container in its own network, as in {@code /shop/}, or all services with
-     * {@code /}. The container still reaches its own service and those that its {@linkplain #ALIASES_VARIABLE aliases} name. A
-     * firewall then admits it to protected services only by name.
-     */
-    public static final String HIDDEN_VARIABLE = "MOORAGE_HIDDEN_SERVICES";
-
     private static final int LENGTH_MAX = 253;
     private static final Pattern PATH = Pattern.compile("(/[a-z0-9][a-z0-9.-]{0,62})+");
 

@@ -24,9 +24,6 @@ public record ServiceProtection(
     /** The limit of each list. */
     public static final int ENTRIES_MAX = 32;
 
-    /** With the value {@code true}, a task of a default role is protected too, if its agent can do so. */
-    public static final String CONFINED_VARIABLE = "MOORAGE_CONFINED";
-
     private static final Pattern NETWORK = Pattern.compile(
             "%1$s(\\.%1$s){3}(/(3[0-2]|[12]?[0-9]))?".formatted("(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])"));
 

@@ -14,6 +14,7 @@ import io.moorage.link.RegistrationCheck;
 import io.moorage.link.Requirements;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
+import io.moorage.link.previous.PreviousAgents;
 import io.moorage.link.previous.PreviousRelease;
 import io.moorage.master.peers.ClockOffset;
 import io.vertx.core.Context;
@@ -230,7 +231,7 @@ final class AgentSession implements FrameSender.Port<ToAgent> {
         if (message instanceof ToAgent.Named) {
             stage = Stage.EXPECTS_REGISTER;
         }
-        if (!sender.send(message)) {
+        if (!sender.send(PreviousAgents.adapt(message, capabilities))) {
             abort("The agent is not keeping up: %d messages are queued.".formatted(sender.waiting()));
         }
     }

@@ -7,6 +7,7 @@ import io.moorage.api.ExecutorInfo;
 import io.moorage.api.Role;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskKey;
+import io.moorage.api.TaskSettings;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.master.reclaim.Lending;
@@ -74,6 +75,7 @@ public record TaskStory(
                 .volumes(List.of())
                 .python(Optional.empty())
                 .models(List.of())
+                .settings(TaskSettings.NONE)
                 .files(Optional.empty())
                 .submission(Optional.empty())
                 .configFiles(new TreeMap<>())

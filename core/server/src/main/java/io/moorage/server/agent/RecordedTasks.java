@@ -5,7 +5,6 @@ import io.moorage.agent.runtime.process.ProcessShutdown;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.containerizer.ContainerConfig;
-import io.moorage.api.containerizer.SigtermScope;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,9 +39,7 @@ record RecordedTasks(Map<ContainerId, ContainerConfig> containers) {
                 .flatMap(config -> config.task().killGracePeriod())
                 .orElse(GRACE_DEFAULT);
         var limit = Optional.ofNullable(containers.get(id))
-                .map(config -> config.task().command().environment().get(SigtermScope.SHUTDOWN_SECONDS))
-                .filter(seconds -> seconds.matches("[0-9]{1,9}"))
-                .map(seconds -> Duration.ofSeconds(Long.parseLong(seconds)))
+                .flatMap(config -> config.settings().shutdownGrace())
                 .orElse(GRACE_MAX);
         return grace.isNegative() ? Duration.ZERO : Collections.min(List.of(grace, limit, GRACE_MAX));
     }

@@ -73,8 +73,7 @@ final class ServiceAccess implements PortFilter.Rules {
         boolean ownNetwork = container.hasImageUser() || isBridgedWithoutPorts(container);
         var launch = terms.apply(container.containerId()).orElse(LaunchTerms.UNSTATED);
         var role = launch.role().orElse(Role.DEFAULT);
-        boolean confined = !ServiceProtection.covers(role)
-                && "true".equals(container.environment().get(ServiceProtection.CONFINED_VARIABLE));
+        boolean confined = !ServiceProtection.covers(role) && container.settings().confined();
         boolean always = ownNetwork || (confined && container.hostPorts().count() > 0);
         if ((name == null && !always)
                 || protection.flatMap(Protection::setting).stream()

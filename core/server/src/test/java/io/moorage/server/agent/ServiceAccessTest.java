@@ -7,10 +7,12 @@ import io.moorage.api.AgentId;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.FrameworkId;
+import io.moorage.api.ImageSettings;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.TaskSettings;
 import io.moorage.api.Value;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.discovery.ServiceAddresses;
@@ -37,23 +39,23 @@ class ServiceAccessTest {
         var rules = new ServiceAccess(new AddressBook());
         rules.receive(new Protection(Optional.of(setting), members, true));
 
-        var access = rules.of(container(network, ports, Map.of(ServiceProtection.CONFINED_VARIABLE, "true")))
-                .orElseThrow();
+        var access = rules.of(container(network, ports, true)).orElseThrow();
 
         assertThat(access.users())
                 .containsExactly(7, RoleUser.id(RoleUser.DEFAULT).orElseThrow());
         assertThat(access.ingressAddresses()).containsExactly("10.0.0.8");
-        assertThat(rules.of(container(network, ports, Map.of()))).isEmpty();
+        assertThat(rules.of(container(network, ports, false))).isEmpty();
     }
 
-    private static ContainerConfig container(ContainerInfo.Network network, int ports, Map<String, String> variables) {
+    private static ContainerConfig container(ContainerInfo.Network network, int ports, boolean confined) {
         var resources = Resources.of(1, 32, 0);
         var task = TaskInfo.builder(new TaskId("db"), new AgentId("a"))
                 .resources(ports == 0 ? resources : resources.with(Resources.PORTS, Value.Ranges.of(31_000, 31_000)))
                 .container(Optional.of(new ContainerInfo("db", network, List.of(), List.of(), List.of(), false, false)))
+                .settings(TaskSettings.of(ImageSettings.NONE, confined))
                 .build();
         return new ContainerConfig(
-                new ContainerId("c"), new FrameworkId("f"), task, "/sandbox", new TreeMap<>(variables), "token");
+                new ContainerId("c"), new FrameworkId("f"), task, "/sandbox", new TreeMap<>(), "token");
     }
 
     @ParameterizedTest

@@ -2,6 +2,7 @@ package io.moorage.workload.spec;
 
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.Experimental;
+import io.moorage.api.ImageSettings;
 import java.util.List;
 import java.util.Objects;
 

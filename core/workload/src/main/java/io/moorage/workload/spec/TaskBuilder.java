@@ -7,14 +7,15 @@ import io.moorage.api.ContainerInfo;
 import io.moorage.api.ExecutorId;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.Experimental;
+import io.moorage.api.ImageSettings;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskFiles;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.TaskSettings;
 import io.moorage.api.TaskSubmission;
 import io.moorage.api.Value;
 import io.moorage.api.tenancy.ImageUser;
-import io.moorage.api.tenancy.ServiceProtection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -42,11 +43,7 @@ public final class TaskBuilder {
         this.spec = spec;
         env = new TreeMap<>(variables);
         env.putAll(spec.env());
-        spec.container().ifPresent(container -> env.putAll(container.settings().toVariables()));
         spec.secrets().env().keySet().forEach(env::remove);
-        if (spec.isConfined()) {
-            env.put(ServiceProtection.CONFINED_VARIABLE, "true");
-        }
         command = spec.command();
         resources = spec.sizes().toResources();
     }
@@ -113,6 +110,8 @@ public final class TaskBuilder {
                 .killGracePeriod(spec.options().stopTimeout())
                 .python(spec.options().python().map(PythonSpec::environment))
                 .models(spec.options().models().stream().map(ModelSpec::model).toList())
+                .settings(TaskSettings.of(
+                        spec.container().map(ContainerSpec::settings).orElse(ImageSettings.NONE), spec.isConfined()))
                 .configFiles(spec.files());
         spec.secrets().addTo(task, spec.options());
         if (!spec.mounts().isEmpty()) {

@@ -6,7 +6,7 @@ import io.moorage.api.TaskFiles;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskMailbox;
-import io.moorage.api.containerizer.ImageResolution;
+import io.moorage.api.ImageResolution;
 import io.moorage.api.demand.SharingLabels;
 import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.JobLimits;

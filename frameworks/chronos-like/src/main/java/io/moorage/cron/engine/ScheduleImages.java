@@ -2,7 +2,7 @@ package io.moorage.cron.engine;
 
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
-import io.moorage.api.containerizer.ImageResolution;
+import io.moorage.api.ImageResolution;
 import io.moorage.cron.model.JobDefinition;
 import io.moorage.framework.model.ImageTag;
 import java.util.HashMap;

@@ -1,15 +1,14 @@
 package io.moorage.framework.model;
 
-import io.moorage.api.CommandInfo;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.ContainerStatus;
 import io.moorage.api.StartReport;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.TaskSettings;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.bundle.StoredImage;
-import io.moorage.api.containerizer.ImageResolution;
+import io.moorage.api.ImageResolution;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** Keeps the tasks of one version on one image: an agent resolves the tag and reports the digest, which later tasks name. */
@@ -40,17 +39,9 @@ public final class ImageTag {
         if (container.isEmpty()) {
             return task;
         }
-        var command = task.command();
-        var variables = new TreeMap<>(command.environment());
-        variables.put(ImageResolution.VARIABLE, (digest.isPresent() ? ImageResolution.PINNED : otherwise).name());
         return task.toBuilder()
-                .command(new CommandInfo(
-                        command.shell(),
-                        command.value(),
-                        command.arguments(),
-                        variables,
-                        command.uris(),
-                        command.user()))
+                .settings(TaskSettings.of(task)
+                        .withImageResolution(digest.isPresent() ? ImageResolution.PINNED : otherwise))
                 .container(container.map(given ->
                         given.withImage(given.image() + digest.map("@"::concat).orElse(""))))
                 .build();

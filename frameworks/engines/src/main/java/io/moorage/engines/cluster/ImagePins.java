@@ -2,7 +2,7 @@ package io.moorage.engines.cluster;
 
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskStatus;
-import io.moorage.api.containerizer.ImageResolution;
+import io.moorage.api.ImageResolution;
 import io.moorage.engines.model.ClusterSpec;
 import io.moorage.engines.model.Component;
 import io.moorage.framework.model.ImageTag;

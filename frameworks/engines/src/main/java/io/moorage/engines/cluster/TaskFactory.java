@@ -7,8 +7,8 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskInfoBuilder;
 import io.moorage.api.TaskMailbox;
+import io.moorage.api.TaskSettings;
 import io.moorage.api.TaskState;
-import io.moorage.api.containerizer.SigtermScope;
 import io.moorage.engines.model.Component;
 import io.moorage.engines.model.DemandCodes;
 import io.moorage.engines.model.Variables;
@@ -51,11 +51,6 @@ record TaskFactory(Clusters clusters, Cluster cluster, Component component) {
         var terms = terms();
         variables.putAll(variables(terms));
         var gracePeriod = gracePeriod(place);
-        if (!gracePeriod.equals(component.stopTimeout())) {
-            variables.put(
-                    SigtermScope.SHUTDOWN_SECONDS,
-                    Long.toString(component.stopTimeout().toSeconds()));
-        }
         var command = Supervisor.command(spec.name(), component.program(), variables);
 
         var name = cluster.id() + "." + place.member().name();
@@ -86,7 +81,14 @@ record TaskFactory(Clusters clusters, Cluster cluster, Component component) {
                 .workload(cluster.id())
                 .excluding(place.member().excludedAgents().keySet())
                 .build(taskId, name, place.agentId());
-        return withSecretsAndLabels(clusters.images().pin(cluster, component, task), terms)
+        var pinned = clusters.images().pin(cluster, component, task);
+        // After a stop hook, the engine's daemons have not seen SIGTERM, and would hold the task until the end of its drain.
+        var settings = TaskSettings.of(pinned)
+                .withStop(
+                        component.program().hooks().containsKey("stop"),
+                        Optional.of(component.stopTimeout()).filter(timeout -> !timeout.equals(gracePeriod)));
+        return withSecretsAndLabels(pinned, terms)
+                .settings(settings)
                 .check(Optional.of(Supervisor.check(
                         place.member().spec(), component.scaling().separateDemands())))
                 .killGracePeriod(Optional.of(gracePeriod))

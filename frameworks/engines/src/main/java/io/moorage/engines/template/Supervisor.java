@@ -6,7 +6,6 @@ import io.moorage.api.CommandInfo;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.HealthCheck;
 import io.moorage.api.TaskStatus;
-import io.moorage.api.containerizer.SigtermScope;
 import io.moorage.engines.model.Component;
 import io.moorage.engines.model.Placeholders;
 import io.moorage.engines.model.Program;
@@ -87,10 +86,6 @@ public final class Supervisor {
                 program.javaHome(),
                 "ENGINE_READY_SECONDS",
                 Integer.toString(program.readySeconds())));
-        if (program.hooks().containsKey("stop")) {
-            // The engine's daemons have not seen SIGTERM, and would hold the task until the end of its drain.
-            variables.putIfAbsent(SigtermScope.KILL_LEFTOVERS, "true");
-        }
         return TaskCommand.ofShell(script + "exec sh .engine/supervisor");
     }
 

@@ -1,16 +1,14 @@
 package io.moorage.service.engine;
 
-import io.moorage.api.CommandInfo;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.GroupMemberKind;
 import io.moorage.api.TaskInfo;
-import io.moorage.api.containerizer.KeptDataRequest;
+import io.moorage.api.KeptDataRequest;
+import io.moorage.api.TaskSettings;
 import io.moorage.framework.model.ImageTag;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Instance;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** Tells the agent which image a new instance's task runs, and whose data it continues with. */
 record ImageTasks(ServiceState state, App app, Instance instance) {
@@ -19,32 +17,16 @@ record ImageTasks(ServiceState state, App app, Instance instance) {
         if (container.isEmpty()) {
             return task;
         }
-        var variables = new TreeMap<>(task.command().environment());
         var behavior = app.definition().behavior();
-        if (behavior.keepsImageData()) {
-            variables.put(KeptDataRequest.VARIABLE, keptData(task).text());
-        } else {
-            // The agent trusts this variable to name the service whose data the task gets.
-            variables.remove(KeptDataRequest.VARIABLE);
-        }
-        var completed = variables.equals(task.command().environment()) ? task : withVariables(task, variables);
+        var completed = behavior.keepsImageData()
+                ? task.toBuilder()
+                        .settings(TaskSettings.of(task).withKeptData(keptData(task)))
+                        .build()
+                : task;
         var pins = new ImagePins(state);
         return behavior.pinsImages()
                 ? ImageTag.pin(completed, pins.digest(app, container.get().image()), pins.resolution(app))
                 : completed;
-    }
-
-    private static TaskInfo withVariables(TaskInfo task, SortedMap<String, String> variables) {
-        var command = task.command();
-        return task.toBuilder()
-                .command(new CommandInfo(
-                        command.shell(),
-                        command.value(),
-                        command.arguments(),
-                        variables,
-                        command.uris(),
-                        command.user()))
-                .build();
     }
 
     /** A service that is removed and created again starts without the data, as a container of Docker does. */

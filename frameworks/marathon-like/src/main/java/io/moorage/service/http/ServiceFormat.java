@@ -2,7 +2,6 @@ package io.moorage.service.http;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
-import io.moorage.api.discovery.ServiceHostName;
 import io.moorage.api.tenancy.ImageUser;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.framework.model.Refusal;
@@ -27,6 +26,7 @@ import io.moorage.workload.kind.Change;
 import io.moorage.workload.kind.KindFormat;
 import io.moorage.workload.kind.RejectedException;
 import io.moorage.workload.mount.NamedMount;
+import io.moorage.workload.spec.ContainerSpec;
 import io.moorage.workload.spec.Origin;
 import io.moorage.workload.spec.SharedFields;
 import java.util.ArrayList;
@@ -179,11 +179,9 @@ record ServiceFormat(ServiceEngine engine) implements KindFormat {
     private static Optional<String> openAddresses(AppDefinition app, LaunchPolicy policy) {
         var separated = app.tasks().stream()
                 .map(AppDefinition::spec)
-                .filter(spec -> !spec.env()
-                                .getOrDefault(ServiceHostName.HIDDEN_VARIABLE, "")
-                                .isEmpty()
-                        && spec.container().stream()
-                                .noneMatch(own -> own.settings().internal()))
+                .filter(spec -> spec.container().stream()
+                        .map(ContainerSpec::settings)
+                        .anyMatch(own -> own.hiddenServices().isPresent() && !own.internal()))
                 .toList();
         if (separated.isEmpty()) {
             return Optional.empty();

@@ -6,7 +6,6 @@ import io.moorage.api.DockerOptions;
 import io.moorage.api.NamedNetwork;
 import io.moorage.api.bundle.ImageBuild;
 import io.moorage.api.containerizer.ContainerConfig;
-import io.moorage.api.discovery.ServiceHostName;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
@@ -89,10 +88,7 @@ final class PrivateNetworks {
                         + (services ? ContainerRules.otherUsers(task.uid(), host.lowestPort()) : "")
                         + ServiceRules.bridged(closes);
             }
-            if (isBridged(config)
-                    && !config.environment()
-                            .getOrDefault(ServiceHostName.HIDDEN_VARIABLE, "")
-                            .isEmpty()) {
+            if (isBridged(config) && config.settings().image().hiddenServices().isPresent()) {
                 script += ContainerRules.onlyByName(host.lowestPort());
             }
             load(id, namespace, script + linkLocal, closes, services || !linkLocal.isEmpty());

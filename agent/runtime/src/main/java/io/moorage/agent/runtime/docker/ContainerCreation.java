@@ -10,8 +10,6 @@ import io.moorage.api.CommandInfo;
 import io.moorage.api.ContainerInfo.PortMapping;
 import io.moorage.api.DockerOptions;
 import io.moorage.api.containerizer.ContainerConfig;
-import io.moorage.api.containerizer.ImageResolution;
-import io.moorage.api.containerizer.KeptDataRequest;
 import io.moorage.api.isolation.DockerLimits;
 import io.moorage.api.isolation.Limits;
 import io.moorage.api.isolation.Preparation.Isolation;
@@ -224,8 +222,6 @@ final class ContainerCreation {
             all.remove("LANG"); // An image may lack the host's locale, and PostgreSQL then fails to start.
         }
         all.putAll(container.task().command().environment());
-        all.remove(KeptDataRequest.VARIABLE);
-        all.remove(ImageResolution.VARIABLE);
         all.putAll(parameters);
         all.put("MESOS_SANDBOX", ContainerMounts.SANDBOX);
         all.put("MESOS_CONTAINER_NAME", name(container));

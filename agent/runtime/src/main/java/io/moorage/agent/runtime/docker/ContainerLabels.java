@@ -23,6 +23,9 @@ final class ContainerLabels {
     /** Absent from the containers that an agent of release 0.5 created. */
     static final String KEEPS_DATA = "moorage.keeps-data";
 
+    /** Whether the container's own stop signal replaces SIGTERM. A container of release 0.5 has a variable instead. */
+    static final String STOP_SIGNAL = "moorage.stop-signal";
+
     private static final Pattern NAME_UNSUITED = Pattern.compile("[^a-zA-Z0-9_.-]");
     private static final int DIGEST_BYTES = 8;
 
@@ -32,6 +35,7 @@ final class ContainerLabels {
         return new TreeMap<>(Map.of(
                 AGENT, owner,
                 KEEPS_DATA, "true",
+                STOP_SIGNAL, Boolean.toString(config.settings().image().stopSignal()),
                 CONTAINER, config.containerId().value(),
                 TASK, config.task().taskId().value(),
                 FRAMEWORK, config.frameworkId().value()));

@@ -2,7 +2,7 @@ package io.moorage.agent.runtime.docker;
 
 import com.github.dockerjava.api.model.AuthConfig;
 import io.moorage.api.containerizer.ContainerConfig;
-import io.moorage.api.containerizer.ImageResolution;
+import io.moorage.api.ImageResolution;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +30,7 @@ record ImageTags(DockerEngine engine, String image, Login login) {
     }
 
     static Optional<ImageResolution> requestOf(ContainerConfig container) {
-        return ImageResolution.of(container.task().command().environment());
+        return container.settings().imageResolution();
     }
 
     /** Returns whether the task's image has a tag whose digest is to be reported. */

@@ -6,7 +6,7 @@ import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.HostConfig;
 import io.moorage.api.DockerOptions;
-import io.moorage.api.DockerVariables;
+import io.moorage.api.ImageSettings;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.io.IOException;
 import java.util.HexFormat;
@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Keeps a container with {@link DockerVariables#INTERNAL_NETWORK} from opening connections. The names of services still work,
+ * Keeps a container with {@link ImageSettings#internal} from opening connections. The names of services still work,
  * because they lead to the container's loopback interface. Blocks.
  *
  * <p>A container's command starts before the agent can enter its network. The rules are therefore the host's, and recognize
@@ -98,7 +98,7 @@ final class InternalNetwork {
     }
 
     private static boolean isRequested(ContainerConfig container) {
-        return "true".equals(container.task().command().environment().get(DockerVariables.INTERNAL_NETWORK));
+        return container.settings().image().internal();
     }
 
     /** Runs at every launch, because an operator may have flushed the host's rules. */

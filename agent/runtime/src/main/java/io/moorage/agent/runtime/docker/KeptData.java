@@ -6,7 +6,7 @@ import io.moorage.api.ContainerId;
 import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.containerizer.ContainerConfig;
-import io.moorage.api.containerizer.KeptDataRequest;
+import io.moorage.api.KeptDataRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -105,7 +105,7 @@ public final class KeptData implements AutoCloseable {
     /** Adds the mounts to a container that is about to be created. May be repeated. Blocks. */
     void describe(ContainerConfig container, String name, String image, HostConfig host)
             throws IOException, EngineUnavailableException {
-        var request = KeptDataRequest.of(container.task().command().environment());
+        var request = container.settings().keptData();
         if (request.isEmpty()) {
             return;
         }

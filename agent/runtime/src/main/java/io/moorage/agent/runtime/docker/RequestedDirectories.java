@@ -1,7 +1,7 @@
 package io.moorage.agent.runtime.docker;
 
 import io.moorage.api.DockerOptions;
-import io.moorage.api.DockerVariables;
+import io.moorage.api.ImageSettings;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.trust.files.TaskFile;
 import java.io.IOException;
@@ -13,9 +13,8 @@ import java.nio.file.SecureDirectoryStream;
 import java.nio.file.attribute.FileOwnerAttributeView;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 
-/** Creates the directories that a task lists in {@link DockerVariables#CREATE_DIRECTORIES}. */
+/** Creates the directories that a task lists in {@link ImageSettings#createDirectories}. */
 final class RequestedDirectories {
     private RequestedDirectories() {}
 
@@ -55,13 +54,11 @@ final class RequestedDirectories {
     }
 
     private static List<Path> requested(ContainerConfig container) {
-        return paths(container, DockerVariables.CREATE_DIRECTORIES);
+        return paths(container.settings().image().createDirectories());
     }
 
-    /** Returns the paths in one of the {@link DockerVariables}. */
-    static List<Path> paths(ContainerConfig container, String variable) {
-        var text = container.task().command().environment().getOrDefault(variable, "");
-        return Stream.of(text.split(":", -1))
+    static List<Path> paths(List<String> given) {
+        return given.stream()
                 .filter(path -> path.startsWith("/"))
                 .map(path -> Path.of(path).normalize())
                 .toList();

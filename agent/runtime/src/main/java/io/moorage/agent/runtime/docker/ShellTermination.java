@@ -4,7 +4,7 @@ import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.HostConfig;
-import io.moorage.api.DockerVariables;
+import io.moorage.api.SettingVariables;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
@@ -72,7 +72,9 @@ final class ShellTermination {
     private static Optional<String> stopSignal(DockerEngine engine, InspectContainerResponse container)
             throws EngineUnavailableException {
         var env = container.getConfig().getEnv();
-        if (env == null || !Arrays.asList(env).contains(DockerVariables.USE_STOP_SIGNAL + "=true")) {
+        var labels = container.getConfig().getLabels();
+        if ((labels == null || !"true".equals(labels.get(ContainerLabels.STOP_SIGNAL)))
+                && (env == null || !Arrays.asList(env).contains(SettingVariables.USE_STOP_SIGNAL + "=true"))) {
             return Optional.empty();
         }
         var json = engine.json("/containers/" + container.getId() + "/json");

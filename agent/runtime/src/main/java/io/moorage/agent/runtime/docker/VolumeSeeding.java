@@ -3,7 +3,6 @@ package io.moorage.agent.runtime.docker;
 import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.HostConfig;
-import io.moorage.api.DockerVariables;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -55,7 +54,7 @@ record VolumeSeeding(DockerEngine engine, String owner) {
             var seed = Path.of(volume.hostPath()).resolveSibling("seed");
             if (container.namedMount(volume).isEmpty()
                     || !volume.containerPath().startsWith("/")
-                    || RequestedDirectories.paths(container, DockerVariables.EMPTY_VOLUMES)
+                    || RequestedDirectories.paths(container.settings().image().emptyVolumes())
                             .contains(Path.of(volume.containerPath()))
                     || !Files.exists(seed.resolve("permit"))) {
                 continue;

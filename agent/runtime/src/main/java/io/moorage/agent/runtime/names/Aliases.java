@@ -1,29 +1,27 @@
 package io.moorage.agent.runtime.names;
 
+import io.moorage.api.ImageSettings;
+import io.moorage.api.SettingVariables;
 import io.moorage.api.discovery.ServiceHostName;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /**
  * Further names of services in one container's hosts file. They grant nothing: an alias resolves only while the task's role
  * sees its service. They are also the exceptions from the services that the container hides from itself.
  *
- * @param text the value of {@link ServiceHostName#ALIASES_VARIABLE}
- * @param hidden the value of {@link ServiceHostName#HIDDEN_VARIABLE}, or empty
+ * @param text the {@link ImageSettings#aliases} as they are stored
+ * @param hidden the {@link ImageSettings#hiddenServices}, or empty
  */
 record Aliases(String text, String hidden) {
     static final Aliases NONE = new Aliases("", "");
 
-    private static final Pattern ENTRY = Pattern.compile("(\\w[\\w.-]{0,252})=(/\\S+)");
-
-    /** Reads a container's variables. It always sees its own service. */
-    static Aliases of(Map<String, String> variables) {
-        var text = variables.getOrDefault(ServiceHostName.ALIASES_VARIABLE, "");
-        var hidden = variables.getOrDefault(ServiceHostName.HIDDEN_VARIABLE, "");
-        var own = variables.getOrDefault(NameService.APP_ID, "");
+    /** Returns a container's aliases. It always sees its own service, whose ID may be empty. */
+    static Aliases of(ImageSettings settings, String own) {
+        var text = SettingVariables.writeAliases(settings.aliases());
+        var hidden = settings.hiddenServices().orElse("");
         return new Aliases(
                 ServiceHostName.of(own)
                         .filter(any -> !hidden.isEmpty())
@@ -35,12 +33,8 @@ record Aliases(String text, String hidden) {
     /** Returns the service's host name for each well-formed alias. */
     Map<String, String> targets() {
         var targets = new TreeMap<String, String>();
-        for (var part : text.split(",", -1)) {
-            var entry = ENTRY.matcher(part.strip());
-            if (entry.matches()) {
-                ServiceHostName.of(entry.group(2)).ifPresent(name -> targets.put(entry.group(1), name));
-            }
-        }
+        SettingVariables.readAliases(text)
+                .forEach((alias, id) -> ServiceHostName.of(id).ifPresent(name -> targets.put(alias, name)));
         return targets;
     }
 

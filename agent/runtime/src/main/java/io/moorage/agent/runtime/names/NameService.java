@@ -214,7 +214,7 @@ public final class NameService implements TaskNames.Source {
             this.id = container.containerId();
             this.role = role;
             this.app = Optional.ofNullable(container.environment().get(APP_ID));
-            this.aliases = Aliases.of(container.environment());
+            this.aliases = Aliases.of(container.settings().image(), app.orElse(""));
         }
 
         @Override

@@ -57,7 +57,7 @@ final class GracefulStops implements AutoCloseable {
         turns.post(() -> {
             tracked.computeIfAbsent(config.containerId(), id -> new TaskProcesses(config.token(), pid, false));
             awaited.put(config.containerId(), then);
-            if ("true".equals(config.task().command().environment().get(SigtermScope.KILL_LEFTOVERS))) {
+            if (config.settings().killsLeftovers()) {
                 finish(config.containerId());
             } else {
                 schedule(Duration.ZERO);

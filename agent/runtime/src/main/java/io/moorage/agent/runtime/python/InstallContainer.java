@@ -7,6 +7,7 @@ import io.moorage.api.FetchUri;
 import io.moorage.api.PythonEnvironment;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.TaskSettings;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.nio.file.Path;
 import java.util.List;
@@ -63,6 +64,7 @@ public final class InstallContainer {
                 .secrets(task.secrets())
                 .secretFiles(task.secretFiles())
                 .configFiles(task.configFiles())
+                .settings(TaskSettings.of(task))
                 .build();
         return new ContainerConfig(
                 new ContainerId(container.containerId().value() + SUFFIX),

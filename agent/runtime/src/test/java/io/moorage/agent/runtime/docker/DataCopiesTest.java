@@ -3,7 +3,7 @@ package io.moorage.agent.runtime.docker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.agent.runtime.docker.DataCopy.Stage;
-import io.moorage.api.containerizer.KeptDataRequest;
+import io.moorage.api.KeptDataRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

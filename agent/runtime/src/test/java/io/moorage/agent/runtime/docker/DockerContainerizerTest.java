@@ -13,12 +13,12 @@ import io.moorage.api.ContainerInfo.Network;
 import io.moorage.api.ContainerInfo.Parameter;
 import io.moorage.api.ContainerInfo.PortMapping;
 import io.moorage.api.ContainerInfo.Volume;
-import io.moorage.api.DockerVariables;
 import io.moorage.api.ExecutorId;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.Resources;
 import io.moorage.api.RuntimeStatus;
+import io.moorage.api.SettingVariables;
 import io.moorage.api.TaskLimits;
 import io.moorage.api.TerminalSize;
 import io.moorage.api.Value;
@@ -538,7 +538,7 @@ class DockerContainerizerTest extends ContainerizerContract {
                 List.of(new Parameter("user", user.replace("root", "0"))),
                 false,
                 false);
-        var task = withVariable("true", DockerVariables.CREATE_DIRECTORIES, requested);
+        var task = withVariable("true", SettingVariables.CREATE_DIRECTORIES, requested);
 
         containerizer.launch(task);
 
@@ -557,7 +557,7 @@ class DockerContainerizerTest extends ContainerizerContract {
         info = container(Network.NONE, List.of(IN_SANDBOX.getFirst(), new Parameter("stop-signal", "SIGUSR1")));
         var task = withVariable(
                 "trap 'exit 7' USR1; touch ready; while :; do sleep 0.1; done",
-                DockerVariables.USE_STOP_SIGNAL,
+                SettingVariables.USE_STOP_SIGNAL,
                 requested);
         containerizer.launch(task);
         Await.until("the trap is set", () -> Files.exists(Path.of(task.sandbox(), "ready")));

@@ -7,7 +7,8 @@ import io.moorage.agent.runtime.extension.ExtendedRuntime;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.TaskInfoBuilder;
-import io.moorage.api.containerizer.ImageResolution;
+import io.moorage.api.ImageResolution;
+import io.moorage.api.TaskSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -123,7 +124,8 @@ class ImageTagsTest {
 
     private static TaskInfoBuilder task(String image, ImageResolution how) {
         return ExtendedRuntime.shell("")
-                .command(CommandInfo.shell("echo $CONTENT", Map.of(ImageResolution.VARIABLE, how.name())))
+                .command(CommandInfo.shell("echo $CONTENT", Map.of()))
+                .settings(TaskSettings.NONE.withImageResolution(how))
                 .container(Optional.of(new ContainerInfo(
                         image, ContainerInfo.Network.NONE, List.of(), List.of(), List.of(), false, false)));
     }

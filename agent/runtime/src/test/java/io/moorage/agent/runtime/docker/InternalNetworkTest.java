@@ -7,9 +7,10 @@ import io.moorage.agent.runtime.extension.ExtendedRuntime;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerInfo;
-import io.moorage.api.DockerVariables;
 import io.moorage.api.FrameworkId;
+import io.moorage.api.ImageSettings;
 import io.moorage.api.TaskInfoBuilder;
+import io.moorage.api.TaskSettings;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.testing.Await;
 import java.net.InetAddress;
@@ -123,9 +124,10 @@ class InternalNetworkTest {
 
     private static TaskInfoBuilder task(boolean internal, String command, String... parameters) {
         return ExtendedRuntime.shell(":")
-                .command(CommandInfo.shell(
-                        "cd $MESOS_SANDBOX; " + command,
-                        Map.of(DockerVariables.INTERNAL_NETWORK, String.valueOf(internal))))
+                .command(CommandInfo.shell("cd $MESOS_SANDBOX; " + command, Map.of()))
+                .settings(TaskSettings.of(
+                        new ImageSettings(false, internal, List.of(), List.of(), new TreeMap<>(), Optional.empty()),
+                        false))
                 .container(Optional.of(new ContainerInfo(
                         TestEngine.IMAGE,
                         ContainerInfo.Network.BRIDGE,

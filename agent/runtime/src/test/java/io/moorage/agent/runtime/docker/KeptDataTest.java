@@ -15,9 +15,10 @@ import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.TaskSettings;
 import io.moorage.api.TemporaryMount;
 import io.moorage.api.containerizer.ContainerConfig;
-import io.moorage.api.containerizer.KeptDataRequest;
+import io.moorage.api.KeptDataRequest;
 import io.moorage.testing.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -260,7 +261,7 @@ class KeptDataTest {
                 "", "/data", false, Optional.of(new TemporaryMount(TemporaryMount.Type.IMAGE, "")));
 
         run(task(image, "touch /data/a", request(List.of(), List.of()), List.of(temporary)));
-        run(task(image, "touch /data/a", Map.of(), List.of()));
+        run(task(image, "touch /data/a", TaskSettings.NONE, List.of()));
 
         assertThat(volumes()).isEmpty();
     }
@@ -315,7 +316,10 @@ class KeptDataTest {
     /** Starts a service's container as an agent of release 0.5 did, and a new agent that finds it. */
     private ContainerConfig startedByEarlierAgent(String image) throws Exception {
         runtime.close();
-        var container = task(image, UNTIL_STOPPED, Map.of("MARATHON_APP_ID", "/db"), List.of());
+        var plain = task(image, UNTIL_STOPPED, TaskSettings.NONE, List.of());
+        var container = plain.withTask(plain.task().toBuilder()
+                .command(CommandInfo.shell(UNTIL_STOPPED, Map.of("MARATHON_APP_ID", "/db")))
+                .build());
         Files.createDirectories(Path.of(container.sandbox()));
         var labels = ContainerLabels.of(owner, container);
         labels.remove(ContainerLabels.KEEPS_DATA);
@@ -345,10 +349,9 @@ class KeptDataTest {
         return container;
     }
 
-    private static Map<String, String> request(List<ContainerConfig> outdated, List<ContainerConfig> stopping) {
-        return Map.of(
-                KeptDataRequest.VARIABLE,
-                new KeptDataRequest("/db", "key", "1", !outdated.isEmpty(), ids(outdated), ids(stopping)).text());
+    private static TaskSettings request(List<ContainerConfig> outdated, List<ContainerConfig> stopping) {
+        return TaskSettings.NONE.withKeptData(
+                new KeptDataRequest("/db", "key", "1", !outdated.isEmpty(), ids(outdated), ids(stopping)));
     }
 
     private static List<String> ids(List<ContainerConfig> containers) {
@@ -362,11 +365,12 @@ class KeptDataTest {
     }
 
     private ContainerConfig task(
-            String image, String line, Map<String, String> variables, List<ContainerInfo.Volume> volumes) {
+            String image, String line, TaskSettings settings, List<ContainerInfo.Volume> volumes) {
         var id = UUID.randomUUID().toString();
         var task = TaskInfo.builder(new TaskId(id), new AgentId("a"))
                 .resources(Resources.of(0.1, 64, 0))
-                .command(CommandInfo.shell(line, variables))
+                .command(CommandInfo.shell(line, Map.of()))
+                .settings(settings)
                 .container(Optional.of(new ContainerInfo(
                         image, ContainerInfo.Network.NONE, List.of(), volumes, List.of(), false, false)))
                 .build();

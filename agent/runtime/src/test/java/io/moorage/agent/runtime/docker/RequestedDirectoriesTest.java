@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.api.AgentId;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.ContainerId;
-import io.moorage.api.DockerVariables;
 import io.moorage.api.FrameworkId;
+import io.moorage.api.SettingVariables;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.containerizer.ContainerConfig;
@@ -48,7 +48,7 @@ class RequestedDirectoriesTest {
 
     private ContainerConfig container(Path volume, String requested) {
         var task = TaskInfo.builder(new TaskId("t"), new AgentId("a"))
-                .command(CommandInfo.shell("true", Map.of(DockerVariables.CREATE_DIRECTORIES, requested)))
+                .command(CommandInfo.shell("true", Map.of(SettingVariables.CREATE_DIRECTORIES, requested)))
                 .build();
         return new ContainerConfig(
                 new ContainerId("c"),

@@ -7,9 +7,9 @@ import io.moorage.agent.runtime.forwarder.ForwarderDirectory;
 import io.moorage.agent.runtime.forwarder.ForwardingTable;
 import io.moorage.agent.runtime.forwarder.ForwardingTable.Network;
 import io.moorage.api.ContainerId;
+import io.moorage.api.ImageSettings;
 import io.moorage.api.Role;
 import io.moorage.api.discovery.ServiceAddresses;
-import io.moorage.api.discovery.ServiceHostName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -81,10 +82,9 @@ class NameStateTest {
     void shouldHideAGroupExceptItsAliasesFromTheFileAndTheForwarder(String hidden, String outside) throws IOException {
         book.change(List.of(service("/red/web", RED), service("/red/api", RED)), List.of());
         var web = new ContainerId("web");
-        var aliases = Aliases.of(Map.of(
-                ServiceHostName.ALIASES_VARIABLE, "api=/red/api,theirs=/blue/db",
-                ServiceHostName.HIDDEN_VARIABLE, hidden,
-                NameService.APP_ID, "/red/web"));
+        var names = new TreeMap<>(Map.of("api", "/red/api", "theirs", "/blue/db"));
+        var aliases =
+                Aliases.of(new ImageSettings(false, false, List.of(), List.of(), names, Optional.of(hidden)), "/red/web");
         state.change(web, RED, task -> task.withAliases(aliases).withCaller(new Network(7, "/net")));
         hosts = state.copyHostsFile(web, RED, directory.resolve("original"));
         var expected = Stream.of("api.red.moorage", "web.red.moorage", outside)

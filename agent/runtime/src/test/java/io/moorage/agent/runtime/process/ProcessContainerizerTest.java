@@ -10,6 +10,7 @@ import io.moorage.api.CommandInfo;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.Resources;
+import io.moorage.api.SettingVariables;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.Containerizer;
@@ -91,7 +92,7 @@ class ProcessContainerizerTest extends ContainerizerContract {
         var task = config(
                 CommandInfo.shell(
                         "setsid sh -c 'echo ready; exec sleep %1$s' & exec sleep %1$s".formatted(mark),
-                        Map.of(SigtermScope.VARIABLE, SigtermScope.SESSION, SigtermScope.KILL_LEFTOVERS, "true")),
+                        Map.of(SigtermScope.VARIABLE, SigtermScope.SESSION, SettingVariables.KILL_LEFTOVERS, "true")),
                 path(),
                 Resources.of(0.1, 64, 0));
         containerizer.launch(task);

@@ -1,12 +1,10 @@
 package io.moorage.cli.workload.compose;
 
-import io.moorage.api.discovery.ServiceHostName;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The short names by which the services of a project reach each other. */
@@ -62,14 +60,6 @@ final class HostNames {
             aliases.remove(service.name());
         }
         hostname.filter(any -> ownHostName).ifPresent(aliases::remove);
-        if (!aliases.isEmpty()) {
-            service.json()
-                    .withObjectProperty("env")
-                    .put(
-                            ServiceHostName.ALIASES_VARIABLE,
-                            aliases.entrySet().stream()
-                                    .map(alias -> alias.getKey() + "=" + alias.getValue())
-                                    .collect(Collectors.joining(",")));
-        }
+        aliases.forEach((name, id) -> service.docker().withObjectProperty("aliases").put(name, id));
     }
 }

@@ -1,7 +1,6 @@
 package io.moorage.cli.workload.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.moorage.api.discovery.ServiceHostName;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -42,8 +41,7 @@ final class Networking {
                 service.docker().put("internal", true);
             }
             (internal ? Optional.of("/") : hiddenGroup(owner))
-                    .ifPresent(group ->
-                            service.json().withObjectProperty("env").put(ServiceHostName.HIDDEN_VARIABLE, group));
+                    .ifPresent(group -> service.docker().put("hiddenServices", group));
             if (hasName(owner)) {
                 Port.listed(service).forEach(port -> Ports.add(owner, port, internal));
                 new TraefikLabels(service, services).addRoutes(owner);

@@ -46,7 +46,7 @@ class ComposeFilesTest {
             sysctls: [a=1], hostname: h      | sysctls: {b: 2}                     | /image/options   | [hostname=h,sysctl=a=1,sysctl=b=2]
             depends_on: [db]                 | depends_on: {other: {condition: service_started}} | /after | [/p/db,/p/other]
             volumes_from: [db]               | user: a                             | /volumes/~1v/name | p_db.v
-            networks: [back]                 | networks: {default: {aliases: [w]}} | /env/MOORAGE_SERVICE_ALIASES | db=/p/db,other=/p/other,w=/p/web
+            networks: [back]                 | networks: {default: {aliases: [w]}} | /image/aliases | {db:/p/db,other:/p/other,w:/p/web}
             """)
     void shouldMergeAlikeInAnOverrideAndThroughExtends(String base, String override, String pointer, String expected)
             throws IOException {

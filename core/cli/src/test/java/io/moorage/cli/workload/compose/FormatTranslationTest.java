@@ -223,8 +223,8 @@ class FormatTranslationTest {
                 networks: {edge: {external: true}, front: , back: }
                 """);
 
-        assertThat(translation.field("web", "/env/MOORAGE_SERVICE_ALIASES"))
-                .isEqualTo("a=/p/api,api=/p/api,auth=/q/auth");
+        assertThat(translation.field("web", "/image/aliases"))
+                .isEqualTo("{a:/p/api,api:/p/api,auth:/q/auth}");
     }
 
     @Test
@@ -241,7 +241,7 @@ class FormatTranslationTest {
                   monitor: {image: m, network_mode: host}
                 networks: {front: , back: , closed: {internal: true}}
                 """;
-        var hidden = "/env/MOORAGE_HIDDEN_SERVICES";
+        var hidden = "/image/hiddenServices";
 
         translation.services(file);
 

@@ -94,8 +94,8 @@ class ProjectTest {
 
         assertThat(apps.get(1).findValuesAsText("port")).containsExactly("80", "81");
         assertThat(apps.get(2).findValuesAsText("port")).containsExactly("6379", "7000");
-        assertThat(apps.get(0).at("/env/MOORAGE_SERVICE_ALIASES").asText())
-                .isEqualTo("api=/p/api,kv=/p/my-cache,my_cache=/p/my-cache");
+        assertThat(apps.get(0).at("/image/aliases").toString().replace("\"", ""))
+                .isEqualTo("{api:/p/api,kv:/p/my-cache,my_cache:/p/my-cache}");
     }
 
     @Test

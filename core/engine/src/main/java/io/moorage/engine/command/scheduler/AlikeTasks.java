@@ -1,6 +1,7 @@
 package io.moorage.engine.command.scheduler;
 
 import io.moorage.api.TaskInfo;
+import io.moorage.api.TaskSettings;
 import java.util.Optional;
 
 /**
@@ -31,6 +32,7 @@ final class AlikeTasks {
                         .volumes(same(before.volumes(), task.volumes()))
                         .python(same(before.python(), task.python()))
                         .models(same(before.models(), task.models()))
+                        .settings(same(TaskSettings.of(before), TaskSettings.of(task)))
                         .build())
                 .orElse(task);
         last = Optional.of(kept);
