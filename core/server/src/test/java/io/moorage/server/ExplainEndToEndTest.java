@@ -64,7 +64,7 @@ class ExplainEndToEndTest {
 
         // then
         assertThat(explained)
-                .contains("second (plugin batch): 1 task waiting")
+                .contains("batch:second", "second: 1 task waiting")
                 .contains("offers 300 MiB of memory, but the task needs 512")
                 .contains("is short by 212 MiB of memory: task 'first")
                 .containsPattern("to fix: free 212 MiB of memory on agent '.*': task 'first.*' holds .*700 MiB");
