@@ -112,7 +112,7 @@ class ReuseEndToEndTest {
         var run = Terminal.at(cluster).run("run", file.toString(), "--master", cluster.address());
 
         assertThat(run.errors())
-                .contains("'batch:%s' has failed".formatted(job), "Last lines of stderr", "no input 101");
+                .contains("1 of 102 tasks in '%s' failed.".formatted(job), "Last lines of stderr", "no input 101");
     }
 
     private void checkIndexes(String fields) throws IOException {

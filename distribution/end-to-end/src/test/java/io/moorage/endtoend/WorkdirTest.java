@@ -69,7 +69,7 @@ class WorkdirTest {
                 .singleElement()
                 .satisfies(Files::delete);
         assertThat(run("kind: batch\nid: many\narray: 20\ncpus: 0.1\ncommand: sh main.sh\nworkdir: ."))
-                .contains("succeeded (tasks 20/20)");
+                .contains("finished: 20 tasks succeeded");
 
         var bundle = bundleOf("/moorage/v1/batch/many");
         var foreign = moor.run(
