@@ -119,6 +119,8 @@ public record KeepRunning(String name, Role role, String command, Resources reso
                 case SchedulerEvent.VolumesChanged changed -> {}
                 case SchedulerEvent.StopRequested stop -> {}
                 case SchedulerEvent.ConnectionsCounted counted -> {}
+                case SchedulerEvent.RoutesReported reported -> {}
+                case SchedulerEvent.RoutesPublished published -> {}
                 case SchedulerEvent.ReleaseRequested release -> {}
                 case SchedulerEvent.Failure failure -> {}
                 case SchedulerEvent.AgentRecovered recovered -> reconcile(calls, Optional.of(recovered.agentId()));

@@ -4,6 +4,7 @@ import io.moorage.api.Devices;
 import io.moorage.api.FrameworkCapability;
 import io.moorage.api.FrameworkProfile;
 import io.moorage.api.demand.SharingLabels;
+import io.moorage.api.discovery.RoutedWorkload;
 import io.moorage.api.machine.MachineLabels;
 import io.moorage.api.scheduler.PluginLabels;
 import io.moorage.api.scheduler.Scheduler;
@@ -30,6 +31,7 @@ public final class BatchSchedulerFactory implements SchedulerFactory {
                 .withLabel(PluginLabels.NOUN, "Batch job")
                 .withLabel(SharingLabels.FINITE, "true")
                 .withLabel(FrameworkProfile.SHORT_TASKS, "true")
+                .withLabel(RoutedWorkload.LABEL, "true")
                 .withLabel(Devices.LABEL, "true")
                 .withLabel(MachineLabels.INTERRUPTIBLE, "true")
                 .withLabel(MachineLabels.KEEPS_AGENTS, "true")

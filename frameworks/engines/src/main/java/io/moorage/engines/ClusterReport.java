@@ -79,7 +79,7 @@ record ClusterReport(Clusters clusters, Controller controller, Cluster cluster, 
         PortProtection.usableHints(cluster, spec)
                 .forEach((title, text) ->
                         Placeholders.fill(text, variables).ifPresent(command -> report.hint(title, command)));
-        return report;
+        return clusters.routes().describe(cluster.id(), report);
     }
 
     private Workload stopping(Workload report, List<Instance> instances) {

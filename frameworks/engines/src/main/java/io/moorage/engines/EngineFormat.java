@@ -6,6 +6,7 @@ import io.moorage.api.Role;
 import io.moorage.api.VolumeClaim;
 import io.moorage.engines.cluster.Cluster;
 import io.moorage.engines.cluster.Clusters;
+import io.moorage.engines.cluster.EngineRoutes;
 import io.moorage.engines.cluster.PortProtection;
 import io.moorage.engines.model.ClusterReader;
 import io.moorage.engines.model.FormatTemplates;
@@ -86,10 +87,12 @@ record EngineFormat(EngineKind kind, Clusters clusters) implements KindFormat {
         var kept = running.filter(recovery::suits).flatMap(cluster -> templateToKeep(cluster, definition));
         var template = kept.orElse(latest);
         var spec = ClusterReader.read(template, definition, values.cursor().problems());
+        var routes = Optional.of(values).filter(Values::isValid).map(valid -> EngineRoutes.read(valid, spec));
         if (!values.isValid()) {
             return new Prepared(definition, () -> {});
         }
         var role = EngineKind.role(change, spec);
+        routes.ifPresent(own -> own.admit(change.turn().caller(), role));
         if (!role.equals(Role.DEFAULT)) {
             definition.put("role", role.value());
         }

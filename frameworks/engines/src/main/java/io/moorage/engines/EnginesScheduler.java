@@ -58,6 +58,7 @@ final class EnginesScheduler extends BundledScheduler {
         if (event instanceof SchedulerEvent.Update update) {
             clusters.records().leases().on(update.status());
         }
+        clusters.routes().on(event);
         controller.on(turn, event);
     }
 

@@ -2,6 +2,7 @@ package io.moorage.engines;
 
 import io.moorage.api.Devices;
 import io.moorage.api.FrameworkCapability;
+import io.moorage.api.discovery.RoutedWorkload;
 import io.moorage.api.machine.MachineLabels;
 import io.moorage.api.scheduler.ClusterAgent;
 import io.moorage.api.scheduler.PluginLabels;
@@ -29,6 +30,7 @@ public final class EnginesSchedulerFactory implements SchedulerFactory {
                 .withLabel(PluginLabels.NAMING, "members")
                 .withLabel(PluginLabels.TASK_ROUTES, PATH + "/records " + PATH + "/moorage-flink.jar")
                 .withLabel(ClusterAgent.LABEL, "true")
+                .withLabel(RoutedWorkload.LABEL, "true")
                 .withLabel(Devices.LABEL, "true")
                 .withLabel(MachineLabels.INTERRUPTIBLE, "true")
                 .withTenancy();

@@ -76,6 +76,7 @@ final class ServiceScheduler extends BundledScheduler implements OwnerAware {
         var stored = new TreeMap<>(correctedState(start, StateLoader.TIMES));
         stored.remove(EventBus.STATE_KEY);
         var proxies = take(stored, Discovery.KEY);
+        var otherRoutes = take(stored, Discovery.ROUTES_KEY);
         var decisions = take(stored, Autoscaler.KEY);
         var requests = take(stored, RequestScaler.KEY);
         engine = new ServiceEngine(
@@ -86,9 +87,9 @@ final class ServiceScheduler extends BundledScheduler implements OwnerAware {
         leaderUrl = Optional.ofNullable(start.config().get("leader_url"));
         requestScaler = new RequestScaler(engine, requests);
         discovery = new Discovery(
-                engine, requestScaler, proxies, start.config().containsKey(IoCall.AwaitWithdrawal.CONFIG_KEY));
+                engine, requestScaler, proxies, otherRoutes, start.config().containsKey(IoCall.AwaitWithdrawal.CONFIG_KEY));
         addresses = new AddressPublisher(
-                engine.state(), Optional.ofNullable(start.config().get("master_region")));
+                engine.state(), Optional.ofNullable(start.config().get("master_region")), discovery);
         autoscaler = new Autoscaler(engine, decisions);
         engine.state().listen(autoscaler);
         routes = new Api(engine, start.config());

@@ -14,6 +14,7 @@ import io.moorage.workload.offer.Sizes;
 import io.moorage.workload.spec.NotifyField;
 import io.moorage.workload.spec.TaskFields;
 import io.moorage.workload.spec.TaskSpec;
+import io.moorage.workload.supervisor.MemberPort;
 import io.moorage.workload.volume.VolumeSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +33,7 @@ record Crew(
     static final FieldTable TABLE = new FieldTable(
             "crew",
             Field.merge(
-                    TaskFields.PROGRAM,
+                    Field.merge(TaskFields.PROGRAM, MemberPort.FIELDS),
                     Field.rejected("command", "Use 'head' and 'worker'."),
                     Field.text("head", "The head's command.").required(),
                     Field.text("worker", "The workers' command.").required(),
@@ -44,6 +45,7 @@ record Crew(
     static Crew read(Values json, Change change) {
         var role = VolumeSpec.roleFor(change.role());
         var task = change.admit(TaskFields.read(json, name -> name.startsWith("CREW_")));
+        MemberPort.read(json, change);
         json.json().put("role", role.value()).put("user", task.user().orElse(null));
         if (task.options().confined()) {
             json.json().put("confined", true);
@@ -83,7 +85,13 @@ record Crew(
                 .put("data", Units.size(dataMib));
         TaskFields.writeOwner(json, task(head));
         TaskFields.writeProgram(json, task(head), lost -> {});
+        port().ifPresent(port -> port.write(json));
         return json.without("command");
+    }
+
+    /** Returns the head's port, with its health check and routes. */
+    Optional<MemberPort> port() {
+        return definition.map(json -> MemberPort.read(TABLE.read(json)));
     }
 
     private TaskSpec task(String command) {

@@ -36,7 +36,12 @@ final class CrewScheduler extends KindScheduler implements KindFormat {
         crews = store.table("crews", Crew.class);
         gangs = new GangSupervisor(framework, store, this::variables);
         gangs.failWhen(this::failed);
-        crews.all().forEach((id, crew) -> gangs.want(id, crew.members(id)));
+        crews.all().forEach(this::run);
+    }
+
+    private void run(String id, Crew crew) {
+        gangs.want(id, crew.members(id));
+        crew.port().ifPresent(port -> gangs.serve(id, "head", port));
     }
 
     /** In the format, a drain is no failure. */
@@ -109,7 +114,7 @@ final class CrewScheduler extends KindScheduler implements KindFormat {
                 gangs.restart(turn, id);
             }
             crews.put(id, crew);
-            gangs.want(id, crew.members(id));
+            run(id, crew);
         };
     }
 

@@ -12,7 +12,7 @@ import org.pf4j.Extension;
 public final class CrewSchedulerFactory implements SchedulerFactory {
     @Override
     public SchedulerDescription describe() {
-        return KindScheduler.describeKind("crew");
+        return KindScheduler.describeServingKind("crew");
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.moorage.api.ClusterId;
 import io.moorage.api.ContainerStatus;
 import io.moorage.api.Epoch;
 import io.moorage.api.ExitStatus;
+import io.moorage.api.Experimental;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.Filters;
 import io.moorage.api.FrameworkId;
@@ -30,6 +31,8 @@ import io.moorage.api.TaskStatus;
 import io.moorage.api.Unavailability;
 import io.moorage.api.Value;
 import io.moorage.api.demand.Demand;
+import io.moorage.api.discovery.RouteStatus;
+import io.moorage.api.discovery.RoutedWorkload;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.discovery.ServiceConnections;
 import io.moorage.api.scheduler.AgentFate;
@@ -97,6 +100,7 @@ public final class SchedulerHost {
     private final TestRequests requests;
     private final CommittedState store = new CommittedState();
     private final FakeAddresses addresses = new FakeAddresses();
+    private final FakeRoutes routes = new FakeRoutes();
     private final FakeSharing sharing = new FakeSharing(this);
     private final FakeCapacity capacity = new FakeCapacity();
     private final FakeIo io = new FakeIo();
@@ -711,6 +715,7 @@ public final class SchedulerHost {
         sharing.subscribed();
         capacity.subscribed();
         addresses.subscribed();
+        routes.subscribed();
         volumes.subscribed();
         roles.subscribed(factory.describe().framework());
         var incarnation = new Incarnation(new Epoch(new ClusterId("test"), 1), ++number);
@@ -792,6 +797,8 @@ public final class SchedulerHost {
             case SchedulerCall.ClaimVolumes claims -> volumes.claim(claims);
             case SchedulerCall.AdoptVolume adopt -> volumes.adopt(adopt);
             case SchedulerCall.PublishAddresses published -> addresses.apply(roles.info(), published);
+            case SchedulerCall.PublishRoutes published -> routes.apply(roles.info(), published);
+            case SchedulerCall.ReportRoutes report -> routes.reported.addAll(report.workloads());
             case SchedulerCall.ReportDemand demand -> sharing.apply(demand);
             case SchedulerCall.ReportElastic elastic -> sharing.apply(elastic.workload());
             case SchedulerCall.Io wrapped -> perform(wrapped.call());
@@ -1037,6 +1044,28 @@ public final class SchedulerHost {
     /** Returns the published services by name, as agents have them. */
     public SortedMap<String, ServiceAddresses> addresses() {
         return addresses.services();
+    }
+
+    /**
+     * Returns the workloads that have routes, by {@code KIND:ID}.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    public Map<String, RoutedWorkload> routes() {
+        return Map.copyOf(routes.published);
+    }
+
+    /**
+     * Returns and clears the reports of a scheduler that serves the catalog.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    public List<RouteStatus> takeRouteReports() {
+        var reports = List.copyOf(routes.reported);
+        routes.reported.clear();
+        return reports;
     }
 
     /** Delivers an agent's count of the connections to a service, which must be published with a queue. */

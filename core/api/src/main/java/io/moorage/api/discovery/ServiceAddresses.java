@@ -102,7 +102,8 @@ public record ServiceAddresses(String name, Role role, List<Role> visibleTo, Lis
         return tenantOf(role);
     }
 
-    private static Role tenantOf(Role role) {
+    /** Returns the top-level role to which the services of a role belong. */
+    public static Role tenantOf(Role role) {
         var top = role.value().split("/", 2)[0];
         return top.equals("stateful") ? Role.DEFAULT : new Role(top);
     }

@@ -19,6 +19,8 @@ import io.moorage.api.VolumeSettings;
 import io.moorage.api.VolumeUse;
 import io.moorage.api.demand.Demand;
 import io.moorage.api.demand.ElasticTasks;
+import io.moorage.api.discovery.RouteStatus;
+import io.moorage.api.discovery.RoutedWorkload;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.format.Compatible;
 import io.moorage.api.format.TypeName;
@@ -255,6 +257,40 @@ public sealed interface SchedulerCall {
         public PublishAddresses {
             changed = List.copyOf(changed);
             removed = List.copyOf(removed);
+        }
+    }
+
+    /**
+     * Publishes workloads to the catalog that proxies, ingresses and certificates follow. The framework needs the label {@link
+     * RoutedWorkload#LABEL}, and publishes all its workloads after each subscription. Until then, the catalog keeps the earlier
+     * ones. It decides conflicts between all kinds, and the result is a {@link SchedulerEvent.RoutesReported}.
+     *
+     * @param removed the {@code KIND:ID} of workloads that no longer have routes
+     * @param complete as in {@link PublishAddresses}
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    @TypeName("PublishRoutes")
+    @Compatible("Only sent by plugins that are built for this call.")
+    record PublishRoutes(List<RoutedWorkload> changed, List<String> removed, boolean complete)
+            implements SchedulerCall {
+        public PublishRoutes {
+            changed = List.copyOf(changed);
+            removed = List.copyOf(removed);
+        }
+    }
+
+    /**
+     * Tells the publishers of routes about their workloads. The master ignores it unless the plugin serves the catalog.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    @TypeName("ReportRoutes")
+    @Compatible("Only sent by plugins that are built for this call.")
+    record ReportRoutes(List<RouteStatus> workloads) implements SchedulerCall {
+        public ReportRoutes {
+            workloads = List.copyOf(workloads);
         }
     }
 

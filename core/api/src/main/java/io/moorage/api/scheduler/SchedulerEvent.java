@@ -14,6 +14,8 @@ import io.moorage.api.Stable;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.demand.ReleaseRequest;
+import io.moorage.api.discovery.RouteStatus;
+import io.moorage.api.discovery.RoutedWorkload;
 import io.moorage.api.discovery.ServiceConnections;
 import io.moorage.api.format.Compatible;
 import io.moorage.api.format.TypeName;
@@ -21,6 +23,7 @@ import io.moorage.api.machine.CapacitySurvey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * An event from the master to a scheduler. Events from the Mesos v1 API keep their names; the rest are specific to
@@ -166,6 +169,49 @@ public sealed interface SchedulerEvent {
 
         public ConnectionsCounted {
             services = List.copyOf(services);
+        }
+    }
+
+    /**
+     * The status of some workloads that the framework has published with {@link SchedulerCall.PublishRoutes}.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    @TypeName("RoutesReported")
+    @Compatible("Only sent to plugins that publish routes.")
+    record RoutesReported(List<RouteStatus> workloads) implements SchedulerEvent {
+        public RoutesReported {
+            workloads = List.copyOf(workloads);
+        }
+    }
+
+    /**
+     * The routes that frameworks have published. Only the plugin with the label {@link PluginLabels#CATALOG} receives it: all
+     * routes after each subscription, and then the changes.
+     *
+     * @param awaited if present, the plugin has now received all workloads except some of these frameworks
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    @TypeName("RoutesPublished")
+    @Compatible("Only sent to the plugin that serves the catalog.")
+    record RoutesPublished(List<Entry> changed, List<String> removed, Optional<List<FrameworkId>> awaited)
+            implements SchedulerEvent {
+        public RoutesPublished {
+            changed = List.copyOf(changed);
+            removed = List.copyOf(removed);
+        }
+
+        /**
+         * One workload.
+         *
+         * @param refusedHosts its host names that the launch policy does not grant
+         */
+        public record Entry(FrameworkId publisher, RoutedWorkload workload, List<String> refusedHosts) {
+            public Entry {
+                refusedHosts = List.copyOf(refusedHosts);
+            }
         }
     }
 

@@ -66,6 +66,8 @@ public final class BatchLimits {
                 case SchedulerCall.ClaimVolumes claims -> 0;
                 case SchedulerCall.AdoptVolume adopt -> 0;
                 case SchedulerCall.PublishAddresses addresses -> 0;
+                case SchedulerCall.PublishRoutes routes -> 0;
+                case SchedulerCall.ReportRoutes report -> 0;
                 case SchedulerCall.ReportElastic elastic -> 0;
                 case SchedulerCall.DeclareStored stored ->
                     3L * stored.access().toString().length() + CALL_BYTES;

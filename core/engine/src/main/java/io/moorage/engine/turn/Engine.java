@@ -22,6 +22,7 @@ import io.moorage.engine.command.dispatch.Handlers;
 import io.moorage.engine.command.explain.ExplainHandler;
 import io.moorage.engine.discovery.AddressFeed;
 import io.moorage.engine.discovery.ProtectionFeed;
+import io.moorage.engine.discovery.RouteFeed;
 import io.moorage.engine.effect.Effect;
 import io.moorage.engine.explain.Explainer;
 import io.moorage.engine.explain.RecentDecisions;
@@ -62,6 +63,7 @@ final class Engine {
     private final AgentSetEvents agentSet = new AgentSetEvents();
     private final VolumeFeed volumeFeed = new VolumeFeed();
     private final AddressFeed addresses;
+    private final RouteFeed routes;
     private final ProtectionFeed protection = new ProtectionFeed();
     private final MeshFeed mesh;
     private final RentedAgents rented = new RentedAgents();
@@ -80,6 +82,7 @@ final class Engine {
         starved = new StarvedRoles(config.preemptAfter());
         sharing = new Sharing(current -> new QuotaGate(allocation, current), starved::isNominated);
         addresses = new AddressFeed(decided);
+        routes = new RouteFeed(decided);
         volumes = new VolumeController(sharing);
         handlers = new Handlers(
                 new OfferCycle(allocators, outside, allocation, sharing::waiting),
@@ -88,6 +91,7 @@ final class Engine {
                 new ExplainHandler(new Explainer(now -> planner(allocators, now), allocation, recent, starved::note)),
                 sharing,
                 addresses,
+                routes,
                 mesh,
                 rented,
                 volumes);
@@ -169,6 +173,7 @@ final class Engine {
         parts.accept(volumeFeed.settle(parts.view()));
         if (!state.decided().held()) {
             parts.accept(sharing.settle(parts::view, now));
+            parts.accept(routes.settle(parts.view()));
             addresses.settle(effects, now);
             protection.settle(parts.view(), effects, now);
             mesh.settle(state.decided(), effects, now);
@@ -189,6 +194,7 @@ final class Engine {
         agentSet.follow(before, change);
         volumeFeed.follow(before, change);
         addresses.follow(change);
+        routes.follow(change, state.decided());
         protection.follow(change);
         mesh.follow(change);
     }

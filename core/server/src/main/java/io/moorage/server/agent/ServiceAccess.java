@@ -108,7 +108,7 @@ final class ServiceAccess implements PortFilter.Rules {
         boolean monitored = !setting.monitoringRoles().isEmpty() || !monitors.isEmpty();
         return new PortFilter.Access(
                 users(protection, readers, service::isVisibleTo),
-                hostPorts(service, ServiceAddresses.Port::ingressVariables, variables),
+                ingressPorts(service, variables),
                 users(protection, setting.ingressRoles().stream(), setting::isIngress),
                 setting.ingressAddresses(),
                 monitored ? hostPorts(service, ServiceAccess::metricsVariables, variables) : List.of(),
@@ -117,6 +117,20 @@ final class ServiceAccess implements PortFilter.Rules {
                         setting.monitoringRoles().stream(),
                         role -> setting.monitoringRoles().contains(ServiceProtection.topOf(role))),
                 monitors);
+    }
+
+    private static List<Integer> ingressPorts(ServiceAddresses service, Map<String, String> variables) {
+        var routed = Stream.of(variables
+                        .getOrDefault(ServiceProtection.ROUTED_PORTS_VARIABLE, "")
+                        .split(",", -1))
+                .filter(value -> value.matches("[0-9]{1,5}"))
+                .map(Integer::valueOf)
+                .filter(port -> port >= 1 && port <= 65_535)
+                .limit(ServiceAddresses.PORTS_MAX);
+        return Stream.concat(hostPorts(service, ServiceAddresses.Port::ingressVariables, variables).stream(), routed)
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** Returns for each port the value of the first of its variables that the instance has. */

@@ -89,6 +89,8 @@ final class EventMessages {
             case SchedulerEvent.VolumesChanged changed -> List.of();
             case SchedulerEvent.StopRequested stop -> List.of();
             case SchedulerEvent.ConnectionsCounted counted -> List.of();
+            case SchedulerEvent.RoutesReported reported -> List.of();
+            case SchedulerEvent.RoutesPublished published -> List.of();
             case SchedulerEvent.Recovered recovered -> List.of();
             case SchedulerEvent.TimerFired fired -> List.of();
             case SchedulerEvent.Requested requested -> List.of();

@@ -5,6 +5,7 @@ import io.moorage.api.DataLoss;
 import io.moorage.api.Experimental;
 import io.moorage.api.Stable;
 import io.moorage.api.VolumeUse;
+import io.moorage.api.discovery.RoutedWorkload;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.scheduler.PluginLabels;
 import io.moorage.api.scheduler.Request;
@@ -98,12 +99,15 @@ public abstract class KindScheduler extends TurnScheduler implements WorkloadKin
     }
 
     /**
-     * Describes such a framework whose workloads publish addresses. Operators are alerted when one of them has no ready task.
+     * Describes such a framework whose workloads publish addresses and routes. Operators are alerted when one of them has no ready task.
      *
      * @since 0.6
      */
     public static SchedulerDescription describeServingKind(String kind) {
-        return describeKind(kind).withLabel(ServiceAddresses.LABEL, "true").withLabel(PluginLabels.ALWAYS_ON, "true");
+        return describeKind(kind)
+                .withLabel(ServiceAddresses.LABEL, "true")
+                .withLabel(RoutedWorkload.LABEL, "true")
+                .withLabel(PluginLabels.ALWAYS_ON, "true");
     }
 
     @Experimental

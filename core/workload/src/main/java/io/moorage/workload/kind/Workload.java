@@ -231,6 +231,17 @@ public final class Workload {
     }
 
     /**
+     * Marks a workload that has no tasks until a request wakes it. It counts as ready, and its list entry desires no task.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    public Workload asleep() {
+        json.put("asleep", true);
+        return state(State.READY);
+    }
+
+    /**
      * Adds the actions and the replacement of single tasks that a supervisor provides, unless the kind has its own.
      *
      * @since 0.6
@@ -405,7 +416,7 @@ public final class Workload {
     }
 
     ListEntry toListEntry(Instant now) {
-        var entry = new ListEntry(id(), role, readyTotal, desiredTotal)
+        var entry = new ListEntry(id(), role, readyTotal, json.has("asleep") ? 0 : desiredTotal)
                 .status(
                         isPaused() && state() != State.FAILED
                                 ? ListEntry.Status.PAUSED

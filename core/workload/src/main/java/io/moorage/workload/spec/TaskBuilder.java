@@ -68,6 +68,31 @@ public final class TaskBuilder {
         return this;
     }
 
+    /**
+     * Sets {@code PORT} for one of the requested host ports. A container with its own network gets it at its own port, if one is given.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    public TaskBuilder listen(int hostPort, Optional<Integer> ownPort) {
+        int inside = ownPort.filter(any -> !mappings.isEmpty() && (spec.image().isPresent() || !spec.network().named().isEmpty()))
+                .orElse(hostPort);
+        mappings = mappings.stream()
+                .map(one -> one.hostPort() == hostPort ? new ContainerInfo.PortMapping(hostPort, inside, "tcp") : one)
+                .toList();
+        return overrideEnv(Map.of("PORT", Integer.toString(inside)));
+    }
+
+    /**
+     * Lets ingresses reach a host port although the task is protected, because routes lead to it.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    public TaskBuilder routed(int hostPort) {
+        return overrideEnv(Map.of(ServiceProtection.ROUTED_PORTS_VARIABLE, Integer.toString(hostPort)));
+    }
+
     /** Sets, for the task history, when the work was submitted, which workloads it waited for, and when the scheduler kills it. */
     public TaskBuilder submitted(Instant at, List<String> after, Optional<Duration> timeLimit) {
         submission = submission.withAt(at).withAfter(after).withTimeLimit(timeLimit);

@@ -7,6 +7,8 @@ import io.moorage.api.Stable;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
+import io.moorage.api.discovery.ConnectionQueue;
+import io.moorage.api.discovery.RoutedWorkload;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.discovery.ServiceHostName;
 import io.moorage.api.scheduler.Request;
@@ -28,6 +30,7 @@ import io.moorage.workload.launch.Alarms;
 import io.moorage.workload.launch.OfferDemand;
 import io.moorage.workload.launch.RoleUse;
 import io.moorage.workload.offer.OfferRound;
+import io.moorage.workload.route.RoutePublisher;
 import io.moorage.workload.state.StateStore;
 import io.moorage.workload.task.EventDispatcher;
 import io.moorage.workload.task.Reconciliation;
@@ -38,11 +41,13 @@ import io.moorage.workload.volume.VolumeBinding;
 import io.moorage.workload.volume.VolumeOwner;
 import io.moorage.workload.volume.VolumeRequest;
 import io.moorage.workload.volume.VolumeRoutes;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -65,6 +70,9 @@ public final class GangSupervisor {
     private final Map<String, List<Member>> wanted = new HashMap<>();
     private final Map<String, Serving> serving = new HashMap<>();
     private final MemberAddresses addresses = new MemberAddresses();
+    private final RoutePublisher routes;
+    private final String kind;
+    private final Sleeps sleeps;
     private final boolean publishes;
     private final TreeSet<String> changed = new TreeSet<>();
     private final Alarms<String> retries = new Alarms<>();
@@ -82,7 +90,11 @@ public final class GangSupervisor {
     private Optional<DemandReporter> reporter = Optional.empty();
 
     /** The component of a workload that has its port and health check. */
-    private record Serving(String component, MemberPort port) {}
+    private record Serving(String component, MemberPort port) {
+        Optional<ConnectionQueue> queue() {
+            return port.idle().map(any -> Sleeps.QUEUE);
+        }
+    }
 
     /**
      * Loads the tasks and volumes. Call {@link #want} for each stored workload next.
@@ -92,8 +104,11 @@ public final class GangSupervisor {
     public GangSupervisor(
             FrameworkInfo framework, StateStore store, Function<MemberTask, Map<String, String>> variables) {
         this.variables = variables;
-        publishes = ServiceAddresses.publishedBy(framework);
-        tasks = new MemberTasks(store, changed::add, addresses::changed);
+        publishes = ServiceAddresses.publishedBy(framework) && RoutedWorkload.publishedBy(framework);
+        kind = framework.name();
+        routes = new RoutePublisher(kind);
+        sleeps = new Sleeps(store);
+        tasks = new MemberTasks(store, changed::add, this::republish);
         pauses = new Pauses(store);
         volumes = new PersistentVolumes(framework.name(), store, roles);
         placer = new GangPlacer(this::launch, volumes);
@@ -146,12 +161,12 @@ public final class GangSupervisor {
         roles.add(gang.role());
         Optional.ofNullable(wanted.put(id, gang.members())).ifPresent(old -> roles.remove(role(old)));
         changed.add(id);
-        addresses.changed(id);
+        republish(id);
     }
 
     /**
      * Gives the members of one component a port and a health check, from their next launch on. Other tasks reach the healthy ones at
-     * {@code ID.moorage}. Call it after each {@link #want}.
+     * {@code ID.moorage}, and other clients through its routes. Call it after each {@link #want}.
      *
      * @throws IllegalStateException unless the kind is described with {@code KindScheduler.describeServingKind}
      * @since 0.6
@@ -162,9 +177,19 @@ public final class GangSupervisor {
                     "Cannot serve '%s': its framework publishes no addresses. Describe it with KindScheduler.describeServingKind."
                             .formatted(id));
         }
-        serving.put(id, new Serving(component, port));
+        var before = serving.put(id, new Serving(component, port));
+        if (port.idle().isEmpty() || (before != null && !before.port().equals(port))) {
+            sleeps.forget(id);
+        }
         changed.add(id);
-        addresses.changed(id);
+        republish(id);
+    }
+
+    private void republish(String id) {
+        if (publishes) {
+            addresses.changed(id);
+            routes.changed(id);
+        }
     }
 
     private Optional<MemberPort> portOf(String id, String component) {
@@ -181,7 +206,42 @@ public final class GangSupervisor {
         }
         return served.port()
                 .port()
-                .map(port -> MemberAddresses.of(id, role(members), port, healthy(id, served.component())));
+                .map(port -> MemberAddresses.of(id, role(members), port, healthy(id, served.component()), served.queue()));
+    }
+
+    private Optional<RoutedWorkload> routes(String id) {
+        var members = wanted.get(id);
+        var served = serving.get(id);
+        if (members == null || served == null) {
+            return Optional.empty();
+        }
+        var ready = MemberAddresses.of(healthy(id, served.component()));
+        return served.port().routes().toWorkload(kind, id, role(members), ready, served.queue());
+    }
+
+    private Optional<Duration> idle(String id) {
+        return Optional.ofNullable(serving.get(id)).flatMap(served -> served.port().idle());
+    }
+
+    /** Takes a request or connection. */
+    private void used(Turn turn, String id) {
+        if (idle(id).filter(time -> sleeps.stayAwake(id, turn.now().plus(time))).isPresent()) {
+            changed.add(id);
+        }
+    }
+
+    /** A workload that is starting, is paused or may have requests that nobody reports stays awake. */
+    private void stopIdle(Turn turn) {
+        for (var due = sleeps.due(turn.now()); due.isPresent(); due = sleeps.due(turn.now())) {
+            var id = due.get();
+            var served = Objects.requireNonNull(serving.get(id));
+            if (pauses.has(id) || healthy(id, served.component()).isEmpty() || !routes.seesRequests(id)) {
+                used(turn, id);
+            } else {
+                sleeps.begin(id);
+                tasks.stopAll(turn, id);
+            }
+        }
     }
 
     private List<MemberTask> healthy(String id, String component) {
@@ -206,6 +266,7 @@ public final class GangSupervisor {
 
     /** Kills all of a workload's tasks, and starts its members again when all are terminal. A pause defers this. */
     public void restart(Turn turn, String id) {
+        sleeps.forget(id);
         if (pauses.has(id)) {
             pauses.deferRestart(id);
         } else {
@@ -261,7 +322,8 @@ public final class GangSupervisor {
         Optional.ofNullable(wanted.remove(id)).ifPresent(old -> roles.remove(role(old)));
         pauses.end(id);
         serving.remove(id);
-        addresses.changed(id);
+        sleeps.forget(id);
+        republish(id);
         tasks.stopAll(turn, id);
         volumes.withPrefix(id + "/").stream().map(VolumeBinding::key).forEach(purge ? volumes::destroy : volumes::keep);
     }
@@ -299,6 +361,10 @@ public final class GangSupervisor {
                 .state(last.backoff().failures() < FAILED_AFTER ? Workload.State.STARTING : Workload.State.FAILED));
         placer.explain(id)
                 .ifPresent(work -> report.waiting(work).message(work.sentences().getFirst()));
+        routes.describe(id, report);
+        if (sleeps.has(id)) {
+            report.asleep().message("Asleep. The next request wakes it.");
+        }
         return pauses.has(id) ? report.paused().message("Paused. " + PAUSED) : report;
     }
 
@@ -309,6 +375,14 @@ public final class GangSupervisor {
 
     /** Handles any event other than an HTTP request. */
     public void on(Turn turn, SchedulerEvent event) {
+        if (event instanceof SchedulerEvent.RoutesReported reported) {
+            routes.on(reported).forEach(id -> used(turn, id));
+        } else if (event instanceof SchedulerEvent.ConnectionsCounted counted) {
+            counted.services().stream()
+                    .filter(count -> count.peak() > 0)
+                    .flatMap(count -> Stream.of(count.service(), count.service().substring(1)))
+                    .forEach(id -> used(turn, id));
+        }
         reporter.ifPresent(demands -> demands.on(turn, event));
         placer.on(turn, event);
         dispatcher.on(turn, event);
@@ -323,23 +397,27 @@ public final class GangSupervisor {
         for (var id = retries.due(turn.now()); id.isPresent(); id = retries.due(turn.now())) {
             plan(turn, id.get());
         }
+        stopIdle(turn);
         while (!changed.isEmpty()) {
             plan(turn, changed.removeFirst());
         }
         placer.settle(turn, demand, Set.of(), Set.of());
         addresses.settle(turn, this::addresses);
+        routes.settle(turn, this::routes);
         reporter.ifPresent(demands -> demands.settle(turn));
         timer.wakeAt(
                 turn,
                 Collections.min(List.of(
                         placer.wakeAt(),
+                        sleeps.wakeAt(),
                         reconciliation.wakeAt(turn.now()),
                         retries.first().orElse(Instant.MAX),
                         demand.nextRevival().orElse(Instant.MAX))));
     }
 
     private void plan(Turn turn, String id) {
-        var members = pauses.has(id) ? List.<Member>of() : wanted.getOrDefault(id, List.of());
+        idle(id).ifPresent(time -> sleeps.watch(id, turn.now().plus(time)));
+        var members = (pauses.has(id) || sleeps.has(id)) ? List.<Member>of() : wanted.getOrDefault(id, List.of());
         if (!members.isEmpty()) {
             stopSurplus(turn, id, members);
         }
@@ -393,9 +471,12 @@ public final class GangSupervisor {
     private TaskInfo taskInfo(MemberTask task, Assignment at) {
         var port = portOf(task.workload(), task.component());
         var builder = at.task(variables.apply(task)).workload(task.workload());
-        if (port.flatMap(MemberPort::port).isPresent()) {
-            builder.overrideEnv(Map.of("PORT", at.ports().getFirst().toString()));
-        }
+        port.filter(MemberPort::listens).ifPresent(served -> {
+            builder.listen(at.ports().getFirst(), Optional.empty());
+            if (!served.routes().isEmpty()) {
+                builder.routed(at.ports().getFirst());
+            }
+        });
         var info = builder.build(task.taskId(), task.workload() + "." + task.name(), at.agentId());
         if (port.filter(MemberPort::checksHealth).isEmpty()) {
             return info;
@@ -428,6 +509,7 @@ public final class GangSupervisor {
             demand.subscribed();
             if (publishes) {
                 addresses.subscribed(serving.keySet());
+                routes.subscribed(serving.keySet());
             }
         }
 

@@ -1,6 +1,7 @@
 package io.moorage.workload.supervisor;
 
 import io.moorage.api.Role;
+import io.moorage.api.discovery.ConnectionQueue;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.discovery.ServiceAddresses.Address;
 import io.moorage.api.scheduler.SchedulerCall.PublishAddresses;
@@ -34,16 +35,19 @@ final class MemberAddresses {
     }
 
     /** A task that was launched before its workload had a port has no address. */
-    static ServiceAddresses of(String id, Role role, int port, List<MemberTask> serving) {
-        var addresses = serving.stream()
+    static List<Address> of(List<MemberTask> serving) {
+        return serving.stream()
                 .map(task -> HOST_AND_PORT.matcher(task.address()))
                 .filter(parts -> parts.matches())
                 .map(parts -> new Address(
                         parts.group(1) == null ? parts.group(2) : parts.group(1), Integer.parseInt(parts.group(3))))
                 .sorted(Address.ORDER)
                 .toList();
-        return new ServiceAddresses(
-                name(id), role, List.of(), List.of(new ServiceAddresses.Port("", List.of(port), addresses)));
+    }
+
+    static ServiceAddresses of(String id, Role role, int port, List<MemberTask> serving, Optional<ConnectionQueue> queue) {
+        var plain = new ServiceAddresses.Port("", List.of(port), of(serving));
+        return new ServiceAddresses(name(id), role, List.of(), List.of(queue.map(plain::withQueue).orElse(plain)));
     }
 
     void changed(String id) {

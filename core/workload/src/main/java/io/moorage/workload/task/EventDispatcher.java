@@ -76,6 +76,8 @@ public final class EventDispatcher<I extends LaunchedTask> {
             case SchedulerEvent.VolumesChanged changed -> {}
             case SchedulerEvent.StopRequested stop -> {}
             case SchedulerEvent.ConnectionsCounted counted -> {}
+            case SchedulerEvent.RoutesReported reported -> {}
+            case SchedulerEvent.RoutesPublished published -> {}
             case SchedulerEvent.ReleaseRequested release -> {}
             case SchedulerEvent.Failure failure -> {}
             case SchedulerEvent.Requested requested -> {}

@@ -45,12 +45,14 @@ public final class BatchEngine {
         if (event instanceof SchedulerEvent.Subscribed subscribed) {
             state.subscribed(subscribed.frameworkId());
         }
+        state.ports().on(event);
         queue.on(turn, event);
         slots.on(turn, event).ifPresent(next -> dispatcher.on(turn, next));
     }
 
     public void settle(Turn turn) {
         steering.settle(turn);
+        state.ports().settle(turn);
     }
 
     public BatchState state() {

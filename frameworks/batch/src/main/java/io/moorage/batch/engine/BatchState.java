@@ -1,5 +1,6 @@
 package io.moorage.batch.engine;
 
+import io.moorage.api.Blob;
 import io.moorage.api.ClusterId;
 import io.moorage.api.ClusterLineage;
 import io.moorage.api.FrameworkId;
@@ -69,7 +70,17 @@ public final class BatchState {
     private Optional<ClusterId> restoredCluster = Optional.empty();
     private Optional<FrameworkId> frameworkId = Optional.empty();
 
+    private final JobPorts ports;
+
     private record ChunkName(String jobId, int number) {}
+
+    BatchState(SortedMap<String, Blob> stored) {
+        ports = new JobPorts(this, stored);
+    }
+
+    public JobPorts ports() {
+        return ports;
+    }
 
     // ---- what is asked
 
@@ -206,6 +217,7 @@ public final class BatchState {
                 job.imageDigest(Optional.empty());
                 changedCourses.add(job.id());
             }
+            ports.changed(job);
             job.redefine(definition);
             roles.add(definition.claim());
             workflow.ifPresent(own -> own.add(job));
@@ -218,6 +230,7 @@ public final class BatchState {
     /** Forgets a job of which nothing runs. */
     void erase(Job job) {
         erased.accept(job.submissionId());
+        ports.changed(job);
         forget(job.id());
         claims.changed(job.submissionId());
         if (members(job.submissionId()).isEmpty()) {
@@ -393,6 +406,7 @@ public final class BatchState {
 
     void end(Job job, Optional<Instant> at) {
         job.end(at);
+        ports.changed(job);
         if (at.isEmpty()) {
             job.start(job.live().stream().map(LiveTask::launchedAt).findFirst());
         }
@@ -455,6 +469,7 @@ public final class BatchState {
 
     private void touch(Job job) {
         touched.add(job.id());
+        ports.changed(job);
         if (!job.definition().spec().mounts().isEmpty()) {
             claims.changed(job.submissionId());
         }

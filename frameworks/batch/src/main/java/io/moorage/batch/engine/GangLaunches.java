@@ -1,5 +1,6 @@
 package io.moorage.batch.engine;
 
+import io.moorage.api.HealthCheck;
 import io.moorage.api.Offer;
 import io.moorage.api.TaskInfo;
 import io.moorage.batch.model.JobDefinition;
@@ -70,7 +71,7 @@ final class GangLaunches implements GangLauncher {
         var spec = job.definition().spec().withRevocable(job.prefersRevocable(0));
         var members = IntStream.range(0, job.tasks())
                 .mapToObj(rank -> new Member(
-                        "rank", rank, spec, job.definition().options().ports() + 1))
+                        "rank", rank, spec, job.definition().options().hostPorts()))
                 .toList();
         return new Gang(job.id(), job.definition().priority(), members, Map.of());
     }
@@ -89,10 +90,15 @@ final class GangLaunches implements GangLauncher {
         var tasks = new ArrayList<TaskInfo>();
         boolean revocable = gang.members().getFirst().spec().claim().revocable();
         for (var member : members) {
-            tasks.add(launches.launch(job, member.rank(), revocable, member.agentId(), member.location(), variables -> {
+            var checks = new ArrayList<HealthCheck>();
+            var task = launches.launch(job, member.rank(), revocable, member.agentId(), member.location(), variables -> {
                 variables.putAll(gangVariables.of(member, members));
-                return member.task(variables);
-            }));
+                var builder = member.task(variables);
+                checks.addAll(JobPorts.prepare(job, member, builder));
+                return builder;
+            });
+            tasks.add(checks.isEmpty() ? task : task.toBuilder().healthChecks(checks).build());
+            state.ports().launched(job, member, tasks.getLast());
         }
         launchedChars += tasks.stream().mapToLong(TaskSize::of).sum();
         return tasks;

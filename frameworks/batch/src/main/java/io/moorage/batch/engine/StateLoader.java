@@ -28,7 +28,7 @@ public final class StateLoader {
     private StateLoader() {}
 
     public static BatchState load(SortedMap<String, Blob> stored) {
-        var state = new BatchState();
+        var state = new BatchState(stored);
         var quarantine = state.quarantine();
         new RecordLoader(stored, quarantine)
                 .json(StateKey.JOB, (id, json) -> state.restore(StateCodec.readJob(json)))
@@ -38,6 +38,7 @@ public final class StateLoader {
                 .json(StateKey.STORED, state.stored()::restore)
                 .skip(RecordKey.ofText(Notifier.KEY_PREFIX))
                 .skip(RecordKey.ofText(WorkloadHistory.KEY_PREFIX))
+                .skip(RecordKey.ofText(JobPorts.KEY_PREFIX))
                 .others()
                 .forEach((key, value) -> quarantine.add(key, RecordLoader.UNKNOWN_KEY));
         for (var id : state.setAsideJobs()) {

@@ -39,6 +39,9 @@ record BatchFormat(BatchEngine engine) implements KindFormat {
         if (!definition.isValid()) {
             return new Prepared(definition.json(), () -> {});
         }
+        given.forEach(job -> job.options()
+                .served()
+                .ifPresent(port -> port.routes().admit(change.turn().caller(), job.role())));
         boolean stores = definition.has("parameters");
         boolean hasJob = !engine.state().members(change.id()).isEmpty();
         if (stores ? hasJob : (!hasJob && stored(change.id()).isPresent())) {

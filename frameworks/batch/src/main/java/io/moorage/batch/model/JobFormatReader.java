@@ -14,6 +14,7 @@ import io.moorage.workload.spec.NotifyField;
 import io.moorage.workload.spec.TaskCommand;
 import io.moorage.workload.spec.TaskFields;
 import io.moorage.workload.spec.TaskSpec;
+import io.moorage.workload.supervisor.MemberPort;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -91,8 +92,9 @@ public final class JobFormatReader {
         var work = work(job, step.isPresent());
         var attempts = AttemptFields.read(job);
         int ports = job.optionalInteger("ports").orElse(0);
+        var served = step.isPresent() ? Optional.<MemberPort>empty() : served(job);
         // Only the placement of gangs assigns ports.
-        boolean gang = job.flag("gang") || ports > 0;
+        boolean gang = job.flag("gang") || ports > 0 || served.isPresent();
         var options = new JobOptions(
                 ports,
                 job.optionalDuration("lease").map(JobFormatReader::seconds),
@@ -102,7 +104,8 @@ public final class JobFormatReader {
                 Optional.of(job.flag("torchVariables")).filter(any -> gang),
                 attempts.retryDisrupted(),
                 job.root().textByName("labels"),
-                true);
+                true,
+                served);
         var read = new JobDefinition(
                 id,
                 work,
@@ -120,6 +123,14 @@ public final class JobFormatReader {
                 step);
         check(read, job);
         return read;
+    }
+
+    private static Optional<MemberPort> served(Values job) {
+        var port = MemberPort.readUnnamed(job);
+        if (!port.listens() && port.checksHealth()) {
+            job.invalid("health", "Needs 'port'.");
+        }
+        return Optional.of(port).filter(MemberPort::listens);
     }
 
     private static int seconds(Duration duration) {

@@ -102,12 +102,13 @@ public record JobFormatWriter(Consumer<String> lost) {
 
     private void options(ObjectNode json, JobDefinition job) {
         var options = job.options();
-        json.put("gang", job.gang() && (options.ports() == 0 || job.tasks() > 1))
+        json.put("gang", job.gang() && (options.hostPorts() == 1 || job.tasks() > 1))
                 .put("torchVariables", !job.gang() || options.hasTorchVariables());
         if (job.step().isEmpty()) {
             json.put("ports", options.ports())
                     .put("reuse", options.reuse())
                     .put("partialOutputs", options.partialOutputs());
+            options.served().ifPresent(port -> port.write(json));
             options.outputsFrom().ifPresent(index -> json.put("outputsFrom", index));
         }
         options.leaseSeconds().ifPresent(seconds -> json.put("lease", Units.seconds(seconds)));

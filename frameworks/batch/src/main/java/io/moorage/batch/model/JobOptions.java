@@ -2,6 +2,7 @@ package io.moorage.batch.model;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.workload.json.Cursor;
+import io.moorage.workload.supervisor.MemberPort;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import java.util.TreeMap;
  * @param retryDisrupted whether a task that is stopped for a drain or for other work runs again without using an attempt
  * @param labels notes that have no effect
  * @param pinsImage whether all tasks run the image that its tag named first
+ * @param served the port, health check and routes of its first task
  */
 public record JobOptions(
         int ports,
@@ -30,7 +32,8 @@ public record JobOptions(
         Optional<Boolean> torchVariables,
         boolean retryDisrupted,
         Map<String, String> labels,
-        boolean pinsImage) {
+        boolean pinsImage,
+        Optional<MemberPort> served) {
     private static final int PORTS_MAX = 32;
     private static final List<String> FIELDS =
             List.of("ports", "leaseSeconds", "outputsFrom", "partialOutputs", "reuse", "retryDisrupted");
@@ -49,7 +52,8 @@ public record JobOptions(
                 Optional.of(job.bool("torchVariables", false)).filter(any -> job.has("torchVariables")),
                 job.bool("retryDisrupted", true),
                 Map.of(),
-                false);
+                false,
+                Optional.empty());
         FIELDS.stream()
                 .filter(field -> step && job.has(field))
                 .forEach(field -> job.invalidAt(field, "Cannot be set in a workflow."));
@@ -62,10 +66,10 @@ public record JobOptions(
 
     /** Reports the fields that do not suit the job's tasks. */
     void check(Cursor job, Optional<IndexRange> range) {
-        if (ports > 0
+        if ((ports > 0 || served.isPresent())
                 && !job.bool("gang", false)
                 && range.filter(one -> one.count() > 1).isPresent()) {
-            job.invalidAt("ports", "Needs a job with one task, or a gang.");
+            job.invalidAt(ports > 0 ? "ports" : "port", "Needs a job with one task, or a gang.");
         }
         outputsFrom.ifPresent(index -> range.filter(all -> !contains(all, index))
                 .ifPresent(
@@ -73,6 +77,11 @@ public record JobOptions(
         if (partialOutputs && outputsFrom.isEmpty()) {
             job.invalidAt("partialOutputs", "Needs 'outputsFrom', the index that must have all outputs.");
         }
+    }
+
+    /** Returns the ports of each member of a gang: its own, the one in {@code port}, and the one for its peers. */
+    public int hostPorts() {
+        return ports + (served.isPresent() ? 1 : 0) + 1;
     }
 
     public boolean hasTorchVariables() {
@@ -89,7 +98,8 @@ public record JobOptions(
                 Optional.of(false),
                 retryDisrupted,
                 labels,
-                pinsImage);
+                pinsImage,
+                served);
     }
 
     private static boolean contains(IndexRange range, int index) {

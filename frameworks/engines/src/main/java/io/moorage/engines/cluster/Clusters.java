@@ -66,6 +66,7 @@ public final class Clusters implements VolumeOwner {
     private final Map<AgentId, ClusterAgent> agents = new HashMap<>();
     private final Set<String> changed = new TreeSet<>();
     private final Mailboxes mailboxes = new Mailboxes(this);
+    private final EngineRoutes routes = new EngineRoutes(this);
 
     /** The stored record of a cluster whose minimum must start together. It is deleted once a task runs. */
     public record Starting(String cluster) {}
@@ -110,6 +111,10 @@ public final class Clusters implements VolumeOwner {
 
     public EngineRecords records() {
         return records;
+    }
+
+    public EngineRoutes routes() {
+        return routes;
     }
 
     public VolumeLosses losses() {
@@ -419,6 +424,7 @@ public final class Clusters implements VolumeOwner {
     }
 
     void flush(Turn turn) {
+        routes.settle(turn, changed);
         changed.clear();
         store.flush(turn);
     }

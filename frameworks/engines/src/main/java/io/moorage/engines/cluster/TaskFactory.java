@@ -76,8 +76,9 @@ record TaskFactory(Clusters clusters, Cluster cluster, Component component) {
         if (!component.scaling().scalable()) {
             clusters.updateHistory(cluster.id(), component.name(), stored -> stored.withPorts(place.ports()));
         }
-        var task = new TaskBuilder(place.member().spec(), variables)
-                .command(command)
+        var builder = new TaskBuilder(place.member().spec(), variables);
+        EngineRoutes.hostPort(cluster, spec, launch.address()).ifPresent(builder::routed);
+        var task = builder.command(command)
                 .workload(cluster.id())
                 .excluding(place.member().excludedAgents().keySet())
                 .build(taskId, name, place.agentId());
@@ -175,6 +176,7 @@ record TaskFactory(Clusters clusters, Cluster cluster, Component component) {
             spec.scaledBy(component).forEach(other -> settings.put("demand " + other.name(), ""));
         }
         settings.put("digest", component.digest());
+        EngineRoutes.variable(cluster, spec, component).ifPresent(port -> settings.put("routed", port));
         settings.put("user", cluster.users().getOrDefault(component.name(), ""));
         if (cluster.protect()) {
             settings.put("protected", "true");

@@ -31,6 +31,7 @@ public final class AddressPublisher implements EngineListener {
 
     private final ServiceState state;
     private final Optional<String> home;
+    private final Discovery catalog;
     private final TreeSet<AppId> due = new TreeSet<>();
     private final TreeSet<AppId> delayed = new TreeSet<>();
     private final TreeSet<AppId> initial = new TreeSet<>();
@@ -40,7 +41,8 @@ public final class AddressPublisher implements EngineListener {
     private boolean complete;
 
     /** @param home the masters' region, if they have one */
-    public AddressPublisher(ServiceState state, Optional<String> home) {
+    public AddressPublisher(ServiceState state, Optional<String> home, Discovery catalog) {
+        this.catalog = catalog;
         this.home = home;
         this.state = state;
         state.listen(this);
@@ -82,6 +84,7 @@ public final class AddressPublisher implements EngineListener {
 
     /** Publishes the turn's changes. Call it after the framework has joined the roles of new apps. */
     public void settle(Turn turn) {
+        due.addAll(catalog.settleRoutes(turn));
         if (!subscribed) {
             return;
         }
@@ -91,7 +94,7 @@ public final class AddressPublisher implements EngineListener {
             var id = (due.isEmpty() ? initial : due).removeFirst();
             initial.remove(id);
             delayed.remove(id);
-            var service = state.app(id).map(app -> AppAddresses.of(state, app, home));
+            var service = state.app(id).map(app -> AppAddresses.of(state, app, home, address -> catalog.isRouted(app.definition().roles().role(), address)));
             service.ifPresentOrElse(changed::add, () -> removed.add(id.value()));
             bytes += service.map(ServiceAddresses::sizeBytes).orElse(AppId.LENGTH_MAX);
         }

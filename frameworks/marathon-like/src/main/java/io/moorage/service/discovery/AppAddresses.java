@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -30,8 +31,13 @@ final class AppAddresses {
 
     private AppAddresses() {}
 
-    /** @param home the masters' region, if they have one */
-    static ServiceAddresses of(ServiceState state, App app, Optional<String> home) {
+    /**
+     * Describes an app.
+     *
+     * @param home the masters' region, if they have one
+     * @param routed whether a route of another kind leads to an address
+     */
+    static ServiceAddresses of(ServiceState state, App app, Optional<String> home, Predicate<Address> routed) {
         var definition = app.definition();
         var all = definition.networking().ports();
         var tcp = IntStream.range(0, all.size())
@@ -45,6 +51,15 @@ final class AppAddresses {
         var ports = new ArrayList<ServiceAddresses.Port>();
         for (int index : tcp) {
             var port = all.get(index);
+            var addresses = instances.stream()
+                    .flatMap(instance -> instance.serving(port, index).stream())
+                    .filter(endpoint -> Address.isValidHost(endpoint.host()) && isPort(endpoint.number()))
+                    .map(endpoint -> new Address(endpoint.host(), endpoint.number()))
+                    .sorted(Address.ORDER)
+                    .distinct()
+                    .limit(ServiceAddresses.ADDRESSES_MAX / tcp.size())
+                    .toList();
+            boolean published = isPublished(definition, index) || addresses.stream().anyMatch(routed);
             ports.add(new ServiceAddresses.Port(
                     port.name().filter(ServiceAddresses.Port::isValidName).orElse(""),
                     owners.entrySet().stream()
@@ -53,15 +68,8 @@ final class AppAddresses {
                             .sorted()
                             .limit(ServiceAddresses.STABLE_PORTS_MAX)
                             .toList(),
-                    instances.stream()
-                            .flatMap(instance -> instance.serving(port, index).stream())
-                            .filter(endpoint -> Address.isValidHost(endpoint.host()) && isPort(endpoint.number()))
-                            .map(endpoint -> new Address(endpoint.host(), endpoint.number()))
-                            .sorted(Address.ORDER)
-                            .distinct()
-                            .limit(ServiceAddresses.ADDRESSES_MAX / tcp.size())
-                            .toList(),
-                    isPublished(definition, index) ? TaskEnvironment.hostPortNames(definition, index) : List.of(),
+                    addresses,
+                    published ? TaskEnvironment.hostPortNames(definition, index) : List.of(),
                     otherPorts && index == tcp.getFirst(),
                     Optional.empty(),
                     Map.of()));

@@ -3,8 +3,6 @@ package io.moorage.service.discovery;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.service.engine.HostRoutes.Route;
-import io.moorage.service.engine.ServiceState;
-import io.moorage.service.engine.stored.App;
 import io.moorage.workload.json.JsonText;
 import java.util.Collection;
 import java.util.HashSet;
@@ -19,15 +17,15 @@ final class AutomaticHosts {
 
     private AutomaticHosts() {}
 
-    /** Lists the apps of each host name. A name has one certificate, so any route that decides otherwise excludes it. */
-    static ObjectNode write(ServiceState state, Collection<App> visible, Requester caller) {
+    /** Lists the workloads of each host name. A name has one certificate, so any route that decides otherwise excludes it. */
+    static ObjectNode write(Collection<CatalogEntry> visible, Requester caller) {
         var json = JsonText.object();
         var hosts = json.putObject("hosts");
         var excluded = new HashSet<String>();
-        for (var app : visible) {
-            var role = app.definition().roles().role();
-            var routes = state.routes().published(app);
-            routes.stream().filter(route -> !wants(app, route)).forEach(route -> excluded.add(route.host()));
+        for (var entry : visible) {
+            var role = entry.role();
+            var routes = entry.routes();
+            routes.stream().filter(route -> !wants(entry, route)).forEach(route -> excluded.add(route.host()));
             routes.stream()
                     .map(Route::host)
                     .distinct()
@@ -36,18 +34,18 @@ final class AutomaticHosts {
                             .orElse(true))
                     .forEach(host -> hosts.withArrayProperty(host)
                             .addObject()
-                            .put("app", app.id().value())
-                            .put("kind", app.definition().isPod() ? "pod" : "service")
+                            .put("app", entry.workload())
+                            .put("kind", entry.kind())
                             .put("role", role.value()));
         }
         hosts.remove(excluded);
         return json;
     }
 
-    static boolean wants(App app, Route route) {
+    static boolean wants(CatalogEntry entry, Route route) {
         return route.tlsSecret().isEmpty()
                 && ISSUABLE.matcher(route.host()).matches()
-                && app.definition().routing().automaticCertificates()
-                && !app.definition().networking().exposure(route.port()).proxy().acme();
+                && entry.routing().automaticCertificates()
+                && !entry.networking().exposure(route.port()).proxy().acme();
     }
 }

@@ -2,6 +2,7 @@ package io.moorage.service.discovery;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.Role;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.discovery.ServiceHostName;
 import io.moorage.api.tenancy.Requester;
@@ -18,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Writes one app of the catalog. */
+/** Writes the entries of the catalog. */
 final class CatalogJson {
     /** The characters of a name that fit into an SRV label. */
     private static final int SRV_NAME_MAX = 62;
@@ -29,18 +30,19 @@ final class CatalogJson {
     static ObjectNode writeAlone(
             ServiceState state, App app, Requester caller, List<Proxies.Frontend> frontends, boolean addressLists) {
         var json = write(state, app, addressLists);
-        writePublished(json.putObject("published"), app, AppAddresses.of(state, app, Optional.empty()), caller);
+        var entry = CatalogEntry.of(state, app);
+        writePublished(json.putObject("published"), app, AppAddresses.of(state, app, Optional.empty(), address -> false), caller);
         ProtectionJson.write(json, app.definition(), caller.policy());
         if (HostRoutes.ignoresPaths(app)) {
             json.put("pathLabelsIgnored", true);
         }
-        if (state.routes().published(app).stream().anyMatch(route -> AutomaticHosts.wants(app, route))) {
+        if (entry.routes().stream().anyMatch(route -> AutomaticHosts.wants(entry, route))) {
             json.put("automaticHosts", true);
         }
-        var ingress = new IngressJson(state, app, caller);
+        var ingress = new IngressJson(entry, caller);
         ingress.urls(frontends).forEach(url -> json.withArrayProperty("urls").add(url));
         ingress.openPorts(frontends).forEach(json.putArray("openPorts")::add);
-        ingress.warnings(frontends)
+        ingress.warnings(frontends, app.definition().requestScale().isPresent())
                 .forEach(warning -> json.withArrayProperty("labelWarnings").add(warning));
         app.definition()
                 .routing()
@@ -53,31 +55,35 @@ final class CatalogJson {
         return json;
     }
 
-    /** Lists the secrets that apps name as the certificates of their host names. */
-    static ObjectNode writeCertificates(Collection<App> visible, Requester caller) {
+    /** Lists the secrets that workloads name as the certificates of their host names, also for an app's route that waits. */
+    static ObjectNode writeCertificates(Collection<App> apps, List<CatalogEntry> others, Requester caller) {
         var json = JsonText.object();
         var uses = json.putArray("certificates");
-        for (var app : visible) {
+        for (var app : apps) {
             if (app.definition().networking().ports().stream()
                     .anyMatch(port -> !port.exposure().proxy().certificate().isEmpty())) {
-                var role = app.definition().roles().role();
-                var rules = caller.rules(role);
-                HostRoutes.of(app).stream()
-                        .filter(route -> !route.tlsSecret().isEmpty())
-                        .map(route -> JsonText.object()
-                                .put("host", route.host())
-                                .put("app", app.id().value())
-                                .put("role", role.value())
-                                .put("secret", route.tlsSecret())
-                                .put(
-                                        "granted",
-                                        rules.map(own -> own.allowsProxyHost(route.host()))
-                                                .orElse(true)))
-                        .distinct()
-                        .forEach(uses::add);
+                addUses(uses, app.id().value(), app.definition().roles().role(), HostRoutes.of(app), caller);
             }
         }
+        others.forEach(entry -> addUses(uses, entry.workload(), entry.role(), entry.routes(), caller));
         return json;
+    }
+
+    private static void addUses(ArrayNode uses, String id, Role role, List<HostRoutes.Route> routes, Requester caller) {
+        var rules = caller.rules(role);
+        routes.stream()
+                .filter(route -> !route.tlsSecret().isEmpty())
+                .map(route -> JsonText.object()
+                        .put("host", route.host())
+                        .put("app", id)
+                        .put("role", role.value())
+                        .put("secret", route.tlsSecret())
+                        .put(
+                                "granted",
+                                rules.map(own -> own.allowsProxyHost(route.host()))
+                                        .orElse(true)))
+                .distinct()
+                .forEach(uses::add);
     }
 
     /** Only whole host names are in {@code hosts}, so that a proxy without path routing sends a port no other paths. */
@@ -134,62 +140,45 @@ final class CatalogJson {
         return json.put("id", id.value());
     }
 
-    /** If no instance works, the proxy tries the unreachable ones: only the master may have lost them. Other strategies
-     * keep them so long that another task could get their address. */
-    static List<InstanceAddress> backends(ServiceState state, App app) {
-        return orUnreachable(state, app, InstanceAddress.of(state, app, Instance::serves));
-    }
-
-    private static List<InstanceAddress> orUnreachable(ServiceState state, App app, List<InstanceAddress> working) {
-        return working.isEmpty() && app.definition().replacesUnreachableAtOnce()
-                ? InstanceAddress.of(state, app, Instance::workedUntilUnreachable)
-                : working;
-    }
-
-    /** @param addressLists whether the reader enforces {@code allowed}; other readers must not get such ports */
+    /** Writes an app's entry with the instances that DNS publishes. */
     static ObjectNode write(ServiceState state, App app, boolean addressLists) {
         var instances = InstanceAddress.of(state, app, Instance::serves);
-        var json = JsonText.object()
-                .put("id", app.id().value())
-                .put("name", app.id().taskName())
-                .put("createdAt", app.createdAt().toEpochMilli());
+        var entry = CatalogEntry.of(state, app, () -> instances);
+        var json = write(entry, app.id().taskName(), app.createdAt().toEpochMilli(), addressLists);
+        instances.forEach(address -> writeTask(json.withArrayProperty("tasks").addObject(), address));
+        return json;
+    }
+
+    /** Writes a workload of another kind. It has no names in the catalog's DNS zone, and as the newest entry it takes none from an app. */
+    static ObjectNode write(CatalogEntry entry, boolean addressLists) {
+        return write(entry, entry.workload(), Long.MAX_VALUE, addressLists).put("hiddenFromDns", true);
+    }
+
+    /** Writes an entry. Only a reader that enforces {@code addressLists} gets the ports that have one. */
+    private static ObjectNode write(CatalogEntry entry, String name, long createdAt, boolean addressLists) {
+        var json = JsonText.object().put("id", entry.id()).put("name", name).put("createdAt", createdAt);
         var ports = json.putArray("ports");
-        var networking = app.definition().networking();
-        var routes = state.routes().published(app);
-        var backends = orUnreachable(state, app, instances);
+        var networking = entry.networking();
+        var backends = entry.backends().get();
         var served = IntStream.concat(networking.served(), networking.servedOverUdp());
         served.filter(index -> networking.exposure(index).isEnforcedByProxy(addressLists))
                 .forEach(index -> {
                     var port = (networking.ports().get(index).isServed() ? ports : json.withArrayProperty("udpPorts"))
                             .addObject();
-                    writePort(port, networking, index, backends);
-                    writeHosts(
-                            port,
-                            routes.stream()
-                                    .filter(route -> route.port() == index)
-                                    .toList());
+                    writePort(port, networking, index, backends.ofPort(index));
+                    writeHosts(port, entry.routes(index));
                 });
-        var tasks = json.putArray("tasks");
-        instances.forEach(address -> writeTask(tasks.addObject(), address));
+        json.putArray("tasks");
         return json;
     }
 
-    private static void writePort(ObjectNode json, Networking networking, int index, List<InstanceAddress> instances) {
-        var port = networking.ports().get(index);
-        var proxy = port.exposure().proxy();
+    private static void writePort(ObjectNode json, Networking networking, int index, List<CatalogEntry.Backend> found) {
+        var proxy = networking.exposure(index).proxy();
         json.put("servicePort", networking.proxyPort(index)).put("http", proxy.http());
         proxy.groups().forEach(json.putArray("groups")::add);
         var backends = json.putArray("backends");
-        for (var address : instances) {
-            address.serving(port, index).ifPresent(endpoint -> writeBackend(backends.addObject(), address, endpoint));
-        }
+        found.forEach(backend -> backend.addTo(backends));
         proxy.allow().forEach(network -> json.withArrayProperty("allowed").add(network));
-    }
-
-    static ObjectNode writeBackend(ObjectNode json, InstanceAddress address, InstanceAddress.Endpoint endpoint) {
-        return json.put("key", InstanceAddress.key(address.instance()))
-                .put("host", endpoint.host())
-                .put("port", endpoint.number());
     }
 
     private static void writeTask(ObjectNode json, InstanceAddress address) {

@@ -2,14 +2,16 @@ package io.moorage.service.discovery;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Blob;
+import io.moorage.api.Role;
+import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.api.tenancy.Requester;
 import io.moorage.service.autoscale.Load;
 import io.moorage.service.autoscale.RequestScaler;
 import io.moorage.service.engine.ScaledDownInstances;
 import io.moorage.service.engine.ServiceEngine;
-import io.moorage.service.engine.TenantView;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.model.AppId;
@@ -25,11 +27,15 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** Serves {@code /v2/discovery}, and delays the kill of instances that a proxy or an agent still uses. */
+/** Serves the catalog of all kinds at {@code /v2/discovery}, and delays the kill of instances that a proxy or an agent still uses. */
 public final class Discovery {
     /** The prefix of the stored keys. */
     public static final String KEY = Proxies.KEY;
+
+    /** The prefix of the stored workloads of other kinds. */
+    public static final String ROUTES_KEY = PublishedWorkloads.KEY;
 
     public static final String TIMER = HeldPolls.TIMER;
 
@@ -45,6 +51,7 @@ public final class Discovery {
     private final HeldPolls heldPolls = new HeldPolls();
     private final Revisions revisions;
     private final Proxies proxies;
+    private final PublishedWorkloads published;
     private final ForwardedConnections connections = new ForwardedConnections();
     private final Withdrawals withdrawals;
     private final Set<AppId> held = new TreeSet<>();
@@ -52,11 +59,12 @@ public final class Discovery {
     private String epoch = "";
 
     public Discovery(
-            ServiceEngine engine, RequestScaler scaler, Map<String, Blob> stored, boolean masterAwaitsWithdrawals) {
+            ServiceEngine engine, RequestScaler scaler, Map<String, Blob> stored, Map<String, Blob> storedRoutes, boolean masterAwaitsWithdrawals) {
         this.engine = engine;
         revisions = new Revisions(engine.state().apps(), engine.state().routes());
         proxies = new Proxies(stored);
         engine.state().listen(revisions);
+        published = new PublishedWorkloads(engine.state(), revisions, proxies, storedRoutes);
         this.scaler = scaler;
         scaler.connect(revisions::changed, proxies::allReportLoad);
         withdrawals = new Withdrawals(engine, connections, masterAwaitsWithdrawals);
@@ -87,10 +95,11 @@ public final class Discovery {
         }
         var view = engine.view(turn);
         if (call.segments().equals(List.of("certificates"))) {
-            return Answer.json(200, CatalogJson.writeCertificates(view.apps(), turn.caller()));
+            return Answer.json(200, CatalogJson.writeCertificates(view.apps(), otherKinds(turn).toList(), turn.caller()));
         }
         if (call.segments().equals(List.of("automatic-hosts"))) {
-            return Answer.json(200, AutomaticHosts.write(engine.state(), view.apps(), turn.caller()));
+            var apps = view.apps().stream().map(app -> CatalogEntry.of(engine.state(), app));
+            return Answer.json(200, AutomaticHosts.write(Stream.concat(apps, otherKinds(turn)).toList(), turn.caller()));
         }
         return AppId.parse(String.join("/", call.rest()))
                 .flatMap(id -> switch (call.resource()) {
@@ -111,6 +120,15 @@ public final class Discovery {
                 })
                 .map(json -> Answer.json(200, json))
                 .orElseGet(() -> Answer.message(404, "No such app or endpoint: " + call.path()));
+    }
+
+    private Stream<CatalogEntry> otherKinds(Turn turn) {
+        return published.visibleTo(turn.caller()).map(PublishedWorkload::entry);
+    }
+
+    /** Returns whether a route of another kind, such as an operator, leads to an address of an app in this role. */
+    public boolean isRouted(Role role, ServiceAddresses.Address address) {
+        return published.isRouted(role, address);
     }
 
     /** Takes a request for {@code /v2/discovery?await=CURSOR}, whose response tells a proxy to poll. */
@@ -137,10 +155,18 @@ public final class Discovery {
         proxies.settle(turn);
     }
 
-    /** Follows the agents' recovery, and their connections to the names of services. */
+    /** Decides the routes of other kinds, once the apps have settled. Returns the apps for which {@link #isRouted} may have changed. */
+    public List<AppId> settleRoutes(Turn turn) {
+        published.settle(turn);
+        return published.takeRoutedApps();
+    }
+
+    /** Follows the routes of other kinds, the agents' recovery, and their connections to the names of services. */
     public void on(Turn turn, SchedulerEvent event) {
         if (event instanceof SchedulerEvent.Recovered) {
             withdrawals.recovered();
+        } else if (event instanceof SchedulerEvent.RoutesPublished routes) {
+            published.on(routes);
         } else if (event instanceof SchedulerEvent.ConnectionsCounted(var agentId, var services)) {
             for (var count : services) {
                 AppId.parse(count.service()).flatMap(engine.state()::app).ifPresent(app -> {
@@ -191,6 +217,7 @@ public final class Discovery {
             AppId.parse(service.path("id").asText())
                     .flatMap(view::app)
                     .ifPresent(app -> scaler.reportRequests(turn, KEY + proxy, app.id(), service));
+            published.reportRequests(turn, service);
         }
         return Answer.empty(204);
     }
@@ -245,15 +272,17 @@ public final class Discovery {
         if (registered && proxies.report(proxy, known, keys(call, "busy"), keys(call, "lingering"), turn.now())) {
             replanHeld();
         }
-        Function<App, ObjectNode> writer = ingress
-                ? app -> new IngressJson(engine.state(), app, turn.caller()).write()
-                : app -> DnsVisibility.mark(
-                        CatalogJson.write(engine.state(), app, enforcesAddressLists(call)),
-                        app,
-                        turn.caller().policy());
+        var view = engine.view(turn);
+        Function<String, Optional<ObjectNode>> writer = id -> published
+                .find(id, turn.caller())
+                .map(held -> held.addQueue(
+                        ingress
+                                ? new IngressJson(held.entry(), turn.caller()).write()
+                                : CatalogJson.write(held.entry(), enforcesAddressLists(call))))
+                .or(() -> AppId.parse(id).flatMap(view::app).map(app -> write(turn, app, ingress, enforcesAddressLists(call))));
         return Answer.json(
                 200,
-                page(engine.view(turn), series, known, app -> scaler.addTo(writer.apply(app), app, turn.now()))
+                page(turn, series, known, writer)
                         .put("registered", registered)
                         .put("needsDescription", registered && !proxies.described(proxy)));
     }
@@ -262,24 +291,45 @@ public final class Discovery {
         return Set.copyOf(List.of(call.parameter(name).orElse("").split(",", -1)));
     }
 
-    private ObjectNode page(TenantView view, String series, long known, Function<App, ObjectNode> writer) {
+    private ObjectNode write(Turn turn, App app, boolean ingress, boolean addressLists) {
+        var json = ingress
+                ? new IngressJson(CatalogEntry.of(engine.state(), app), turn.caller()).write()
+                : DnsVisibility.mark(
+                        CatalogJson.write(engine.state(), app, addressLists),
+                        app,
+                        turn.caller().policy());
+        return scaler.addTo(json, app, turn.now());
+    }
+
+    private ObjectNode page(Turn turn, String series, long known, Function<String, Optional<ObjectNode>> writer) {
         var json = JsonText.object();
         var services = json.putArray("services");
         long reached = revisions.latest();
         int entries = 0;
         for (var change : revisions.after(known).entrySet()) {
-            var service = view.app(change.getValue()).map(writer);
+            var service = writer.apply(change.getValue());
             service.ifPresent(services::add);
-            entries += service.isPresent() ? 1 + engine.state().instanceCount(change.getValue()) : 0;
+            entries += service.isPresent() ? 1 + instanceCount(change.getValue(), turn.caller()) : 0;
             if (entries >= PAGE_ENTRIES) {
                 reached = change.getKey();
                 break;
             }
         }
         if (revisions.removedAfter(known)) {
-            view.apps().stream().map(app -> app.id().value()).forEach(json.putArray("ids")::add);
+            var ids = json.putArray("ids");
+            engine.view(turn).apps().forEach(app -> ids.add(app.id().value()));
+            published
+                    .visibleTo(turn.caller())
+                    .forEach(held -> ids.add(PublishedWorkload.catalogId(held.workload().name())));
         }
         return json.put("cursor", series + "." + reached).put("more", reached < revisions.latest());
+    }
+
+    private int instanceCount(String id, Requester caller) {
+        return published
+                .find(id, caller)
+                .map(held -> (int) held.addresses().count())
+                .orElseGet(() -> engine.state().instanceCount(new AppId(id)));
     }
 
     private static boolean enforcesAddressLists(Call call) {

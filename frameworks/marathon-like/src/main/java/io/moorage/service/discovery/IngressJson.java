@@ -1,50 +1,42 @@
 package io.moorage.service.discovery;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.discovery.RoutedWorkload;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.service.engine.HostRoutes.Route;
-import io.moorage.service.engine.ServiceState;
-import io.moorage.service.engine.stored.App;
-import io.moorage.service.engine.stored.Deployment;
 import io.moorage.service.model.Exposure;
 import io.moorage.service.model.Networking;
 import io.moorage.service.model.Routing;
 import io.moorage.workload.json.JsonText;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.ToLongFunction;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Writes what one app publishes through Traefik, and its public URLs.
+ * Writes what one workload publishes through Traefik, and its public URLs.
  *
  * <p>A proxy requests this form with {@code view=ingress}. While a response has {@code needsDescription}, the proxy may
  * repeat its registration with {@code httpPort}, {@code httpsPort} and {@code groups}, which determine the URLs.
  */
 final class IngressJson {
-    /** Traefik would read a wildcard or a final dot as a match for other host names. */
-    private static final Pattern HOST = Pattern.compile("(?=.{1,253}$)[a-z0-9_-]{1,63}(\\.[a-z0-9_-]{1,63})*");
-
-    private final ServiceState state;
-    private final App app;
+    private final CatalogEntry entry;
     private final Networking networking;
     private final Routing routing;
     private final List<Route> routes = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
     private final List<String> granted;
 
-    IngressJson(ServiceState state, App app, Requester caller) {
-        this.state = state;
-        this.app = app;
-        networking = app.definition().networking();
-        routing = app.definition().routing();
-        var rules = caller.rules(app.definition().roles().role());
+    IngressJson(CatalogEntry entry, Requester caller) {
+        this.entry = entry;
+        networking = entry.networking();
+        routing = entry.routing();
+        var rules = caller.rules(entry.role());
         granted = rules.map(own -> own.lists().getOrDefault("proxy_hosts", List.of()))
                 .orElse(List.of("*"));
-        for (var route : state.routes().published(app)) {
-            if (!HOST.matcher(route.host()).matches()) {
+        for (var route : entry.routes()) {
+            // Traefik would read a wildcard or a final dot as a match for other host names.
+            if (!RoutedWorkload.Route.isValidHost(route.host())) {
                 problems.add("Traefik does not serve '%.253s'. Use a host name without a wildcard, port or final dot."
                         .formatted(route.host()));
             } else if (rules.isPresent() && !rules.get().allowsProxyHost(route.host())) {
@@ -59,15 +51,14 @@ final class IngressJson {
     /** A port with an invalid setting keeps its routes without instances, so that no other route gets its requests. */
     ObjectNode write() {
         var json = JsonText.object()
-                .put("id", app.id().value())
-                .put("role", app.definition().roles().role().value());
+                .put("id", entry.id())
+                .put("role", entry.role().value());
         var grants = json.putArray("grantedHosts");
         if (routes.stream().anyMatch(route -> !route.tlsSecret().isEmpty())) {
             granted.forEach(grants::add);
         }
         var ports = json.putArray("ports");
-        var instances = CatalogJson.backends(state, app);
-        var weights = weights(instances);
+        var instances = entry.backends().get();
         for (int index : published()) {
             boolean valid = problems(index).isEmpty();
             var own = valid ? proxy(index) : Exposure.Proxy.plain(false);
@@ -83,10 +74,8 @@ final class IngressJson {
             proxy(index).groups().forEach(port.putArray("groups")::add);
             CatalogJson.writeRoutes(port.putArray("routes"), routes(index));
             var backends = port.putArray("backends");
-            for (var address : valid ? instances : List.<InstanceAddress>of()) {
-                address.serving(networking.ports().get(index), index)
-                        .ifPresent(endpoint -> CatalogJson.writeBackend(backends.addObject(), address, endpoint)
-                                .put("weight", weights.applyAsLong(address)));
+            if (valid) {
+                instances.ofPort(index).forEach(backend -> backend.addTo(backends).put("weight", backend.weight()));
             }
         }
         return json;
@@ -96,7 +85,7 @@ final class IngressJson {
     List<String> urls(List<Proxies.Frontend> frontends) {
         var urls = new ArrayList<String>();
         for (var frontend : frontends) {
-            var served = frontend.traefik() ? routes : state.routes().published(app);
+            var served = frontend.traefik() ? routes : entry.routes();
             var open = networking
                     .served()
                     .filter(index -> serves(frontend, index))
@@ -105,7 +94,7 @@ final class IngressJson {
             var secure = served.stream()
                     .filter(route -> !route.tlsSecret().isEmpty()
                             || (frontend.traefik() && proxy(route.port()).acme())
-                            || (frontend.automaticCertificates() && AutomaticHosts.wants(app, route)))
+                            || (frontend.automaticCertificates() && AutomaticHosts.wants(entry, route)))
                     .map(Route::host)
                     .collect(Collectors.toSet());
             for (var route : served) {
@@ -137,7 +126,7 @@ final class IngressJson {
     }
 
     /** Returns the settings that have no effect, and the problems that these proxies report. */
-    List<String> warnings(List<Proxies.Frontend> frontends) {
+    List<String> warnings(List<Proxies.Frontend> frontends, boolean followsRequests) {
         var traefiks = frontends.stream()
                 .filter(frontend -> frontend.traefik()
                         && networking
@@ -160,8 +149,7 @@ final class IngressJson {
         }
         var warnings = new ArrayList<>(routing.traefikWarnings());
         warnings.addAll(problems);
-        if (routing.canaryPercent().isPresent()
-                && app.definition().requestScale().isPresent()) {
+        if (routing.canaryPercent().isPresent() && followsRequests) {
             warnings.add("The canaries' percentage has no effect: each request goes to the least busy instance.");
         }
         for (int index : published()) {
@@ -169,7 +157,7 @@ final class IngressJson {
                     .forEach(problem ->
                             warnings.add("Traefik sends no traffic to port %d. %s".formatted(index, problem)));
         }
-        traefiks.forEach(frontend -> warnings.addAll(frontend.problems(app.id().value())));
+        traefiks.forEach(frontend -> warnings.addAll(frontend.problems(entry.id())));
         return warnings.stream().distinct().toList();
     }
 
@@ -197,19 +185,5 @@ final class IngressJson {
 
     private List<Route> routes(int index) {
         return routes.stream().filter(route -> route.port() == index).toList();
-    }
-
-    /** Gives the canaries together their share, until they are promoted. */
-    private ToLongFunction<InstanceAddress> weights(List<InstanceAddress> instances) {
-        var percent = routing.canaryPercent();
-        long canaries = instances.stream()
-                .filter(address -> app.matches(address.instance()))
-                .count();
-        long others = instances.size() - canaries;
-        var step = state.stepOf(app.id());
-        if (percent.isEmpty() || step.filter(Deployment.Step::canary).isEmpty() || canaries == 0 || others == 0) {
-            return address -> 1;
-        }
-        return address -> app.matches(address.instance()) ? percent.get() * others : (100 - percent.get()) * canaries;
     }
 }

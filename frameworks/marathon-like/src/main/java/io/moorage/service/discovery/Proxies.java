@@ -30,6 +30,7 @@ final class Proxies {
     private final Map<String, Registration> byId = new TreeMap<>();
     private final StateWriter writer = new StateWriter();
     private Instant nextExpiry = Instant.MIN;
+    private boolean changed;
 
     private static final class Registration {
         final Requester owner;
@@ -125,6 +126,7 @@ final class Proxies {
             return false;
         }
         byId.put(id, new Registration(caller.roles()));
+        changed = true;
         var json = JsonText.object().put("v", 1);
         caller.roles().stream().map(Role::value).forEach(json.putArray("roles")::add);
         writer.put(KEY + id, json);
@@ -133,6 +135,14 @@ final class Proxies {
 
     void describe(String id, Frontend frontend) {
         Optional.ofNullable(byId.get(id)).ifPresent(proxy -> proxy.frontend = Optional.of(frontend));
+        changed = true;
+    }
+
+    /** Returns whether a proxy has come, gone or been described since the last call. */
+    boolean takeChanged() {
+        boolean was = changed;
+        changed = false;
+        return was;
     }
 
     boolean described(String id) {
@@ -157,6 +167,7 @@ final class Proxies {
     void remove(String id) {
         if (byId.remove(id) != null) {
             writer.delete(KEY + id);
+            changed = true;
         }
     }
 
@@ -183,12 +194,12 @@ final class Proxies {
         if (proxy == null) {
             return false;
         }
-        boolean changed = proxy.revision != revision || !proxy.busy.equals(busy) || !proxy.lingering.equals(lingering);
+        boolean differs = proxy.revision != revision || !proxy.busy.equals(busy) || !proxy.lingering.equals(lingering);
         proxy.seenAt = Optional.of(now);
         proxy.revision = revision;
         proxy.busy = busy;
         proxy.lingering = lingering;
-        return changed;
+        return differs;
     }
 
     /** Returns whether a proxy may still send traffic to an instance that was withdrawn in the given revision. */

@@ -21,8 +21,8 @@ final class Revisions implements EngineListener {
     /** The revision of a client that has nothing from this scheduler yet. */
     static final long NONE = -1;
 
-    private final NavigableMap<Long, AppId> appsByRevision = new TreeMap<>();
-    private final Map<AppId, Long> revisionsByApp = new HashMap<>();
+    private final NavigableMap<Long, String> idsByRevision = new TreeMap<>();
+    private final Map<String, Long> revisionsById = new HashMap<>();
     private final Map<TaskId, Long> withdrawals = new HashMap<>();
     private final RouteOwners routes;
     private long latest;
@@ -36,11 +36,7 @@ final class Revisions implements EngineListener {
     @Override
     public void appChanged(Optional<App> before, Optional<App> after) {
         var id = after.or(() -> before).orElseThrow().id();
-        changed(id);
-        if (after.isEmpty()) {
-            appsByRevision.remove(latest);
-            revisionsByApp.remove(id);
-        }
+        after.ifPresentOrElse(app -> changed(id), () -> removed(id.value()));
         // An app that changes its role disappears for the callers of its old role.
         if (before.isPresent() && !before.map(Revisions::role).equals(after.map(Revisions::role))) {
             lastRemoval = latest;
@@ -59,7 +55,7 @@ final class Revisions implements EngineListener {
         boolean fallbackChanged =
                 before.filter(Instance::workedUntilUnreachable).isPresent()
                         != after.filter(Instance::workedUntilUnreachable).isPresent();
-        if ((!was.equals(is) || fallbackChanged) && revisionsByApp.containsKey(instance.appId())) {
+        if ((!was.equals(is) || fallbackChanged) && revisionsById.containsKey(instance.appId().value())) {
             changed(instance.appId());
         }
         if (after.isEmpty() || is.isPresent()) {
@@ -73,9 +69,9 @@ final class Revisions implements EngineListener {
         return latest;
     }
 
-    /** Returns the apps that changed after a revision, by the revision of their last change. */
-    SortedMap<Long, AppId> after(long revision) {
-        return appsByRevision.tailMap(revision, false);
+    /** Returns the IDs of the entries that changed after a revision, by the revision of their last change. */
+    SortedMap<Long, String> after(long revision) {
+        return idsByRevision.tailMap(revision, false);
     }
 
     boolean removedAfter(long revision) {
@@ -88,8 +84,17 @@ final class Revisions implements EngineListener {
     }
 
     void changed(AppId id) {
-        Optional.ofNullable(revisionsByApp.put(id, ++latest)).ifPresent(appsByRevision::remove);
-        appsByRevision.put(latest, id);
+        changed(id.value());
+    }
+
+    void changed(String id) {
+        Optional.ofNullable(revisionsById.put(id, ++latest)).ifPresent(idsByRevision::remove);
+        idsByRevision.put(latest, id);
+    }
+
+    void removed(String id) {
+        Optional.ofNullable(revisionsById.remove(id)).ifPresent(idsByRevision::remove);
+        lastRemoval = ++latest;
     }
 
     private static Role role(App app) {

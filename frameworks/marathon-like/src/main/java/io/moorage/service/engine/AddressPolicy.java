@@ -4,6 +4,7 @@ import io.moorage.api.tenancy.Requester;
 import io.moorage.framework.model.Refusal;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.model.AppDefinition;
+import io.moorage.workload.spec.RouteFields;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -27,13 +28,7 @@ public final class AddressPolicy {
 
     /** Returns an error message if the launch policy does not grant one of the app's host names. */
     public static Optional<String> violation(Requester caller, AppDefinition app) {
-        var role = app.spec().claim().role();
-        return caller.rules(role)
-                .flatMap(rules ->
-                        hosts(app).filter(host -> !rules.allowsProxyHost(host)).findFirst())
-                .map(host ->
-                        "Launch policy rule 'proxy_hosts' of role '%s' does not allow '%.253s'. Remove the host name, or ask an operator to grant it."
-                                .formatted(role.value(), host));
+        return RouteFields.violation(caller, app.spec().claim().role(), hosts(app));
     }
 
     Optional<Refusal> check(AppDefinition app, Optional<AppDefinition> stored) {

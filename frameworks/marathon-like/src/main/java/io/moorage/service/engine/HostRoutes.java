@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** Lists the routes of the proxy's HTTP and HTTPS ports that an app declares. */
+/** Lists the routes of the proxy's HTTP and HTTPS ports that a workload declares. */
 public final class HostRoutes {
 
     private HostRoutes() {}
@@ -21,7 +21,7 @@ public final class HostRoutes {
      */
     public record Route(
             int port, String host, String path, String strip, String tlsSecret, boolean redirect, List<String> groups) {
-        String address() {
+        public String address() {
             return host + path;
         }
 
@@ -39,8 +39,10 @@ public final class HostRoutes {
     }
 
     public static List<Route> of(App app) {
-        var networking = app.definition().networking();
-        boolean byPath = routesByPath(app);
+        return of(app.definition().networking(), routesByPath(app));
+    }
+
+    public static List<Route> of(Networking networking, boolean byPath) {
         var routes = new ArrayList<Route>();
         networking.served().forEach(port -> {
             var exposure = networking.exposure(port);

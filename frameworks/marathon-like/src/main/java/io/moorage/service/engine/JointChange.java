@@ -406,6 +406,7 @@ final class JointChange {
                 .ifPresent(error -> refuse(Refusals.invalidObject("/labels", error))));
         var rules = new RouteRules(
                 turn.caller(),
+                state.routes(),
                 () -> Stream.concat(state.apps().stream().map(App::id), listed.stream())
                         .distinct()
                         .flatMap(id -> changes.app(id).stream()));

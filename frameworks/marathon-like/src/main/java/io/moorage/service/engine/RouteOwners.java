@@ -10,21 +10,33 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Decides which app gets a route that several declare. An app that adds a route in use queues behind the apps that have
- * it; see {@link App#routePositions}. Among equal positions, the proxies choose the lowest app ID and port.
+ * The routes of all kinds, and the decision which workload gets one that several declare. An app that adds a route in use queues
+ * behind the workloads that have it; see {@link App#routePositions}. Among equal positions, the proxies choose the lowest ID and
+ * port. A workload of another kind is here only with the routes that it has been granted.
  */
 public final class RouteOwners {
     private static final Comparator<Claim> ORDER = Comparator.comparingInt(Claim::position)
-            .thenComparing(claim -> claim.app().value())
+            .thenComparing(Claim::owner)
             .thenComparingInt(claim -> claim.route().port());
 
-    private final Map<String, List<Claim>> byAddress = new HashMap<>();
+    private final Map<String, Map<String, List<Claim>>> byHostAndPath = new HashMap<>();
 
-    private record Claim(AppId app, Role role, Route route, int position) {}
+    /**
+     * A workload's wish for a route.
+     *
+     * @param owner an app's ID, which starts with a slash, or {@code KIND:ID}
+     * @param exclusive whether it shares the route with no other workload
+     */
+    public record Claim(String owner, Role role, Route route, boolean exclusive, int position) {
+        boolean ofApp() {
+            return owner.startsWith("/");
+        }
+    }
 
     /** Returns the routes to publish. Proxies know nothing of positions, so they do not get a route that waits. */
     public List<Route> published(App app) {
@@ -34,27 +46,30 @@ public final class RouteOwners {
                 .toList();
     }
 
-    /** Returns a message for each route that the app does not get. It names only the apps of {@code visible} roles. */
+    /** Returns a message for each route that the app does not get. It names only the workloads of {@code visible} roles. */
     public List<String> conflicts(App app, Predicate<Role> visible) {
         return claims(app)
                 .flatMap(own -> rivals(own).min(ORDER).filter(first -> ORDER.compare(first, own) < 0).stream()
-                        .map(owner -> "Port %d gets no requests for '%s': that route belongs to %s. Change one of them."
+                        .map(first -> "Port %d gets no requests for '%s': that route belongs to %s. Change one of them."
                                 .formatted(
                                         own.route().port(),
                                         own.route().address(),
-                                        visible.test(owner.role())
-                                                ? "port %d of '%s'"
-                                                        .formatted(owner.route().port(), owner.app())
+                                        visible.test(first.role())
+                                                ? "port %d of '%s'".formatted(first.route().port(), first.owner())
                                                 : "another role")))
                 .toList();
     }
 
     /** Returns the other apps whose published routes can depend on this one. */
     public Stream<AppId> queuedWith(App app) {
-        return claims(app)
-                .flatMap(this::rivals)
-                .filter(other -> other.position() > 0 && !other.app().equals(app.id()))
-                .map(Claim::app);
+        return claims(app).flatMap(this::queuedWith);
+    }
+
+    /** Returns the other apps whose published routes can depend on a claim. */
+    public Stream<AppId> queuedWith(Claim own) {
+        return rivals(own)
+                .filter(other -> other.position() > 0 && !other.owner().equals(own.owner()))
+                .map(other -> new AppId(other.owner()));
     }
 
     /** Returns the app with its positions: those that it had, or the last for a route in use that it adds. */
@@ -65,7 +80,7 @@ public final class RouteOwners {
         claims(app).forEach(own -> {
             var address = own.route().address();
             int position = rivals(own)
-                    .filter(other -> !other.app().equals(app.id()))
+                    .filter(other -> !other.owner().equals(own.owner()))
                     .filter(other -> had.stream().noneMatch(other.route()::collidesWith))
                     .mapToInt(other -> other.position() + 1)
                     .reduce(kept.getOrDefault(address, 0), Math::max);
@@ -77,29 +92,48 @@ public final class RouteOwners {
     }
 
     void add(App app) {
-        claims(app)
-                .forEach(claim -> byAddress
-                        .computeIfAbsent(claim.route().address(), address -> new ArrayList<>())
-                        .add(claim));
+        claims(app).forEach(this::add);
     }
 
     void remove(App app) {
-        claims(app)
-                .forEach(claim -> byAddress.computeIfPresent(claim.route().address(), (address, claims) -> {
-                    claims.remove(claim);
-                    return claims.isEmpty() ? null : claims;
-                }));
+        claims(app).forEach(this::remove);
+    }
+
+    public void add(Claim claim) {
+        byHostAndPath
+                .computeIfAbsent(claim.route().host(), host -> new TreeMap<>())
+                .computeIfAbsent(claim.route().path(), path -> new ArrayList<>())
+                .add(claim);
+    }
+
+    public void remove(Claim claim) {
+        byHostAndPath.computeIfPresent(claim.route().host(), (host, byPath) -> {
+            byPath.computeIfPresent(claim.route().path(), (path, claims) -> {
+                claims.remove(claim);
+                return claims.isEmpty() ? null : claims;
+            });
+            return byPath.isEmpty() ? null : byPath;
+        });
+    }
+
+    Stream<Claim> onHost(String host) {
+        return byHostAndPath.getOrDefault(host, Map.of()).values().stream().flatMap(List::stream);
     }
 
     private Stream<Claim> rivals(Claim own) {
-        return byAddress.getOrDefault(own.route().address(), List.of()).stream()
+        return byHostAndPath.getOrDefault(own.route().host(), Map.of()).getOrDefault(own.route().path(), List.of()).stream()
                 .filter(other -> other.route().collidesWith(own.route()));
     }
 
-    private static Stream<Claim> claims(App app) {
+    static Stream<Claim> claims(App app) {
         var role = app.definition().roles().role();
+        boolean exclusive = app.definition().routing().exclusive();
         return HostRoutes.of(app).stream()
-                .map(route ->
-                        new Claim(app.id(), role, route, app.routePositions().getOrDefault(route.address(), 0)));
+                .map(route -> new Claim(
+                        app.id().value(),
+                        role,
+                        route,
+                        exclusive,
+                        app.routePositions().getOrDefault(route.address(), 0)));
     }
 }

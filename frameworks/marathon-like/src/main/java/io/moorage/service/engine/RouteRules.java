@@ -1,28 +1,48 @@
 package io.moorage.service.engine;
 
+import io.moorage.api.Role;
+import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.tenancy.Requester;
-import io.moorage.framework.model.Refusal;
 import io.moorage.service.engine.HostRoutes.Route;
+import io.moorage.service.engine.RouteOwners.Claim;
 import io.moorage.service.engine.stored.App;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Rejects conflicting routes. What a stored app already has is exempt. Create one for each change. */
-final class RouteRules {
-    private final Requester caller;
+/** Decides whether the routes of a workload conflict with those of any kind. What it already has is exempt. Create one for each change. */
+public final class RouteRules {
+    private final Predicate<Role> owned;
+    private final RouteOwners owners;
     private final Supplier<Stream<App>> appsAfterwards;
     private @Nullable Map<String, List<Claim>> byHost;
 
-    private record Claim(App app, Route route) {}
-
-    RouteRules(Requester caller, Supplier<Stream<App>> appsAfterwards) {
-        this.caller = caller;
+    RouteRules(Requester caller, RouteOwners owners, Supplier<Stream<App>> appsAfterwards) {
+        owned = caller::owns;
+        this.owners = owners;
         this.appsAfterwards = appsAfterwards;
+    }
+
+    /**
+     * Returns why a workload of another kind does not get a route. Its submitter is unknown, so it shares a host name only with its
+     * own role and those below it.
+     *
+     * @param kept the routes that it had
+     */
+    public static Optional<String> conflict(RouteOwners owners, Claim own, List<Route> kept) {
+        Predicate<Role> owned = role -> role.within(own.role()) || (isDefault(role) && isDefault(own.role()));
+        return owners.onHost(own.route().host())
+                .flatMap(other -> conflict(own, other, kept, owned).stream())
+                .findFirst();
+    }
+
+    private static boolean isDefault(Role role) {
+        return ServiceAddresses.tenantOf(role).equals(Role.DEFAULT);
     }
 
     Optional<Refusal> checkConflicts(App app, Optional<App> stored) {
@@ -31,12 +51,12 @@ final class RouteRules {
         // In another role, the same name is another secret.
         boolean sameRole = stored.filter(old -> old.definition().roles().role().equals(role))
                 .isPresent();
-        return HostRoutes.of(app).stream()
-                .filter(route -> !sameRole || !kept.contains(route))
-                .flatMap(route -> claims(route.host()).stream()
-                        .filter(other -> !(other.app().id().equals(app.id())
-                                && other.route().equals(route)))
-                        .flatMap(other -> conflict(new Claim(app, route), other, kept).stream()))
+        return RouteOwners.claims(app)
+                .filter(own -> !sameRole || !kept.contains(own.route()))
+                .flatMap(own -> claims(own.route().host())
+                        .filter(other -> !(other.owner().equals(own.owner())
+                                && other.route().equals(own.route())))
+                        .flatMap(other -> conflict(own, other, kept, owned).stream()))
                 .findFirst()
                 .or(() -> sharedAcmeHost(app, stored).map(RouteRules::inUse))
                 .map(message -> Refusal.of(Refusal.Kind.CONFLICT, message));
@@ -47,9 +67,7 @@ final class RouteRules {
         var kept = stored.stream().flatMap(RouteRules::acmeHosts).collect(Collectors.toSet());
         return acmeHosts(app)
                 .filter(host -> !kept.contains(host))
-                .filter(host -> claims(host).stream()
-                        .map(other -> other.app().definition().roles().role())
-                        .anyMatch(role -> !caller.owns(role)))
+                .filter(host -> !claims(host).map(Claim::role).allMatch(owned))
                 .findFirst();
     }
 
@@ -64,49 +82,43 @@ final class RouteRules {
         return "The host name '%s' is in use in another role. Ask an operator to change its routes.".formatted(host);
     }
 
-    private Optional<String> conflict(Claim own, Claim other, List<Route> kept) {
+    private static Optional<String> conflict(Claim own, Claim other, List<Route> kept, Predicate<Role> owned) {
         var route = own.route();
-        var role = other.app().definition().roles().role();
-        if (!caller.owns(role)) {
+        if (!owned.test(other.role())) {
             boolean had = kept.stream()
                     .anyMatch(old -> old.host().equals(route.host())
                             && old.path().equals(route.path())
                             && old.tlsSecret().equals(route.tlsSecret()));
             return had ? Optional.empty() : Optional.of(inUse(route.host()));
         }
-        if ((own.app().definition().routing().exclusive()
-                        || other.app().definition().routing().exclusive())
+        if ((own.exclusive() || other.exclusive())
                 && route.collidesWith(other.route())
                 && kept.stream().filter(other.route()::collidesWith).count() <= selfCount(own, other)) {
-            return Optional.of("The route '%s%s' belongs to port %d of '%s'. Choose another host name or path."
-                    .formatted(
-                            route.host(),
-                            route.path(),
-                            other.route().port(),
-                            other.app().id()));
+            return Optional.of("The route '%s' belongs to port %d of '%s'. Choose another host name or path."
+                    .formatted(route.address(), other.route().port(), other.owner()));
         }
         var secret = other.route().tlsSecret();
-        boolean same = secret.equals(route.tlsSecret())
-                && role.equals(own.app().definition().roles().role());
+        boolean same = secret.equals(route.tlsSecret()) && other.role().equals(own.role());
         return same || secret.isEmpty() || route.tlsSecret().isEmpty()
                 ? Optional.empty()
                 : Optional.of(
                         "'%s' gives host name '%s' the certificate in secret '%s' of role '%s'. A host name has one certificate; remove one of the labels."
-                                .formatted(other.app().id(), route.host(), secret, role.value()));
+                                .formatted(other.owner(), route.host(), secret, other.role().value()));
     }
 
-    /** A stored route of the same app collides with itself, which is not an earlier conflict. */
+    /** A stored route of the same workload collides with itself, which is not an earlier conflict. */
     private static int selfCount(Claim own, Claim other) {
-        return own.app().id().equals(other.app().id()) ? 1 : 0;
+        return own.owner().equals(other.owner()) ? 1 : 0;
     }
 
-    private List<Claim> claims(String host) {
+    private Stream<Claim> claims(String host) {
         if (byHost == null) {
             byHost = appsAfterwards
                     .get()
-                    .flatMap(app -> HostRoutes.of(app).stream().map(route -> new Claim(app, route)))
+                    .flatMap(RouteOwners::claims)
                     .collect(Collectors.groupingBy(claim -> claim.route().host()));
         }
-        return byHost.getOrDefault(host, List.of());
+        return Stream.concat(
+                byHost.getOrDefault(host, List.of()).stream(), owners.onHost(host).filter(claim -> !claim.ofApp()));
     }
 }

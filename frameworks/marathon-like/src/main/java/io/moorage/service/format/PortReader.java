@@ -1,7 +1,6 @@
 package io.moorage.service.format;
 
 import com.fasterxml.jackson.databind.node.BooleanNode;
-import io.moorage.api.SecretRules;
 import io.moorage.service.model.AppLimits;
 import io.moorage.service.model.Exposure;
 import io.moorage.service.model.Networking;
@@ -9,8 +8,8 @@ import io.moorage.service.model.ProxyLabelReader;
 import io.moorage.service.model.Routing;
 import io.moorage.workload.format.Values;
 import io.moorage.workload.json.Cursor;
-import io.moorage.workload.spec.LoadBalancerLabels;
 import io.moorage.workload.spec.NetworkSpec;
+import io.moorage.workload.spec.RouteFields;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -20,14 +19,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Reads the ports of a service or of its containers, which form one list. */
 final class PortReader {
-    private static final Pattern HOST = Pattern.compile("(?=.{1,253}$)[a-z0-9_-]{1,63}(\\.[a-z0-9_-]{1,63})*");
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][\\w.-]{0,62}");
 
     private final NetworkSpec.Mode mode;
@@ -47,29 +44,7 @@ final class PortReader {
 
     /** Returns the settings for all ports that were read. */
     Routing routing() {
-        var warnings = new ArrayList<String>();
-        var needTraefik = new TreeSet<String>();
-        for (int i = 0; i < ports.size(); i++) {
-            var proxy = ports.get(i).exposure().proxy();
-            if (!proxy.login().isEmpty()) {
-                warnings.add("Moorage's proxy does not serve port %d, because it cannot enforce 'proxy.login'."
-                        .formatted(i));
-            }
-            if (proxy.acme()) {
-                needTraefik.add("proxy.acme");
-            }
-            if (proxy.http2()) {
-                needTraefik.add("proxy.http2");
-            }
-            if (proxy.sticky()) {
-                needTraefik.add("proxy.sticky");
-            }
-        }
-        if (!needTraefik.isEmpty()) {
-            warnings.add("These fields need Traefik, but no 'moor ingress' serves the service: %s."
-                    .formatted(String.join(", ", needTraefik)));
-        }
-        return labelReader.routing(true, warnings);
+        return labelReader.routing(true, networking().proxyWarnings());
     }
 
     /** Adds the ports of a task, of which the one in {@code port} gets the given name. Returns their indices. */
@@ -130,12 +105,10 @@ final class PortReader {
     }
 
     private Exposure exposure(Values port, int number, Optional<Integer> published) {
-        var routes = port.objects("routes").stream()
-                .map(PortReader::route)
-                .distinct()
-                .toList();
+        var routes = RouteFields.routes(port).stream().map(Exposure.Route::of).toList();
+        boolean routed = !port.objects("routes").isEmpty();
         if (port.is("protocol", "udp")
-                && (!routes.isEmpty()
+                && (routed
                         || port.object("proxy")
                                 .filter(given -> given.is("mode", "http"))
                                 .isPresent())) {
@@ -143,61 +116,26 @@ final class PortReader {
                     "protocol",
                     "Routes and the mode http serve only TCP. To reach a UDP port from outside, set 'publish'.");
         }
-        if (routes.isEmpty() && published.isEmpty() && port.has("proxy")) {
+        if (!routed && published.isEmpty() && port.has("proxy")) {
             port.invalid("proxy", "Has no effect without 'routes' or 'publish'.");
         }
         var proxy = port.object("proxy")
-                .map(given -> proxy(given, !routes.isEmpty(), published.isPresent()))
-                .orElse(Exposure.Proxy.plain(!routes.isEmpty()));
+                .map(given -> proxy(given, routed, published.isPresent()))
+                .orElse(Exposure.Proxy.plain(routed));
         return new Exposure(number, routes, published, proxy, labelReader.problems(ports.size()));
     }
 
-    private static Exposure.Route route(Values route) {
-        var parts = route.text("match").split("/", 2);
-        var host = parts[0].toLowerCase(Locale.ROOT);
-        var path = parts.length == 1 ? "" : ("/" + parts[1]).replaceFirst("/$", "");
-        var strip = route.optionalText("strip").orElse("").replaceFirst("/$", "");
-        if (!HOST.matcher(host).matches()) {
-            route.invalid(
-                    "",
-                    "Must be a host name with an optional path, such as example.org/api, without a scheme, port or wildcard.");
-        } else if (!Exposure.isValidPath(path) || !Exposure.isValidPath(strip)) {
-            route.invalid(
-                    "",
-                    "A path must start with '/', and have up to %d letters, digits and '_.~:@+=-/' without empty, '.' or '..' segments.",
-                    Exposure.PATH_LENGTH_MAX);
-        }
-        return new Exposure.Route(host, path, strip);
-    }
-
     private static Exposure.Proxy proxy(Values given, boolean routed, boolean published) {
-        var proxy = new Exposure.Proxy(
-                given.optionalText("certificate").orElse(""),
+        var proxy = Exposure.Proxy.of(
+                RouteFields.settings(given),
                 given.flag("acme"),
-                given.flag("redirect"),
-                given.texts("allow"),
-                given.optionalText("login").orElse(""),
-                given.flag("sticky"),
-                given.flag("http2"),
                 given.has("mode") ? given.is("mode", "http") : routed,
-                given.texts("groups"),
                 given.flag("traefik") ? Exposure.Traefik.ALWAYS : Exposure.Traefik.NEVER);
-        given.optionalText("certificate")
-                .flatMap(SecretRules::nameProblem)
-                .ifPresent(problem -> given.invalid("certificate", "%s", problem));
         if (!routed && (proxy.acme() || given.has("certificate"))) {
             given.invalid("", "A certificate needs 'routes'.");
         }
-        if (proxy.allow().stream().anyMatch(network -> !LoadBalancerLabels.isNetwork(network))) {
-            given.invalid("allow", "Must list addresses or networks, such as 10.1.0.0/16.");
-        }
-        if (given.has("login") && (!Exposure.isLogin(proxy.login()) || (published && !proxy.http()))) {
-            given.invalid(
-                    "login",
-                    "Must be REALM:USER:HASH, with a hash from 'htpasswd -nB' (cost up to 10), on a port in mode http.");
-        }
-        if (proxy.groups().stream().anyMatch(group -> !group.matches("[^,\\s]+"))) {
-            given.invalid("groups", "Must list names without commas or spaces.");
+        if (!proxy.login().isEmpty() && published && !proxy.http()) {
+            given.invalid("login", "%s", RouteFields.LOGIN_PROBLEM);
         }
         return proxy;
     }

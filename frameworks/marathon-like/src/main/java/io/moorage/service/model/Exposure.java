@@ -1,8 +1,8 @@
 package io.moorage.service.model;
 
+import io.moorage.api.discovery.RoutedWorkload;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * Who reaches a port of a service through the proxies.
@@ -11,25 +11,19 @@ import java.util.regex.Pattern;
  * @param published empty if the proxies open no port, and 0 if they open the service port, whatever its number
  */
 public record Exposure(int number, List<Route> routes, Optional<Integer> published, Proxy proxy, Problems problems) {
-    public static final int PATH_LENGTH_MAX = 256;
-
     /** That of a port that no proxy serves. */
     public static final Exposure NONE = new Exposure(0, List.of(), Optional.empty(), Proxy.plain(false), Problems.NONE);
-
-    private static final Pattern PATH = Pattern.compile("(/(?!\\.\\.?(/|$))[\\w.~:@+=-]+)*");
-
-    /** Traefik computes the hash for each request, so a high bcrypt cost would slow down all tenants. */
-    private static final Pattern LOGIN = Pattern.compile("[\\w .-]{1,64}:[\\w.@+-]{1,64}:"
-            + "(\\$2[aby]\\$(0[4-9]|10)\\$[./A-Za-z0-9]{53}"
-            + "|\\$(apr1|1)\\$[./A-Za-z0-9]{1,8}\\$[./A-Za-z0-9]{22}"
-            + "|\\{SHA}[+/A-Za-z0-9]{27}=)");
 
     public Exposure {
         routes = List.copyOf(routes);
     }
 
     /** A host name and a path. The path and the prefix to strip are empty or have no trailing slash. */
-    public record Route(String host, String path, String strip) {}
+    public record Route(String host, String path, String strip) {
+        public static Route of(RoutedWorkload.Route route) {
+            return new Route(route.host(), route.path(), route.strip());
+        }
+    }
 
     /**
      * What the proxies do for the port. Absent text is empty.
@@ -57,7 +51,22 @@ public record Exposure(int number, List<Route> routes, Optional<Integer> publish
 
         /** Returns the settings of a port that has none. */
         public static Proxy plain(boolean http) {
-            return new Proxy("", false, true, List.of(), "", false, false, http, List.of(), Traefik.ALWAYS);
+            return of(RoutedWorkload.Settings.DEFAULT, false, http, Traefik.ALWAYS);
+        }
+
+        /** Adds what only a service has to the settings of every kind. */
+        public static Proxy of(RoutedWorkload.Settings shared, boolean acme, boolean http, Traefik traefik) {
+            return new Proxy(
+                    shared.certificate(),
+                    acme,
+                    shared.redirect(),
+                    shared.allow(),
+                    shared.login(),
+                    shared.sticky(),
+                    shared.http2(),
+                    http,
+                    shared.groups(),
+                    traefik);
         }
     }
 
@@ -82,16 +91,6 @@ public record Exposure(int number, List<Route> routes, Optional<Integer> publish
         public Problems {
             messages = List.copyOf(messages);
         }
-    }
-
-    /** Returns whether the proxies can route by a path that has no trailing slash. */
-    public static boolean isValidPath(String path) {
-        return path.length() <= PATH_LENGTH_MAX && PATH.matcher(path).matches();
-    }
-
-    /** Returns whether the text is a valid {@code REALM:USER:HASH}. */
-    public static boolean isLogin(String text) {
-        return LOGIN.matcher(text).matches();
     }
 
     public boolean isServed() {

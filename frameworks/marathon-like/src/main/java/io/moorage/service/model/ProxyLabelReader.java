@@ -1,6 +1,7 @@
 package io.moorage.service.model;
 
 import io.moorage.api.SecretRules;
+import io.moorage.api.discovery.RoutedWorkload;
 import io.moorage.service.model.Exposure.Traefik;
 import io.moorage.workload.spec.LoadBalancerLabels;
 import java.util.ArrayList;
@@ -165,10 +166,10 @@ public final class ProxyLabelReader {
         }
         return routed.stream()
                 .flatMap(index -> Stream.concat(paths(index).stream(), Stream.of(strippedPath(index)))
-                        .filter(path -> !Exposure.isValidPath(path))
+                        .filter(path -> !RoutedWorkload.Route.isValidPath(path))
                         .map(path ->
                                 "Invalid path '%.60s' for port %d. Start with '/', and use up to %d letters, digits and '_.~:@+=-/' without empty, '.' or '..' segments."
-                                        .formatted(path, index, Exposure.PATH_LENGTH_MAX)))
+                                        .formatted(path, index, RoutedWorkload.Route.PATH_LENGTH_MAX)))
                 .findFirst();
     }
 
@@ -216,7 +217,7 @@ public final class ProxyLabelReader {
     /** Returns the empty string for an invalid login too. */
     private String login(int index) {
         var login = value(haproxy(index, "AUTH"));
-        return Exposure.isLogin(login) ? login : "";
+        return RoutedWorkload.Settings.isValidLogin(login) ? login : "";
     }
 
     private void checkChoice(String name, List<String> choices, List<String> messages) {

@@ -70,6 +70,10 @@ final class EventText {
                         .formatted(changed.volumes().size(), changed.removed().size());
             case SchedulerEvent.StopRequested stop ->
                 "StopRequested: " + stop.taskId().value();
+            case SchedulerEvent.RoutesReported reported ->
+                "RoutesReported: %d workloads".formatted(reported.workloads().size());
+            case SchedulerEvent.RoutesPublished published ->
+                "RoutesPublished: %d workloads".formatted(published.changed().size());
             case SchedulerEvent.ConnectionsCounted counted ->
                 "ConnectionsCounted: %d services".formatted(counted.services().size());
             case SchedulerEvent.AgentsChanged changed ->
@@ -153,6 +157,8 @@ final class EventText {
                 "ClaimVolumes: " + claims.uses().size();
             case SchedulerCall.AdoptVolume adopt -> "AdoptVolume: " + adopt.name();
             case SchedulerCall.PublishAddresses addresses -> "PublishAddresses";
+            case SchedulerCall.PublishRoutes routes -> "PublishRoutes";
+            case SchedulerCall.ReportRoutes report -> "ReportRoutes";
             case SchedulerCall.ReportDemand demand -> "ReportDemand";
             case SchedulerCall.ReportElastic elastic ->
                 "ReportElastic " + elastic.workload().id();

@@ -95,6 +95,7 @@ import io.moorage.engine.command.tokens.IssueTokenHandler;
 import io.moorage.engine.command.tokens.RevokeTokenHandler;
 import io.moorage.engine.command.volumes.ConvertResourcesHandler;
 import io.moorage.engine.discovery.AddressFeed;
+import io.moorage.engine.discovery.RouteFeed;
 import io.moorage.engine.effect.Effect;
 import io.moorage.engine.effect.Effect.Confirm;
 import io.moorage.engine.effect.Effect.Refuse;
@@ -163,6 +164,7 @@ public final class Handlers {
             Handler<Explain> explain,
             Sharing sharing,
             AddressFeed addresses,
+            RouteFeed routes,
             MeshFeed mesh,
             RentedAgents rented,
             VolumeController volumes) {
@@ -172,7 +174,7 @@ public final class Handlers {
         this.mesh = mesh;
         this.rented = rented;
         uploads = rented.uploads();
-        schedulerCall = new SchedulerCallHandler(sharing, addresses, rented, volumes);
+        schedulerCall = new SchedulerCallHandler(sharing, addresses, routes, rented, volumes);
         this.offerCycle = offerCycle;
         this.planMade = planMade;
         this.preempt = preempt;

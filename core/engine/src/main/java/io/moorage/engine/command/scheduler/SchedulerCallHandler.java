@@ -35,6 +35,7 @@ import io.moorage.engine.command.tasks.KillHandler;
 import io.moorage.engine.command.tasks.OperationStatuses;
 import io.moorage.engine.command.tasks.ReconcileHandler;
 import io.moorage.engine.discovery.AddressFeed;
+import io.moorage.engine.discovery.RouteFeed;
 import io.moorage.engine.effect.Effect;
 import io.moorage.engine.machines.MachineCalls;
 import io.moorage.engine.machines.RentedAgents;
@@ -60,14 +61,17 @@ public final class SchedulerCallHandler {
     private final UpdateFrameworkHandler updateFramework = new UpdateFrameworkHandler();
     private final Sharing sharing;
     private final AddressFeed addresses;
+    private final RouteFeed routes;
     private final MachineCalls machines;
     private final VolumeController volumes;
 
-    public SchedulerCallHandler(Sharing sharing, AddressFeed addresses, RentedAgents rented, VolumeController volumes) {
+    public SchedulerCallHandler(
+            Sharing sharing, AddressFeed addresses, RouteFeed routes, RentedAgents rented, VolumeController volumes) {
         this.volumes = volumes;
         accept = new AcceptHandler(stored, volumes.claims());
         machines = new MachineCalls(sharing, rented);
         this.addresses = addresses;
+        this.routes = routes;
         this.sharing = sharing;
     }
 
@@ -138,6 +142,10 @@ public final class SchedulerCallHandler {
                 ofPlugin(caller, id -> draft().add(VolumeAdoption.handle(view, volumes, frameworkId, c, now)));
             case SchedulerCall.PublishAddresses c ->
                 ofPlugin(caller, id -> draft().add(addresses.publish(view, frameworkId, c)));
+            case SchedulerCall.PublishRoutes c ->
+                ofPlugin(caller, id -> draft().add(routes.publish(view, frameworkId, c)));
+            case SchedulerCall.ReportRoutes c ->
+                ofPlugin(caller, id -> draft().add(routes.report(view, frameworkId, c)));
             case Put c -> Result.Outcome.NOTHING; // PluginPuts has all of a batch
             case Delete c -> Result.Outcome.NOTHING;
             case SetTimer c ->

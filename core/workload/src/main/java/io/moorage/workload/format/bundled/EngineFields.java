@@ -197,7 +197,7 @@ final class EngineFields {
                                                                     "The engine's name, under which its installations are cached.")
                                                             .byDefault("engine"))))
                                     .required()),
-                            Field.merge(LAYER, STREAMING)),
+                            Field.merge(Field.merge(LAYER, STREAMING), PortFields.ENGINE)),
                     NotifyField.FIELD));
 
     private EngineFields() {}

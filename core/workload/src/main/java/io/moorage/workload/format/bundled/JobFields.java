@@ -164,7 +164,7 @@ final class JobFields {
             steps("inputs", "The steps whose outputs are copied into the sandbox.")
                     .byDefault("all that it runs after", step -> Optional.empty()));
 
-    static final FieldTable JOB = new FieldTable("job", all(WORK, SHARED, JOB_ONLY, WHOLE));
+    static final FieldTable JOB = new FieldTable("job", all(WORK, SHARED, JOB_ONLY, PortFields.JOB, WHOLE));
 
     static final FieldTable WORKFLOW = new FieldTable(
             "workflow",

@@ -2,17 +2,55 @@ package io.moorage.workload.format.bundled;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Internal;
+import io.moorage.api.discovery.RoutedWorkload;
 import io.moorage.workload.format.Field;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The fields of a service or container that describe its ports and their checks. */
+/** The fields that describe the ports of a workload, their routes and their checks. */
 @Internal
 public final class PortFields {
     private static final int PORT_MAX = 65_535;
     private static final int PORTS_MAX = 99;
+
+    private static final Field ROUTE = Field.object(
+                            "routes",
+                            "The host names, each with an optional path, whose HTTP requests the proxies send to the port.",
+                            Field.text("match", "A host name with an optional path, such as example.org/api.")
+                                    .required(),
+                            Field.text("strip", "A prefix that the proxy removes from the path, such as /api."))
+                    .shortFor("match");
+
+    private static final List<Field> PROXY = List.of(
+            Field.text("certificate", "The name of the secret with the certificate and key for the routes."),
+                    Field.flag("acme", "Whether Traefik orders certificates for the routes."),
+                    Field.flag("redirect", "Whether HTTP is redirected to HTTPS once the host name has a certificate.")
+                            .byDefault(true),
+                    Field.text("allow", "The addresses or networks of the only clients that may connect.")
+                            .list(100),
+                    Field.text("login", "A password that Traefik requires, as REALM:USER:HASH."),
+                    Field.flag("sticky", "Whether Traefik keeps a browser on one instance."),
+                    Field.flag("http2", "Whether Traefik uses HTTP/2 to the instances, as gRPC needs."),
+                    Field.choice(
+                            "mode",
+                            List.of("http", "tcp"),
+                            "Whether the published port balances requests or connections. If omitted, it is http with routes, and else tcp."),
+                    Field.text("groups", "The groups of proxies that serve the port.")
+                            .list(64),
+                    Field.flag("traefik", "Whether Traefik opens the published port, and not only 'moor proxy'.")
+                            .byDefault(true));
+
+    /** The fields {@code routes} and {@code proxy} of the kinds other than services. */
+    public static final List<Field> ROUTES = List.of(
+            ROUTE.list(RoutedWorkload.ROUTES_MAX),
+            Field.object(
+                    "proxy",
+                    "How the proxies serve the routes.",
+                    PROXY.stream()
+                            .filter(field -> !List.of("acme", "mode", "traefik").contains(field.name()))
+                            .toList()));
 
     private static final List<Field> PORT = List.of(
             Field.integer(
@@ -31,39 +69,13 @@ public final class PortFields {
                             "A fixed port on the agent. If omitted, it is a free one, or none on a named network.")
                     .or("auto")
                     .formerly("requirePorts"),
-            Field.object(
-                            "routes",
-                            "The host names, each with an optional path, whose HTTP requests the proxies send to the port.",
-                            Field.text("match", "A host name with an optional path, such as example.org/api.")
-                                    .required(),
-                            Field.text("strip", "A prefix that the proxy removes from the path, such as /api."))
-                    .shortFor("match")
-                    .list(1000),
+            ROUTE.list(1000),
             Field.flag(
                             "publish",
                             "The port that the proxies open for this one: true for the same number, another number, or 'auto' for one from 10000 to 20000.")
                     .or(Field.integer("publish", 1, PORT_MAX, "").or("auto"))
                     .formerly("servicePort"),
-            Field.object(
-                    "proxy",
-                    "How the proxies serve the routes and the published port.",
-                    Field.text("certificate", "The name of the secret with the certificate and key for the routes."),
-                    Field.flag("acme", "Whether Traefik orders certificates for the routes."),
-                    Field.flag("redirect", "Whether HTTP is redirected to HTTPS once the host name has a certificate.")
-                            .byDefault(true),
-                    Field.text("allow", "The addresses or networks of the only clients that may connect.")
-                            .list(100),
-                    Field.text("login", "A password that Traefik requires, as REALM:USER:HASH."),
-                    Field.flag("sticky", "Whether Traefik keeps a browser on one instance."),
-                    Field.flag("http2", "Whether Traefik uses HTTP/2 to the instances, as gRPC needs."),
-                    Field.choice(
-                            "mode",
-                            List.of("http", "tcp"),
-                            "Whether the published port balances requests or connections. If omitted, it is http with routes, and else tcp."),
-                    Field.text("groups", "The groups of proxies that serve the port.")
-                            .list(64),
-                    Field.flag("traefik", "Whether Traefik opens the published port, and not only 'moor proxy'.")
-                            .byDefault(true)));
+            Field.object("proxy", "How the proxies serve the routes and the published port.", PROXY));
 
     private static final Field CHECKED_PORT =
             Field.text("port", "The name of the port to check, or a fixed number. If omitted, it is the first port.");
@@ -112,6 +124,30 @@ public final class PortFields {
                     "a connection to the first port, if that is TCP",
                     task -> Optional.of(hasTcpPort(task) ? Map.of() : "none"))
             .formerly("healthChecks", "healthCheck", "healthcheck", "livenessProbe");
+
+    /** The field {@code health} of a kind with one port. */
+    public static final Field HEALTH_OF_PORT = HEALTH.byDefault(
+            "a connection to the port, if there is one",
+            definition -> Optional.of(Map.of()).filter(any -> definition.has("port")));
+
+    static final List<Field> JOB = Field.merge(
+            ROUTES,
+            Field.integer(
+                            "port",
+                            1,
+                            PORT_MAX,
+                            "The port of a single task, or of a gang's first member, for 'routes' and 'health'. The program listens on $PORT, which is this port in a container with its own network, and a free one on the host's.")
+                    .or("auto"),
+            HEALTH_OF_PORT);
+
+    static final List<Field> ENGINE = Field.merge(
+            ROUTES,
+            Field.text(
+                            "port",
+                            "The name of the HTTP endpoint that 'routes' lead to while its component is ready. A change restarts that component.")
+                    .byDefault(
+                            "dashboard, with routes",
+                            definition -> Optional.of("dashboard").filter(any -> definition.has("routes"))));
 
     static final List<Field> ALL = Field.merge(
             PORT,

@@ -1,0 +1,108 @@
+package io.moorage.service.discovery;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.Role;
+import io.moorage.service.engine.HostRoutes.Route;
+import io.moorage.service.engine.ServiceState;
+import io.moorage.service.engine.stored.App;
+import io.moorage.service.engine.stored.Deployment;
+import io.moorage.service.engine.stored.Instance;
+import io.moorage.service.model.Networking;
+import io.moorage.service.model.Routing;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+
+/**
+ * A workload of any kind as proxies, ingresses and certificates see it.
+ *
+ * @param id its ID in the catalog, which starts with a slash
+ * @param workload its ID within its kind
+ * @param routes those that it gets
+ * @param backends finds the instances that get traffic, which takes time in proportion to them
+ */
+record CatalogEntry(
+        String id,
+        String kind,
+        String workload,
+        Role role,
+        Networking networking,
+        Routing routing,
+        List<Route> routes,
+        Supplier<Backends> backends) {
+    /** The addresses of a workload's ports. */
+    interface Backends {
+        List<Backend> ofPort(int index);
+    }
+
+    /** The address of one instance's port. The key identifies the instance in the proxies' reports. */
+    record Backend(String key, String host, int port, long weight) {
+        ObjectNode addTo(ArrayNode json) {
+            return json.addObject().put("key", key).put("host", host).put("port", port);
+        }
+    }
+
+    static CatalogEntry of(ServiceState state, App app) {
+        return of(state, app, () -> InstanceAddress.of(state, app, Instance::serves));
+    }
+
+    static CatalogEntry of(ServiceState state, App app, Supplier<List<InstanceAddress>> serving) {
+        var definition = app.definition();
+        return new CatalogEntry(
+                app.id().value(),
+                definition.isPod() ? "pod" : "service",
+                app.id().value(),
+                definition.roles().role(),
+                definition.networking(),
+                definition.routing(),
+                state.routes().published(app),
+                () -> backends(state, app, serving.get()));
+    }
+
+    List<Route> routes(int port) {
+        return routes.stream().filter(route -> route.port() == port).toList();
+    }
+
+    /**
+     * If no instance works, the proxy tries the unreachable ones: only the master may have lost them. Other strategies keep them so
+     * long that another task could get their address.
+     */
+    private static Backends backends(ServiceState state, App app, List<InstanceAddress> serving) {
+        var instances = serving.isEmpty() && app.definition().replacesUnreachableAtOnce()
+                ? InstanceAddress.of(state, app, Instance::workedUntilUnreachable)
+                : serving;
+        var weights = weights(state, app, instances);
+        var ports = app.definition().networking().ports();
+        return index -> {
+            var backends = new ArrayList<Backend>();
+            for (var address : instances) {
+                address.serving(ports.get(index), index)
+                        .ifPresent(endpoint -> backends.add(new Backend(
+                                InstanceAddress.key(address.instance()),
+                                endpoint.host(),
+                                endpoint.number(),
+                                weights.applyAsLong(address))));
+            }
+            return backends;
+        };
+    }
+
+    /** Gives the canaries together their share, until they are promoted. */
+    private static ToLongFunction<InstanceAddress> weights(
+            ServiceState state, App app, List<InstanceAddress> instances) {
+        var percent = app.definition().routing().canaryPercent();
+        if (percent.isEmpty() || state.stepOf(app.id()).filter(Deployment.Step::canary).isEmpty()) {
+            return address -> 1;
+        }
+        long canaries = instances.stream()
+                .filter(address -> app.matches(address.instance()))
+                .count();
+        long others = instances.size() - canaries;
+        if (canaries == 0 || others == 0) {
+            return address -> 1;
+        }
+        return address -> app.matches(address.instance()) ? percent.get() * others : (100 - percent.get()) * canaries;
+    }
+}
