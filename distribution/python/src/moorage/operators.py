@@ -131,10 +131,14 @@ class Context:
             return Child(**declared)
         return known if known.definition == declared["definition"] else dataclasses.replace(known, current=False)
 
-    def publish(self, name: str, port: int, to: Iterable[Instance]) -> None:
-        """Leads a port of the workload's service name, or of the label `name` below it, to instances' first ports."""
+    def publish(self, name: str, port: int, to: Iterable[Instance], *, routes: Iterable[str] = ()) -> None:
+        """Leads a port of the workload's service name, or of the label `name` below it, to instances' first ports.
+
+        The proxies also send them the HTTP requests for `routes`, such as `["example.org/api"]`.
+        """
         addresses = [{"host": instance.host, "port": instance.port} for instance in to]
-        self._output["addresses"].append({"name": name, "port": port, "to": addresses})
+        routed = {"routes": matches} if (matches := list(routes)) else {}
+        self._output["addresses"].append({"name": name, "port": port, "to": addresses, **routed})
 
     def run(self, instance: Instance, *command: str) -> Outcome | None:
         """Runs a command in an instance. Repeat the call until it returns the outcome. A failover runs it again."""

@@ -48,7 +48,8 @@ public final class SettingVariables {
                         Optional.of(variables.apply(SHUTDOWN_SECONDS))
                                 .filter(seconds -> seconds.matches("[0-9]{1,9}"))
                                 .map(seconds -> Duration.ofSeconds(Long.parseLong(seconds))),
-                        false));
+                        false,
+                        Optional.empty()));
     }
 
     public static ImageSettings readImage(UnaryOperator<String> variables) {

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param shutdownGrace a shorter grace period for an agent that stops with all its tasks. A task needs it if it can use its full
  *     grace period only while other tasks run
  * @param confined whether a task of a default role is protected like a team's, if its agent can do so
+ * @param routedPort the host port to which routes lead, which ingresses may reach although the task is protected
  * @since 0.6
  */
 @Experimental(since = "0.6")
@@ -22,11 +23,12 @@ public record TaskSettings(
         Optional<KeptDataRequest> keptData,
         boolean killsLeftovers,
         Optional<Duration> shutdownGrace,
-        boolean confined) {
+        boolean confined,
+        Optional<Integer> routedPort) {
     public static final TaskSettings NONE = of(ImageSettings.NONE, false);
 
     public static TaskSettings of(ImageSettings image, boolean confined) {
-        return new TaskSettings(image, Optional.empty(), Optional.empty(), false, Optional.empty(), confined);
+        return new TaskSettings(image, Optional.empty(), Optional.empty(), false, Optional.empty(), confined, Optional.empty());
     }
 
     /** Returns the field of a task, or {@link #NONE}. Agents use {@code ContainerConfig.settings} instead. */
@@ -35,19 +37,23 @@ public record TaskSettings(
     }
 
     public TaskSettings withImage(ImageSettings other) {
-        return new TaskSettings(other, imageResolution, keptData, killsLeftovers, shutdownGrace, confined);
+        return new TaskSettings(other, imageResolution, keptData, killsLeftovers, shutdownGrace, confined, routedPort);
     }
 
     public TaskSettings withImageResolution(ImageResolution other) {
-        return new TaskSettings(image, Optional.of(other), keptData, killsLeftovers, shutdownGrace, confined);
+        return new TaskSettings(image, Optional.of(other), keptData, killsLeftovers, shutdownGrace, confined, routedPort);
     }
 
     public TaskSettings withKeptData(KeptDataRequest other) {
-        return new TaskSettings(image, imageResolution, Optional.of(other), killsLeftovers, shutdownGrace, confined);
+        return new TaskSettings(image, imageResolution, Optional.of(other), killsLeftovers, shutdownGrace, confined, routedPort);
+    }
+
+    public TaskSettings withRoutedPort(Optional<Integer> port) {
+        return new TaskSettings(image, imageResolution, keptData, killsLeftovers, shutdownGrace, confined, port);
     }
 
     /** Returns a copy with another {@link #killsLeftovers} and {@link #shutdownGrace}. */
     public TaskSettings withStop(boolean kills, Optional<Duration> grace) {
-        return new TaskSettings(image, imageResolution, keptData, kills, grace, confined);
+        return new TaskSettings(image, imageResolution, keptData, kills, grace, confined, routedPort);
     }
 }

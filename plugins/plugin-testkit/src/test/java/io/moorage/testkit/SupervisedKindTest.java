@@ -7,8 +7,11 @@ import io.moorage.api.FrameworkInfo;
 import io.moorage.api.HealthCheck;
 import io.moorage.api.Role;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.TaskSettings;
 import io.moorage.api.TaskState;
+import io.moorage.api.discovery.RoutedWorkload;
 import io.moorage.api.discovery.ServiceAddresses;
+import io.moorage.api.discovery.ServiceConnections;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.Scheduler;
 import io.moorage.api.scheduler.SchedulerDescription;
@@ -89,7 +92,10 @@ class SupervisedKindTest {
     void shouldCheckThePortByDefaultAndRejectACheckThatCannotRun() {
         Map.of(
                         "'health': '/ready'", "Needs 'port'",
-                        "'port': 80, 'routes': 'example.org'", "Only a service has routes",
+                        "'routes': 'example.org'", "Needs 'port'",
+                        "'port': 80, 'routes': 'https://example.org'", "Must be a host name",
+                        "'port': 80, 'proxy': {'allow': '10.0.0.0/8'}", "no effect without 'routes'",
+                        "'idle': '1m'", "Needs 'port'",
                         "'port': 80, 'health': 'ready'", "Must start with",
                         "'port': 80, 'health': {'port': 'admin'}", "only port",
                         "'port': 80, 'health': {'path': '/', 'command': 'true'}", "Cannot be combined")
@@ -102,6 +108,47 @@ class SupervisedKindTest {
         put("'command': 'serve'");
         assertThat(task().healthCheck()).isEmpty();
         assertThat(host.addresses()).isEmpty();
+    }
+
+    @Test
+    void shouldRouteOnlyToAHealthyTask() {
+        put("'command': 'serve', 'port': 80, 'routes': 'Example.org/api/'");
+        var port = task().command().environment().get("PORT");
+        assertThat(TaskSettings.of(task()).routedPort()).contains(Integer.valueOf(port));
+        reportHealth(false);
+        assertThat(routed().addresses()).isEmpty();
+
+        reportHealth(true);
+        host.restartQuietly();
+
+        assertThat(routed().routes()).containsExactly(new RoutedWorkload.Route("example.org", "/api", ""));
+        assertThat(routed().addresses()).map(ServiceAddresses.Address::port).containsExactly(Integer.valueOf(port));
+        host.request("DELETE", ONE, "");
+        assertThat(host.routes()).isEmpty();
+    }
+
+    @Test
+    void shouldSleepThroughAFailoverUntilAConnectionToItsNameWakesIt() {
+        put("'command': 'serve', 'port': 80, 'idle': '1m'");
+        reportHealth(true);
+        var agent = task().agentId();
+        var waiting = new ServiceConnections("/a", 0, 1, 1, 1, List.of());
+        host.settle(40);
+        host.countConnections(agent, waiting);
+        host.settle(40);
+        assertThat(host.live()).as("40 s after a connection").hasSize(1);
+
+        host.settle(40);
+        host.restart();
+        host.settle(5);
+        assertThat(host.live()).isEmpty();
+        assertThat(host.get(ONE).path("state").asText()).isEqualTo("READY");
+        assertThat(host.get(KIND + "?view=rows&id=a").at("/workloads/0/desired").asInt(-1)).isZero();
+
+        host.countConnections(agent, waiting);
+        host.settle(5);
+        reportHealth(true);
+        assertThat(published().addresses()).hasSize(1);
     }
 
     @Test
@@ -158,6 +205,10 @@ class SupervisedKindTest {
         host.update(task().taskId(), TaskState.TASK_RUNNING, Optional.of(healthy), Optional.empty());
     }
 
+    private RoutedWorkload.Port routed() {
+        return host.routes().get("cache:a").ports().getFirst();
+    }
+
     private ServiceAddresses.Port published() {
         return host.addresses().get("/a").ports().getFirst();
     }
@@ -186,7 +237,7 @@ class SupervisedKindTest {
         public Prepared prepare(Change change, Values definition) {
             var json = TABLE.begin(change.id());
             TaskFields.write(json, change.admit(TaskFields.read(definition, name -> false)), lost -> {});
-            MemberPort.read(definition).write(json);
+            MemberPort.read(definition, change).write(json);
             return new Prepared(json, () -> {
                 supervisor.restart(change.turn(), change.id());
                 caches.put(change.id(), new Stored(json));

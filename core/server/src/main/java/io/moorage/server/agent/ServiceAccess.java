@@ -5,6 +5,7 @@ import io.moorage.agent.runtime.discovery.AddressBook;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.Role;
+import io.moorage.api.TaskSettings;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.isolation.PortFilter;
@@ -91,7 +92,7 @@ final class ServiceAccess implements PortFilter.Rules {
         }
         return Optional.of(listed.orElse(unlisted))
                 .filter(service -> !service.visibleTo().contains(Role.DEFAULT))
-                .map(service -> access(protection.orElseThrow(), service, container.environment()));
+                .map(service -> access(protection.orElseThrow(), service, container.environment(), container.settings()));
     }
 
     private static boolean isBridgedWithoutPorts(ContainerConfig container) {
@@ -101,14 +102,17 @@ final class ServiceAccess implements PortFilter.Rules {
                 && container.task().container().orElseThrow().network() == ContainerInfo.Network.BRIDGE;
     }
 
-    PortFilter.Access access(Protection protection, ServiceAddresses service, Map<String, String> variables) {
+    PortFilter.Access access(Protection protection, ServiceAddresses service, Map<String, String> variables, TaskSettings task) {
         var setting = protection.setting().orElseThrow();
         var readers = Stream.concat(Stream.of(service.tenant()), service.visibleTo().stream());
         var monitors = setting.monitoringAddresses(service.role());
         boolean monitored = !setting.monitoringRoles().isEmpty() || !monitors.isEmpty();
+        var published = Stream.concat(
+                hostPorts(service, ServiceAddresses.Port::ingressVariables, variables).stream(),
+                task.routedPort().filter(port -> port >= 1 && port <= 65_535).stream());
         return new PortFilter.Access(
                 users(protection, readers, service::isVisibleTo),
-                ingressPorts(service, variables),
+                published.distinct().sorted().toList(),
                 users(protection, setting.ingressRoles().stream(), setting::isIngress),
                 setting.ingressAddresses(),
                 monitored ? hostPorts(service, ServiceAccess::metricsVariables, variables) : List.of(),
@@ -117,20 +121,6 @@ final class ServiceAccess implements PortFilter.Rules {
                         setting.monitoringRoles().stream(),
                         role -> setting.monitoringRoles().contains(ServiceProtection.topOf(role))),
                 monitors);
-    }
-
-    private static List<Integer> ingressPorts(ServiceAddresses service, Map<String, String> variables) {
-        var routed = Stream.of(variables
-                        .getOrDefault(ServiceProtection.ROUTED_PORTS_VARIABLE, "")
-                        .split(",", -1))
-                .filter(value -> value.matches("[0-9]{1,5}"))
-                .map(Integer::valueOf)
-                .filter(port -> port >= 1 && port <= 65_535)
-                .limit(ServiceAddresses.PORTS_MAX);
-        return Stream.concat(hostPorts(service, ServiceAddresses.Port::ingressVariables, variables).stream(), routed)
-                .distinct()
-                .sorted()
-                .toList();
     }
 
     /** Returns for each port the value of the first of its variables that the instance has. */

@@ -47,12 +47,28 @@ class ServiceAccessTest {
         assertThat(rules.of(container(network, ports, false))).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"31000, 1", "99999, 0", ", 0"})
+    void shouldOpenOnlyARoutedPortOfAnotherKindToIngresses(Integer routed, int open) {
+        var rules = new ServiceAccess(new AddressBook());
+        rules.receive(new Protection(Optional.of(new ServiceProtection(List.of(), List.of("10.0.0.8"))), List.of(), true));
+        var settings = TaskSettings.of(ImageSettings.NONE, true).withRoutedPort(Optional.ofNullable(routed));
+
+        var access = rules.of(container(ContainerInfo.Network.HOST, 1, settings)).orElseThrow();
+
+        assertThat(access.publishedPorts()).isEqualTo(List.of(31_000).subList(0, open));
+    }
+
     private static ContainerConfig container(ContainerInfo.Network network, int ports, boolean confined) {
+        return container(network, ports, TaskSettings.of(ImageSettings.NONE, confined));
+    }
+
+    private static ContainerConfig container(ContainerInfo.Network network, int ports, TaskSettings settings) {
         var resources = Resources.of(1, 32, 0);
         var task = TaskInfo.builder(new TaskId("db"), new AgentId("a"))
                 .resources(ports == 0 ? resources : resources.with(Resources.PORTS, Value.Ranges.of(31_000, 31_000)))
                 .container(Optional.of(new ContainerInfo("db", network, List.of(), List.of(), List.of(), false, false)))
-                .settings(TaskSettings.of(ImageSettings.NONE, confined))
+                .settings(settings)
                 .build();
         return new ContainerConfig(
                 new ContainerId("c"), new FrameworkId("f"), task, "/sandbox", new TreeMap<>(), "token");
@@ -74,7 +90,7 @@ class ServiceAccessTest {
                 prefix + "METRICSADMIN", "31003");
 
         var access = new ServiceAccess(new AddressBook())
-                .access(new Protection(Optional.of(setting), members, true), service, variables);
+                .access(new Protection(Optional.of(setting), members, true), service, variables, TaskSettings.NONE);
 
         assertThat(access.metricsPorts()).containsExactly(31_001, 31_002);
         assertThat(access.monitoringUsers())

@@ -110,12 +110,22 @@ public final class Context {
      * @param port the port to which clients connect
      */
     public void publish(String name, int port, List<ChildInstance> to) {
+        publish(name, port, to, List.of());
+    }
+
+    /**
+     * Like {@link #publish(String, int, List)}, and has the proxies send HTTP requests to those instances.
+     *
+     * @param routes host names, each with an optional path, such as {@code example.org/api}
+     */
+    public void publish(String name, int port, List<ChildInstance> to, List<String> routes) {
         addresses.add(new OperatorOutput.Address(
                 name,
                 port,
                 to.stream()
                         .map(instance -> new ServiceAddresses.Address(instance.host(), instance.port()))
-                        .toList()));
+                        .toList(),
+                Optional.of(List.copyOf(routes)).filter(given -> !given.isEmpty())));
     }
 
     /**

@@ -52,8 +52,9 @@ public record OperatorOutput(
      * @param name empty for the workload's own name, or a label below it
      * @param port the port to which clients connect
      * @param to the instances' hosts and ports
+     * @param routes the host names, each with an optional path, whose HTTP requests the proxies send there
      */
-    public record Address(String name, int port, List<ServiceAddresses.Address> to) {}
+    public record Address(String name, int port, List<ServiceAddresses.Address> to, Optional<List<String>> routes) {}
 
     /**
      * A command in a task, or an action on a child. It runs once while consecutive outputs have it, and again after a failover.

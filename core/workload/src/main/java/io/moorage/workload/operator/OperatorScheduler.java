@@ -4,6 +4,7 @@ import io.moorage.api.Filters;
 import io.moorage.api.Offer;
 import io.moorage.api.TaskId;
 import io.moorage.api.VolumeUse;
+import io.moorage.api.discovery.RoutedWorkload;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.SchedulerCall;
@@ -46,7 +47,7 @@ final class OperatorScheduler extends KindScheduler {
     }
 
     static SchedulerDescription describeOperator(String kind) {
-        return describeKind(kind).withTenancy().withLabel(ServiceAddresses.LABEL, "true");
+        return describeKind(kind).withTenancy().withLabel(ServiceAddresses.LABEL, "true").withLabel(RoutedWorkload.LABEL, "true");
     }
 
     @Override
@@ -54,6 +55,8 @@ final class OperatorScheduler extends KindScheduler {
         if (event instanceof SchedulerEvent.Subscribed) {
             subscribed = true;
             state.names().subscribed();
+        } else if (event instanceof SchedulerEvent.RoutesReported reported) {
+            state.names().routes().on(reported);
         } else if (event instanceof SchedulerEvent.TimerFired) {
             timer.fired();
         } else if (event instanceof SchedulerEvent.Offers(var offers)) {

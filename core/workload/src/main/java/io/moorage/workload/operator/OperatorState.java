@@ -41,7 +41,7 @@ final class OperatorState {
         names = new PublishedNames(framework);
         owners.all().forEach((id, owner) -> {
             touched.add(id);
-            statuses.get(id).ifPresent(status -> names.set(id, owner.role(), status.addresses()));
+            statuses.get(id).ifPresent(status -> names.set(id, owner, status.addresses()));
         });
     }
 
@@ -75,6 +75,10 @@ final class OperatorState {
 
     void put(String id, OwnerRecord owner) {
         owners.put(id, owner);
+        if (owner.removing()) {
+            // Nothing corrects the routes while the children stop.
+            status(id).ifPresent(status -> names.set(id, owner, status.addresses()));
+        }
     }
 
     Optional<StatusRecord> status(String id) {
@@ -85,7 +89,7 @@ final class OperatorState {
     boolean putStatus(String id, StatusRecord next) {
         var before = status(id);
         if (!before.map(StatusRecord::addresses).equals(Optional.of(next.addresses()))) {
-            names.set(id, find(id).orElseThrow().role(), next.addresses());
+            names.set(id, find(id).orElseThrow(), next.addresses());
         }
         statuses.put(id, next);
         return before.filter(old -> ChildRecord.same(old.status(), next.status()))
@@ -93,7 +97,7 @@ final class OperatorState {
     }
 
     void remove(String id) {
-        names.set(id, find(id).orElseThrow().role(), List.of());
+        names.set(id, find(id).orElseThrow(), List.of());
         owners.remove(id);
         statuses.remove(id);
         reconcilers.remove(id);

@@ -43,7 +43,7 @@ record OwnerReport(OperatorState state, String id, OwnerRecord owner) {
                                 ChildMessage.relative(service.name()), address.host() + ":" + address.port()));
             }
         }
-        return workload;
+        return state.names().routes().describe(id, workload);
     }
 
     private record Progress(Workload.State state, String message) {}

@@ -2,24 +2,29 @@ package io.moorage.workload.operator;
 
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Role;
+import io.moorage.api.discovery.RoutedWorkload;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.workload.Turn;
+import io.moorage.workload.route.RoutePublisher;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The service names of an operator's workloads. The framework joins their roles, as the master requires, but wants no offers. */
+/** The service names and routes of an operator's workloads. The framework joins their roles, as the master requires, but wants no offers. */
 final class PublishedNames {
     private static final int SERVICES_PER_CALL = 100;
 
     private final FrameworkInfo framework;
     private final Map<String, List<ServiceAddresses>> byOwner = new TreeMap<>();
     private final Map<String, ServiceAddresses> published = new TreeMap<>();
+    private final Map<String, RoutedWorkload> routed = new TreeMap<>();
+    private final RoutePublisher routes;
     private Set<Role> joined = Set.of();
     private boolean subscribed;
     private boolean complete;
@@ -27,10 +32,13 @@ final class PublishedNames {
 
     PublishedNames(FrameworkInfo framework) {
         this.framework = framework;
+        routes = new RoutePublisher(framework.name());
     }
 
-    /** Replaces the names of a workload, or throws {@link IllegalArgumentException}. */
-    void set(String id, Role role, List<OperatorOutput.Address> addresses) {
+    /** Replaces the names and routes of a workload, or throws {@link IllegalArgumentException}. */
+    void set(String id, OwnerRecord owner, List<OperatorOutput.Address> addresses) {
+        var role = owner.role();
+        var routedPorts = new ArrayList<RoutedWorkload.Port>();
         var ports = new TreeMap<String, List<ServiceAddresses.Port>>();
         for (var address : addresses) {
             var to = address.to().stream()
@@ -40,12 +48,36 @@ final class PublishedNames {
             ports.computeIfAbsent(
                             "/" + id + (address.name().isEmpty() ? "" : "/" + address.name()), key -> new ArrayList<>())
                     .add(new ServiceAddresses.Port("", List.of(address.port()), to));
+            var given = address.routes().orElse(List.of());
+            if (!given.isEmpty() && !owner.removing()) {
+                var parsed = given.stream().map(PublishedNames::route).toList();
+                routedPorts.add(new RoutedWorkload.Port(parsed, RoutedWorkload.Settings.DEFAULT, to));
+            }
         }
         var services = ports.entrySet().stream()
                 .map(service -> new ServiceAddresses(service.getKey(), role, List.of(), service.getValue()))
                 .toList();
+        boolean ofTeam = !owner.submitter().roles().isEmpty();
+        routed.compute(
+                id,
+                (key, old) -> routedPorts.isEmpty()
+                        ? null
+                        : new RoutedWorkload(framework.name(), id, role, ofTeam, routedPorts, Optional.empty()));
+        routes.changed(id);
         byOwner.compute(id, (key, old) -> services.isEmpty() ? null : services);
         changed = true;
+    }
+
+    private static RoutedWorkload.Route route(String match) {
+        try {
+            return RoutedWorkload.Route.parse(match, "");
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("Cannot publish the route '%.300s'. %s".formatted(match, e.getMessage()), e);
+        }
+    }
+
+    RoutePublisher routes() {
+        return routes;
     }
 
     List<ServiceAddresses> of(String id) {
@@ -53,6 +85,7 @@ final class PublishedNames {
     }
 
     void subscribed() {
+        routes.subscribed(routed.keySet());
         subscribed = true;
         complete = false;
         changed = true;
@@ -65,6 +98,7 @@ final class PublishedNames {
             return;
         }
         changed = false;
+        routes.settle(turn, id -> Optional.ofNullable(routed.get(id)));
         var wanted = new TreeMap<String, ServiceAddresses>();
         byOwner.values().forEach(services -> services.forEach(service -> wanted.putIfAbsent(service.name(), service)));
         join(turn, wanted.values());

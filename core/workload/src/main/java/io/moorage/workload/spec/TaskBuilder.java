@@ -34,6 +34,7 @@ public final class TaskBuilder {
     private TaskCommand command;
     private Optional<String> workload = Optional.empty();
     private Collection<AgentId> excluded = List.of();
+    private Optional<Integer> routedPort = Optional.empty();
     private Resources resources;
     private List<ContainerInfo.PortMapping> mappings = List.of();
     private TaskSubmission submission = TaskSubmission.EMPTY;
@@ -90,7 +91,8 @@ public final class TaskBuilder {
      */
     @Experimental(since = "0.6")
     public TaskBuilder routed(int hostPort) {
-        return overrideEnv(Map.of(ServiceProtection.ROUTED_PORTS_VARIABLE, Integer.toString(hostPort)));
+        routedPort = Optional.of(hostPort);
+        return this;
     }
 
     /** Sets, for the task history, when the work was submitted, which workloads it waited for, and when the scheduler kills it. */
@@ -136,7 +138,8 @@ public final class TaskBuilder {
                 .python(spec.options().python().map(PythonSpec::environment))
                 .models(spec.options().models().stream().map(ModelSpec::model).toList())
                 .settings(TaskSettings.of(
-                        spec.container().map(ContainerSpec::settings).orElse(ImageSettings.NONE), spec.isConfined()))
+                        spec.container().map(ContainerSpec::settings).orElse(ImageSettings.NONE), spec.isConfined())
+                        .withRoutedPort(routedPort))
                 .configFiles(spec.files());
         spec.secrets().addTo(task, spec.options());
         if (!spec.mounts().isEmpty()) {

@@ -31,8 +31,9 @@ class OperatorMessagesTest {
         assertRoundTrip(OperatorOutput.class, """
                 {"status": {"primary": 1},
                  "children": [{"kind": "service", "id": "cache/node", "definition": {"port": 1}, "revert": false, "takeOver": false}],
-                 "addresses": [{"name": "", "port": 6379, "to": [{"host": "10.0.0.1", "port": 31000}]}],
-                 "requests": [%s], "allowedStops": ["t1"], "actions": {"switchover": {"state": "SUCCEEDED", "message": "Done."}},
+                 "addresses": [{"name": "", "port": 6379, "to": [{"host": "10.0.0.1", "port": 31000}],
+                                "routes": ["example.org/api"]}],
+                 "requests": [%s], "allowedStops": ["t1"], "actions": {"switchover": {"state": "SUCCEEDED", "message": "Done.", "output": null}},
                  "state": "STARTING", "message": "Switching over.", "notes": ["A note."], "askAgainAt": null}""".formatted(REQUEST));
     }
 

@@ -106,6 +106,7 @@ public final class BatchKind implements WorkloadKind {
             return engine.state().stored().get(turn.caller(), id).toOptional().map(BatchReport::ofStored);
         }
         var workload = new BatchReport(turn, id, jobs).addDetails(summarize(id, jobs), engine);
+        engine.state().ports().describe(id, workload);
         jobs.forEach(job -> addTasks(workload.waiting(engine.waitingWork(job)), job));
         if (jobs.stream().anyMatch(job -> job.definition().reuse())) {
             jobs.forEach(job -> addLogs(workload, job));

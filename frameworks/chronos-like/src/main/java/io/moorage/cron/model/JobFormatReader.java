@@ -106,7 +106,7 @@ public final class JobFormatReader {
 
     /** This framework runs a single task itself, unless it needs something that only the batch framework has. */
     private static boolean needsBatch(Values job, AttemptFields attempts) {
-        return Stream.of("steps", "array", "matrix", "tasks", "outputsFrom", "executor")
+        return Stream.of("steps", "array", "matrix", "tasks", "outputsFrom", "executor", "port", "routes", "health")
                         .anyMatch(job::has)
                 || Stream.of("gang", "reuse", "partialOutputs").anyMatch(job::flag)
                 || job.integer("ports") > 0

@@ -184,12 +184,7 @@ final class PublishedWorkloads implements EngineListener {
         var granted = new ArrayList<String>();
         var problems = new LinkedHashSet<String>();
         for (var wish : new PublishedWorkload(published, List.of()).wishes()) {
-            var host = wish.route().host();
-            var problem = Optional.of(host)
-                    .filter(published.refusedHosts()::contains)
-                    .map(refused -> RouteFields.notGranted(role, refused))
-                    .or(() -> RouteRules.conflict(state.routes(), wish, kept))
-                    .filter(any -> !had.contains(wish));
+            var problem = had.contains(wish) ? Optional.<String>empty() : problem(published, wish, kept);
             if (problem.isPresent()) {
                 problems.add("No requests arrive for '%s'. %s".formatted(wish.route().address(), problem.get()));
             } else {
@@ -211,6 +206,13 @@ final class PublishedWorkloads implements EngineListener {
             before.ifPresent(this::freed);
             held.addresses().forEach(address -> changedPorts.add(address.port()));
         }
+    }
+
+    private Optional<String> problem(RoutesPublished.Entry published, Claim wish, List<HostRoutes.Route> kept) {
+        var host = wish.route().host();
+        return published.refusedHosts().contains(host)
+                ? Optional.of(RouteFields.notGranted(wish.role(), host))
+                : RouteRules.conflict(state.routes(), wish, kept);
     }
 
     private void remove(String name) {

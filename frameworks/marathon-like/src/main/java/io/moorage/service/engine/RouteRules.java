@@ -3,6 +3,7 @@ package io.moorage.service.engine;
 import io.moorage.api.Role;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.tenancy.Requester;
+import io.moorage.framework.model.Refusal;
 import io.moorage.service.engine.HostRoutes.Route;
 import io.moorage.service.engine.RouteOwners.Claim;
 import io.moorage.service.engine.stored.App;
