@@ -12,6 +12,7 @@ import io.moorage.cli.workload.WorkloadResolver;
 import io.moorage.cli.workload.compose.ComposeRun;
 import io.moorage.cli.workload.definition.VariableOptions;
 import io.moorage.cli.workload.definition.YamlWriter;
+import io.moorage.cli.workload.importers.FileTemplate;
 import io.moorage.cli.workload.kind.KindClient;
 import io.moorage.cli.workload.kind.SingleTask;
 import io.moorage.cli.workload.service.ServiceGroup;

@@ -10,6 +10,7 @@ import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.workload.definition.Definition;
 import io.moorage.cli.workload.definition.Rejections;
 import io.moorage.cli.workload.definition.ServicePaths;
+import io.moorage.cli.workload.importers.FileTemplate;
 import io.moorage.cli.workload.importers.OlderKind;
 import io.moorage.cli.workload.kind.KindClient;
 import io.moorage.codec.text.InvalidTextException;

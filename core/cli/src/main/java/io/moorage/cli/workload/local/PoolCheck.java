@@ -307,7 +307,7 @@ final class PoolCheck {
     }
 
     private void submit(KindClient kind, ObjectNode definition, boolean dryRun) {
-        outage.bridge(() -> kind.submit(definition, dryRun, dryRun, false)
+        outage.bridge(() -> kind.put("dryRun=%1$b&force=%1$b".formatted(dryRun), definition)
                 .orFail("Cannot check pool '%s'.".formatted(name()), "Fix the error above and retry."));
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.workload.convert.FileTemplate;
+import io.moorage.cli.workload.importers.FileTemplate;
 import io.moorage.codec.text.SourceMap;
 import java.util.List;
 import java.util.Map;

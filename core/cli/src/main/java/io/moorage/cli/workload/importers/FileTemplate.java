@@ -1,4 +1,4 @@
-package io.moorage.cli.workload.convert;
+package io.moorage.cli.workload.importers;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -7,7 +7,6 @@ import io.moorage.cli.client.Json;
 import io.moorage.cli.workload.definition.Definition;
 import io.moorage.cli.workload.definition.DefinitionVariables;
 import io.moorage.cli.workload.definition.YamlWriter;
-import io.moorage.cli.workload.importers.DefinitionFile;
 import io.moorage.codec.text.InvalidTextException;
 import io.moorage.codec.text.SourceMap;
 import java.math.BigInteger;
